@@ -12,7 +12,7 @@ import type { Services } from "#kernel/declare/services.ts";
 import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
 import { enqueueJob } from "#kernel/jobs/job-queue.ts";
 import { createWorker } from "#kernel/jobs/worker.ts";
-import { kernelMigrations } from "#kernel/tables.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { startRedis } from "../redis.ts";
 
 export interface MeasuredQueue {
@@ -28,7 +28,7 @@ const name = "bench.doNothing";
 
 export async function openOurs(folder: string): Promise<MeasuredQueue> {
   const store = await openSqliteStore({ folder });
-  await store.migrate(kernelMigrations);
+  await store.migrate(migrationsOf([]));
   const newId = createIdSource(random);
   return {
     pids: [process.pid],

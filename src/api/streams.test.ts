@@ -14,7 +14,6 @@ import { seededRandom } from "#base/random.ts";
 import { eventsOf, eventText, silenceMsMax } from "#base/stream-events.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { denyForbidden, signedIn, systemOnly } from "#kernel/declare/policy.ts";
 import { positionText } from "#kernel/run/position.ts";
 import { cleanUpMsMax, drainMsMax, streamsPerCallerMax } from "#kernel/streams/open-streams.ts";
@@ -80,7 +79,6 @@ function tutor() {
     operations: [ask, store],
     migrations: [],
     tables: {},
-    person: holdsNobody,
   };
   return { slice, seen, answer: modelAnswers.resolve, handlerEnded: handlerEnded.promise };
 }

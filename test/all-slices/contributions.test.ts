@@ -17,6 +17,7 @@ import { dueWork } from "#contributions/work.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { plansOf } from "#kernel/person/plans.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
@@ -207,9 +208,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
   const notForTokens = ["sso", "webhooks", "system", "cluster", "language-models", "access", "observers"];
   const needed = [
     ...product.flatMap(({ name }) => (notForTokens.includes(name) ? [] : [`tokens.area.${name}`])),
-    ...product
-      .filter(({ person }) => Object.values(person.tables).some((table) => table !== "nobody"))
-      .map(({ name }) => `data.area.${name}`),
+    ...product.filter((slice) => plansOf(slice).length > 0).map(({ name }) => `data.area.${name}`),
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
     ...[...inWeb("pages")].map((name) => `page.${name}`),
     ...notification

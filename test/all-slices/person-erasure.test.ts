@@ -23,22 +23,22 @@ const tables = [...Object.keys(kernelTables), ...slices.flatMap((slice) => Objec
 
 test("every table with personal columns says what goes of a person and what stays", () => {
   const problems: string[] = [];
-  for (const { name, tables: facts, person } of slices as readonly Slice[])
-    for (const [table, { personal }] of Object.entries(facts)) {
-      const plan = person.tables[table];
-      if (plan === undefined) problems.push(`${name}.${table} is missing in its slice's person-life.ts`);
-      else if (plan !== "nobody") {
+  for (const { tables: declared, person } of slices as readonly Slice[])
+    for (const [table, { columns, person: plan }] of Object.entries(declared)) {
+      if (plan !== undefined) {
         const named = [...(plan.theirs ?? []), ...(plan.authored ?? []), ...(plan.named ?? [])];
-        if (named.length === 0 && plan.erase === undefined) problems.push(`${table} names nobody after all`);
+        if (named.length === 0) problems.push(`${table} names nobody after all`);
         if ((plan.theirs ?? []).length > 0 && plan.shown === undefined)
           problems.push(`${table}: say under \`shown\` how it is exported, or why never`);
-        const sections = person.sections.map((section) => section.name);
+        const sections = person?.sections.map((section) => section.name) ?? [];
         if (typeof plan.shown === "object" && "by" in plan.shown && !sections.includes(plan.shown.by))
           problems.push(`${table} is to be exported by ${plan.shown.by}, which is no section`);
       } else {
-        const authors = personal.filter((column) => /(_by|person_id|student_id)$/.test(column));
-        if (authors.length > 0)
-          problems.push(`${table} has ${authors.join(", ")}, so it is not about nobody`);
+        const ids = Object.keys(columns).filter((column) => /(_by|person_id|student_id)$/.test(column));
+        if (ids.length > 0)
+          problems.push(`${table} has ${ids.join(", ")}: say under \`person\` whose rows they are`);
+        if ((person?.erase[table] ?? person?.disown[table]) !== undefined)
+          problems.push(`${table} needs \`person\`, or its erasure never runs`);
       }
     }
   assert.deepEqual(problems, []);

@@ -4,15 +4,22 @@ import { courseContents } from "#contributions/contents.ts";
 import { gradedWork } from "#contributions/grades.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 import { courseRow, onlyMembers, teachesCourse } from "#slices/courses/api.ts";
 
-interface Tables {
-  posters: { id: string; course_id: string; title: string; points: number; text: string };
-}
+const tables = {
+  posters: table({
+    columns: { id: text, course_id: text, title: text, points: integer, text: text },
+    key: ["id"],
+    personal: [],
+  }),
+};
+type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();
 const posters = (database: Database) => tablesOf<Tables>(database).selectFrom("posters").selectAll();
@@ -84,22 +91,7 @@ export const postersSlice: Slice = {
   summary: "Posters that a class writes together.",
   operations: [setPoster, getPoster],
   rooms: [posterRoom],
-  migrations: [
-    {
-      name: "posters/0001-posters",
-      up: (schema) => [
-        schema
-          .createTable("posters")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("course_id", "text")
-          .addColumn("title", "text")
-          .addColumn("points", "integer")
-          .addColumn("text", "text"),
-      ],
-    },
-  ],
-  tables: { posters: { personal: [] } },
-  person: holdsNobody,
+  ...withoutHistory("posters", tables),
   contributes: [
     gradedWork({
       about,

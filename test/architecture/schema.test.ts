@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { slices as product } from "#app/slices.ts";
 import { ManualClock } from "#base/clock.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
-import { kernelMigrations, kernelTables } from "#kernel/tables.ts";
+import { kernelTables, migrationsOf } from "#kernel/tables.ts";
 import { talksSlice } from "../all-slices/talks/slice.ts";
 
 /** People copy the example from CONTRIBUTING.md, so it must pass too. */
@@ -115,7 +115,7 @@ test("every table and personal column is on the data map", async () => {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-schema-"));
   try {
     const store = await openSqliteStore({ folder, clock: new ManualClock() });
-    await store.migrate([...kernelMigrations, ...slices.flatMap((slice) => slice.migrations)]);
+    await store.migrate(migrationsOf(slices));
     const copy = join(folder, "copy.db");
     await store.snapshotTo(copy);
     await store.close();

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { z } from "zod";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { buildContract, generatedFiles } from "./contract.ts";
@@ -27,7 +26,6 @@ function contractOf(input: z.ZodObject, known = {}) {
         summary: "A trial.",
         operations: [ask],
         migrations: [],
-        person: holdsNobody,
         tables: {},
       },
     ]),

@@ -2,27 +2,34 @@
 
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { integer, text } from "#kernel/declare/column.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { anyone, personOf, signedIn } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import { Archive } from "#kernel/files/archive.ts";
 import { FileReference, uploadIdField } from "#kernel/files/held-blobs.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 
-interface Tables {
-  notes: {
-    id: string;
-    owner: string;
-    title: string;
-    state: string;
-    due_at: number | null;
-    file_name: string | null;
-    media_type: string | null;
-    bytes: number | null;
-    sha256: string | null;
-  };
-}
+const tables = {
+  notes: table({
+    columns: {
+      id: text,
+      owner: text,
+      title: text,
+      state: text,
+      due_at: integer.orNull,
+      file_name: text.orNull,
+      media_type: text.orNull,
+      bytes: integer.orNull,
+      sha256: text.orNull,
+    },
+    key: ["id"],
+    personal: [],
+  }),
+};
+type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();
 
@@ -235,26 +242,7 @@ export const notesSlice: Slice = {
   grpcService: "NotesService",
   summary: "Notes for testing the transports.",
   operations: [makeNote, changeNote, echo, attachFile, getFile, listNotes, downloadNotes, whoAmI],
-  person: holdsNobody,
-  tables: { notes: { personal: [] } },
-  migrations: [
-    {
-      name: "notes/0001-notes",
-      up: (schema) => [
-        schema
-          .createTable("notes")
-          .addColumn("id", "text", (column) => column.primaryKey().notNull())
-          .addColumn("owner", "text", (column) => column.notNull())
-          .addColumn("title", "text", (column) => column.notNull())
-          .addColumn("state", "text", (column) => column.notNull())
-          .addColumn("due_at", "integer")
-          .addColumn("file_name", "text")
-          .addColumn("media_type", "text")
-          .addColumn("bytes", "integer")
-          .addColumn("sha256", "text"),
-      ],
-    },
-  ],
+  ...withoutHistory("notes", tables),
 };
 
 /** Input with every type once. */

@@ -3,23 +3,30 @@
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";
 import type { Authenticator } from "#kernel/access/authenticator.ts";
+import { text } from "#kernel/declare/column.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { anyone, personOf, signedIn, systemOnly } from "#kernel/declare/policy.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import { Archive, textEntry } from "#kernel/files/archive.ts";
 import { FileReference, uploadIdField } from "#kernel/files/held-blobs.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import type { TicketedRead, TicketDependencies } from "#kernel/run/read-tickets.ts";
+import type { TicketDependencies, TicketedRead } from "#kernel/run/read-tickets.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 
-interface Tables {
-  notes: { id: string; owner: string; title: string; file: string | null };
-}
+const tables = {
+  notes: table({
+    columns: { id: text, owner: text, title: text, file: text.orNull },
+    key: ["id"],
+    personal: ["owner"],
+  }),
+};
+type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();
 
@@ -274,21 +281,7 @@ export const notesSlice: Slice = {
     breakDown,
     sweep,
   ],
-  migrations: [
-    {
-      name: "notes/0001-notes",
-      up: (schema) => [
-        schema
-          .createTable("notes")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("owner", "text", (column) => column.notNull())
-          .addColumn("title", "text", (column) => column.notNull())
-          .addColumn("file", "text"),
-      ],
-    },
-  ],
-  person: holdsNobody,
-  tables: { notes: { personal: ["owner"] } },
+  ...withoutHistory("notes", tables),
 };
 
 /** The session operations of the notes. */

@@ -7,8 +7,9 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { moveMigration, saveMove } from "#engines/store/move/move-table.ts";
+import { saveMove } from "#engines/store/move/move-table.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { openOwnStore } from "../move/places.ts";
 import { readConfig } from "../settings/config.ts";
 import { withoutModel } from "../testing/environment.ts";
@@ -59,7 +60,7 @@ for (const engine of ["sqlite", "postgres"] as const)
     async function setMove(state: "arriving" | "moved"): Promise<void> {
       await using opened = new AsyncDisposableStack();
       const store = await openOwnStore(config, opened);
-      await store.migrate([moveMigration]);
+      await store.migrate(migrationsOf([]));
       await store.write(({ database }) => saveMove(database, { id: "move", state, place: "elsewhere" }));
     }
 

@@ -1,7 +1,8 @@
-/** Adds this version's school to those that `upgrade.test.ts` opens. Run it once for each release. */
+/** Adds this version's school to those that `upgrade.test.ts` opens, and freezes its migrations. Run it once for each release. */
 import { cp, mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { freezeMigrations } from "../migrations/released.ts";
 import { version } from "../version.ts";
 import { keptFolder, openSchool, pack, storedNames } from "./kept-school.ts";
 import { leaveWorkWaiting } from "./waiting-work.ts";
@@ -23,6 +24,7 @@ try {
 
   await mkdir(keptFolder, { recursive: true });
   await pack(waiting, { names: storedNames(), answers }, join(keptFolder, `${version}.zip`));
+  freezeMigrations();
 } finally {
   await rm(folder, { recursive: true, force: true });
 }

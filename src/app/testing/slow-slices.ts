@@ -4,7 +4,6 @@ import { writeSync } from "node:fs";
 import { sql } from "kysely";
 import { z } from "zod";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
@@ -53,7 +52,6 @@ const slow: Slice = {
     }),
   ],
   migrations: [],
-  person: holdsNobody,
   tables: {},
 };
 

@@ -7,12 +7,12 @@ import { seededRandom } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { migrationsOf } from "../tables.ts";
 import {
   addKey,
   createKeyring,
   dropOldKeys,
   type KernelKeysTable,
-  keyringMigrations,
   settleMs,
   tokenLifetimeMsMax,
 } from "./keyring.ts";
@@ -45,7 +45,7 @@ function rowsOf(store: Store): Promise<KernelKeysTable[]> {
 eachEngine("the ring of keys", (engine) => {
   const open = async (t: Parameters<typeof engine.open>[0]) => {
     const clock = new ManualClock();
-    return { clock, store: await engine.open(t, { clock, migrations: keyringMigrations }) };
+    return { clock, store: await engine.open(t, { clock, migrations: migrationsOf([]) }) };
   };
 
   test("what one node seals another opens, for its purpose and until its expiry", async (t) => {

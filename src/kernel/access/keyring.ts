@@ -16,8 +16,10 @@ import type { Random } from "#base/random.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { deriveKey } from "#engines/encryption/keys.ts";
 import { NotLeader } from "#engines/errors.ts";
-import { type Database, type Migration, type Store, tablesOf } from "#engines/store/port.ts";
+import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
+import { integer, text } from "../declare/column.ts";
 import type { LockedKey } from "../declare/services.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 import { gcmOpen, gcmSeal, ivBytes, keyBytes } from "./tokens-jwe.ts";
 
 /** No token lives longer, so a key that was retired this long ago is useless. */
@@ -34,27 +36,21 @@ const firstKeyLookMs = 50;
 
 export const masterKeyBytes = 32;
 
-export interface KernelKeysTable {
-  id: string;
-  /** iv, ciphertext and tag in base64url. The key's id is the associated data. */
-  locked: string;
-  made_at: number;
-}
+export const keyringTables = {
+  kernel_keys: table({
+    columns: {
+      id: text,
+      /** iv, ciphertext and tag in base64url. The key's id is the associated data. */
+      locked: text,
+      made_at: integer,
+    },
+    key: ["id"],
+    personal: [],
+  }),
+};
 
-type Tables = { kernel_keys: KernelKeysTable };
-
-export const keyringMigrations: readonly Migration[] = [
-  {
-    name: "kernel/0003-keys",
-    up: (schema) => [
-      schema
-        .createTable("kernel_keys")
-        .addColumn("id", "text", (column) => column.notNull().primaryKey())
-        .addColumn("locked", "text", (column) => column.notNull())
-        .addColumn("made_at", "integer", (column) => column.notNull()),
-    ],
-  },
-];
+type KeyringTables = RowsOf<typeof keyringTables>;
+export type KernelKeysTable = KeyringTables["kernel_keys"];
 
 /** The keys are encrypted with another master key, so no session or secret of this school can be opened. */
 export class MasterKeyWrong extends Error {
@@ -191,7 +187,7 @@ export async function checkMasterKey(store: Pick<Store, "read">, masterKey: Uint
 export async function addKey(database: Database, key: LockedKey, now: number): Promise<number> {
   const newest = (await allKeys(database)).at(-1);
   const madeAt = newest === undefined ? now : Math.max(now, newest.made_at + 1);
-  await tablesOf<Tables>(database)
+  await tablesOf<KeyringTables>(database)
     .insertInto("kernel_keys")
     .values({ id: key.id, locked: key.locked, made_at: madeAt })
     .execute();
@@ -206,12 +202,12 @@ export async function dropOldKeys(database: Database, now: number): Promise<numb
   const newest = rows.findLast((row) => row.made_at + settleMs <= retiredBefore);
   const old = newest === undefined ? [] : rows.slice(0, rows.indexOf(newest));
   for (const { id } of old)
-    await tablesOf<Tables>(database).deleteFrom("kernel_keys").where("id", "=", id).execute();
+    await tablesOf<KeyringTables>(database).deleteFrom("kernel_keys").where("id", "=", id).execute();
   return old.length;
 }
 
 function allKeys(database: Database): Promise<KernelKeysTable[]> {
-  return tablesOf<Tables>(database)
+  return tablesOf<KeyringTables>(database)
     .selectFrom("kernel_keys")
     .selectAll()
     .orderBy("made_at")

@@ -5,15 +5,25 @@ import { sql } from "kysely";
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { text } from "../declare/column.ts";
 import { operationFor } from "../declare/operation.ts";
-import { personLifeFor } from "../declare/person-life.ts";
 import { allow, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
+import { type RowsOf, table } from "../declare/table.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { migrationsOf } from "../tables.ts";
 import { codeOf, openTestKernel, tokenOf } from "../testing.ts";
 import { evenInView } from "./private-tables.ts";
 
-type Tables = { diaries: { id: string } };
+const tables = {
+  diaries: table({
+    columns: { id: text },
+    key: ["id"],
+    personal: ["id"],
+    person: { theirs: ["id"], shown: "Diary", isPrivate: true },
+  }),
+};
+type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();
 const output = z.object({ count: z.int() });
@@ -74,18 +84,7 @@ const slice: Slice = {
   grpcService: "DiaryService",
   summary: "Diaries.",
   operations: [...careless, getTotal, inCommand, review],
-  tables: { diaries: { personal: ["id"] } },
-  person: personLifeFor<Tables>()({
-    tables: { diaries: { key: ["id"], theirs: ["id"], shown: "Diary", isPrivate: true } },
-  }),
-  migrations: [
-    {
-      name: "diaries/0001-diaries",
-      up: (schema) => [
-        schema.createTable("diaries").addColumn("id", "text", (id) => id.notNull().primaryKey()),
-      ],
-    },
-  ],
+  ...withoutHistory("diaries", tables),
 };
 
 eachEngine("private tables", (engine) => {

@@ -14,10 +14,8 @@ import { isLocked, isToldToOthers, personalPage, privateDataLocked, seesPrivateR
 const unguarded = new WeakMap<Database, Database>();
 
 /** The names of a slice's private tables. */
-export function privateTablesOf({ person }: Slice): string[] {
-  return Object.entries(person.tables).flatMap(([table, plan]) =>
-    plan !== "nobody" && plan.isPrivate ? [table] : [],
-  );
+export function privateTablesOf({ tables }: Slice): string[] {
+  return Object.keys(tables).filter((name) => tables[name]?.person?.isPrivate);
 }
 
 /** The handle for everything that is read for `actor`. It wraps the read cache's, so kept rows are refused too. */

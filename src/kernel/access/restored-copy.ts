@@ -3,35 +3,29 @@
  * emails that belong there. Admins can use everything and open it. Opening is saved for this copy, so that a copy of
  * the copy is closed again.
  */
-import { type Database, type Migration, type Store, tablesOf } from "#engines/store/port.ts";
+import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "../declare/actor.ts";
+import { integer, text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Operation } from "../declare/operation.ts";
 import { isAdministration } from "../declare/policy.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 
-interface OpeningsTable {
-  /** See `copyIdOf`. */
-  history: string;
-  opened_at: number;
-  sends_held: number;
-}
+export const openingTables = {
+  kernel_openings: table({
+    columns: {
+      /** See `copyIdOf`. */
+      history: text,
+      opened_at: integer,
+      sends_held: integer,
+    },
+    key: ["history"],
+    personal: [],
+  }),
+};
 
-interface Tables {
-  kernel_openings: OpeningsTable;
-}
-
-export const openingMigrations: readonly Migration[] = [
-  {
-    name: "kernel/0007-openings",
-    up: (schema) => [
-      schema
-        .createTable("kernel_openings")
-        .addColumn("history", "text", (column) => column.notNull().primaryKey())
-        .addColumn("opened_at", "integer", (column) => column.notNull())
-        .addColumn("sends_held", "integer", (column) => column.notNull()),
-    ],
-  },
-];
+type OpeningTables = RowsOf<typeof openingTables>;
+type OpeningsTable = OpeningTables["kernel_openings"];
 
 /** The refusal code for everyone else. */
 export const schoolClosed = "school_closed";
@@ -92,7 +86,7 @@ export async function findOpening(
   store: Pick<Store, "read" | "history" | "origin">,
 ): Promise<OpeningsTable | null> {
   const { value } = await store.read((database) =>
-    tablesOf<Tables>(database)
+    tablesOf<OpeningTables>(database)
       .selectFrom("kernel_openings")
       .selectAll()
       .where("history", "=", copyIdOf(store))
@@ -106,7 +100,7 @@ export async function openCopy(
   database: Database,
   opening: { readonly copyId: string; readonly now: number; readonly sendsHeldMail: boolean },
 ): Promise<void> {
-  await tablesOf<Tables>(database)
+  await tablesOf<OpeningTables>(database)
     .insertInto("kernel_openings")
     .values({
       history: opening.copyId,

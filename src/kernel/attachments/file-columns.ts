@@ -1,13 +1,11 @@
 /** How a row describes a file. */
+
+import { integer, type RowOf, text } from "../declare/column.ts";
 import type { FileReference } from "../files/held-blobs.ts";
 
 /** The columns of every table with files. */
-export interface FileColumns {
-  file_name: string;
-  media_type: string;
-  bytes: number;
-  sha256: string;
-}
+export const fileColumns = { file_name: text, media_type: text, bytes: integer, sha256: text };
+export type FileColumns = RowOf<typeof fileColumns>;
 
 /** The file of a row, for the API. */
 export function fileOf(row: FileColumns): FileReference {

@@ -2,13 +2,14 @@
 import type { Kysely } from "kysely";
 import { dayMs } from "#base/time-units.ts";
 import { changedBy } from "../declare/actor.ts";
+import { integer, type RowOf, text } from "../declare/column.ts";
 import type { TablesWith } from "../declare/drop-rows.ts";
 import { invalidField, type Problem } from "../declare/errors.ts";
 import type { CommandContext } from "../declare/operation.ts";
 import type { ScheduleRun } from "../declare/slice-schedule.ts";
 import { uploadOf } from "../files/held-blobs.ts";
 import { type AnyTables, attachments, type Match, matching } from "./attachments.ts";
-import type { FileColumns } from "./file-columns.ts";
+import { fileColumns } from "./file-columns.ts";
 import { type OwnStorage, requireOwnStorage } from "./own-storage.ts";
 
 /** Unsent files of one kind that a person can have in a course. */
@@ -17,12 +18,14 @@ const unsentMsMax = dayMs;
 const droppedAtOnce = 50;
 
 /** The columns of such a table, besides those that name the text. */
-export interface TextAttachmentColumns extends FileColumns {
-  id: string;
-  course_id: string;
-  added_by: string;
-  added_at: number;
-}
+export const textAttachmentColumns = {
+  ...fileColumns,
+  id: text,
+  course_id: text,
+  added_by: text,
+  added_at: integer,
+};
+export type TextAttachmentColumns = RowOf<typeof textAttachmentColumns>;
 
 type TextColumns<Row> = Omit<Row, keyof TextAttachmentColumns>;
 

@@ -4,42 +4,58 @@
  */
 
 import { dayMs } from "#base/time-units.ts";
-import type { Database, Migration } from "#engines/store/port.ts";
+import type { Database } from "#engines/store/port.ts";
+import { integer, text } from "../declare/column.ts";
 import type { Origin } from "../declare/operation.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 import type { NewEvent } from "../events/event-log.ts";
 
 /** How long audit rows are kept: two school years. */
 export const auditRetentionMs = 730 * dayMs;
 const agentLengthMax = 200;
 
-export interface AuditEntriesTable {
-  /** A UUIDv7, so the primary key is also in order of time. */
-  id: string;
-  at: number;
-  /** `person:<id>`, `system:<name>` or `anonymous`. */
-  actor: string;
-  operation: string;
-  /** What it was about, as JSON: `{"courseId":"…"}` (`subjectOf`). */
-  subject: string;
-  /** `done`, or the code of the refusal. */
-  outcome: string;
-  request_id: string;
-  transport: string;
-  address: string | null;
-  agent: string | null;
-}
+export const auditTables = {
+  audit_entries: table({
+    columns: {
+      /** A UUIDv7, so the primary key is also in order of time. */
+      id: text,
+      at: integer,
+      /** `person:<id>`, `system:<name>` or `anonymous`. */
+      actor: text,
+      operation: text,
+      /** What it was about, as JSON: `{"courseId":"…"}` (`subjectOf`). */
+      subject: text,
+      /** `done`, or the code of the refusal. */
+      outcome: text,
+      request_id: text,
+      transport: text,
+      address: text.orNull,
+      agent: text.orNull,
+    },
+    key: ["id"],
+    indexes: {
+      audit_entries_by_actor: ["actor", "id"],
+      audit_entries_by_operation: ["operation", "id"],
+      audit_entries_by_outcome: ["outcome", "id"],
+      audit_entries_by_transport: ["transport", "id"],
+    },
+    distributedBy: "id",
+    personal: ["address", "agent"],
+  }),
 
-/** The ids in the subjects of entries, to find entries about one person or thing. */
-export interface AuditSubjectsTable {
-  subject_id: string;
-  entry_id: string;
-}
+  /** The ids in the subjects of entries, to find entries about one person or thing. */
+  audit_subjects: table({
+    columns: { subject_id: text, entry_id: text },
+    key: ["subject_id", "entry_id"],
+    indexes: { audit_subjects_by_entry: ["entry_id"] },
+    distributedBy: "entry_id",
+    personal: [],
+  }),
+};
 
-export interface AuditTables {
-  audit_entries: AuditEntriesTable;
-  audit_subjects: AuditSubjectsTable;
-}
+export type AuditTables = RowsOf<typeof auditTables>;
+export type AuditEntriesTable = AuditTables["audit_entries"];
 
 export interface AuditEntry {
   readonly id: string;
@@ -51,41 +67,6 @@ export interface AuditEntry {
   readonly requestId: string;
   readonly origin: Origin;
 }
-
-export const auditMigrations: readonly Migration[] = [
-  {
-    name: "kernel/0002-audit",
-    up: (schema) => [
-      schema
-        .createTable("audit_entries")
-        .addColumn("id", "text", (column) => column.notNull().primaryKey())
-        .addColumn("at", "integer", (column) => column.notNull())
-        .addColumn("actor", "text", (column) => column.notNull())
-        .addColumn("operation", "text", (column) => column.notNull())
-        .addColumn("subject", "text", (column) => column.notNull())
-        .addColumn("outcome", "text", (column) => column.notNull())
-        .addColumn("request_id", "text", (column) => column.notNull())
-        .addColumn("transport", "text", (column) => column.notNull())
-        .addColumn("address", "text")
-        .addColumn("agent", "text"),
-      schema.createIndex("audit_entries_by_actor").on("audit_entries").columns(["actor", "id"]),
-    ],
-  },
-  {
-    name: "kernel/0006-audit-search",
-    up: (schema) => [
-      schema
-        .createTable("audit_subjects")
-        .addColumn("subject_id", "text", (column) => column.notNull())
-        .addColumn("entry_id", "text", (column) => column.notNull())
-        .addPrimaryKeyConstraint("audit_subjects_key", ["subject_id", "entry_id"]),
-      schema.createIndex("audit_subjects_by_entry").on("audit_subjects").column("entry_id"),
-      schema.createIndex("audit_entries_by_operation").on("audit_entries").columns(["operation", "id"]),
-      schema.createIndex("audit_entries_by_outcome").on("audit_entries").columns(["outcome", "id"]),
-      schema.createIndex("audit_entries_by_transport").on("audit_entries").columns(["transport", "id"]),
-    ],
-  },
-];
 
 const insertSubject = prepared<AuditTables>()((db, p: Parameter<{ subject_id: string; entry_id: string }>) =>
   db.insertInto("audit_subjects").values({ subject_id: p("subject_id"), entry_id: p("entry_id") }),

@@ -5,10 +5,12 @@
 import { z } from "zod";
 import { canonicalJson } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
-import type { Database, Migration } from "#engines/store/port.ts";
+import type { Database } from "#engines/store/port.ts";
+import { integer, text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
 import { anyJson, FailureShape } from "../declare/json-schemas.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 
 /** How long a retry gets the first answer. Then the idempotency record is deleted. */
 export const idempotencyRetentionMs = 7 * dayMs;
@@ -20,42 +22,9 @@ export const idempotencyKeyLengthMax = 200;
 export const madeUpRetentionMs = 2 * hourMs;
 const madeUpPrefix = "made up: ";
 
-export interface IdempotencyRecordsTable {
-  actor: string;
-  operation: string;
-  key: string;
-  /**
-   * A keyed hash, because inputs can contain passwords. A plain hash would reveal them to anyone with a copy of the
-   * database.
-   */
-  input_hash: string;
-  /** JSON of an `Outcome`, without secret fields. */
-  outcome: string;
-  /** When it was saved. Earlier for keys that a node created, so that they are deleted sooner. */
-  at: number;
-}
-
 /** The result of a command: its output without secret fields, or the refusal. */
 export const Outcome = z.union([z.object({ output: anyJson }), z.object({ refusal: FailureShape })]);
 export type Outcome = z.output<typeof Outcome>;
-
-export const idempotencyMigrations: readonly Migration[] = [
-  {
-    name: "kernel/0001-idempotency-records",
-    up: (schema) => [
-      schema
-        .createTable("idempotency_records")
-        .addColumn("actor", "text", (column) => column.notNull())
-        .addColumn("operation", "text", (column) => column.notNull())
-        .addColumn("key", "text", (column) => column.notNull())
-        .addColumn("input_hash", "text", (column) => column.notNull())
-        .addColumn("outcome", "text", (column) => column.notNull())
-        .addColumn("at", "integer", (column) => column.notNull())
-        .addPrimaryKeyConstraint("idempotency_records_pk", ["actor", "operation", "key"]),
-      schema.createIndex("idempotency_records_by_time").on("idempotency_records").column("at"),
-    ],
-  },
-];
 
 export interface IdempotencyRecordName {
   readonly actor: string;
@@ -63,18 +32,42 @@ export interface IdempotencyRecordName {
   readonly key: string;
 }
 
-type Tables = { idempotency_records: IdempotencyRecordsTable };
+export const idempotencyTables = {
+  idempotency_records: table({
+    columns: {
+      actor: text,
+      operation: text,
+      key: text,
+      /**
+       * A keyed hash, because inputs can contain passwords. A plain hash would reveal them to anyone with a copy of the
+       * database.
+       */
+      input_hash: text,
+      /** JSON of an `Outcome`, without secret fields. */
+      outcome: text,
+      /** When it was saved. Earlier for keys that a node created, so that they are deleted sooner. */
+      at: integer,
+    },
+    key: ["actor", "operation", "key"],
+    indexes: { idempotency_records_by_time: ["at"] },
+    personal: ["outcome"],
+  }),
+};
 
-const find = prepared<Tables>()((db, p: Parameter<{ actor: string; operation: string; key: string }>) =>
-  db
-    .selectFrom("idempotency_records")
-    .select(["input_hash", "outcome"])
-    .where("actor", "=", p("actor"))
-    .where("operation", "=", p("operation"))
-    .where("key", "=", p("key")),
+type IdempotencyTables = RowsOf<typeof idempotencyTables>;
+export type IdempotencyRecordsTable = IdempotencyTables["idempotency_records"];
+
+const find = prepared<IdempotencyTables>()(
+  (db, p: Parameter<{ actor: string; operation: string; key: string }>) =>
+    db
+      .selectFrom("idempotency_records")
+      .select(["input_hash", "outcome"])
+      .where("actor", "=", p("actor"))
+      .where("operation", "=", p("operation"))
+      .where("key", "=", p("key")),
 );
 
-const insert = prepared<Tables>()(
+const insert = prepared<IdempotencyTables>()(
   (db, p: Parameter<{ [column in keyof IdempotencyRecordsTable]: IdempotencyRecordsTable[column] }>) =>
     db
       .insertInto("idempotency_records")

@@ -9,8 +9,8 @@ import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { openReplicatedBlobs } from "#engines/blobs/replicated/open.ts";
 import { openTestModels } from "#engines/chat/testing/test-models.ts";
-import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { createDocumentReader } from "#engines/documents/document-reader.ts";
+import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { createRecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
 import { MemoryPeers } from "#engines/peer/testing/memory-peers.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -21,21 +21,22 @@ import { createKeyring } from "../access/keyring.ts";
 import { createAttemptLimiter } from "../access/limiter.ts";
 import { createTokenSealer } from "../access/tokens.ts";
 import type { Actor } from "../declare/actor.ts";
+import { text } from "../declare/column.ts";
 import { Refusal, Unavailable } from "../declare/errors.ts";
 import { type Job, jobFor } from "../declare/job.ts";
 import { operationFor } from "../declare/operation.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import { anyone, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 import { countOpenJobs } from "../jobs/job-admin.ts";
 import { enqueueJob } from "../jobs/job-queue.ts";
 import { type Kernel, openKernel } from "../kernel.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
-import { kernelMigrations } from "../tables.ts";
+import { withoutHistory } from "../schema/difference.ts";
+import { migrationsOf } from "../tables.ts";
 
-interface TransportTables {
-  guests: { id: string };
-}
+const tables = { guests: table({ columns: { id: text }, key: ["id"], personal: [] }) };
+type TransportTables = RowsOf<typeof tables>;
 const operation = operationFor<TransportTables>();
 
 /** The node of each run of the job. */
@@ -55,16 +56,7 @@ function transportSlice(ranAt: () => void, jobs: readonly Job[] = []): Slice {
     name: "transport",
     grpcService: "TransportService",
     summary: "Guests: whoever came in has a session.",
-    person: holdsNobody,
-    tables: { guests: { personal: [] } },
-    migrations: [
-      {
-        name: "transport/0001-guests",
-        up: (schema) => [
-          schema.createTable("guests").addColumn("id", "text", (column) => column.notNull().primaryKey()),
-        ],
-      },
-    ],
+    ...withoutHistory("transport", tables),
     operations: [
       operation({
         name: "transport.comeIn",
@@ -131,7 +123,7 @@ async function setUp(t: TestContext, jobs: readonly Job[] = []) {
   const runs: Runs = [];
   const ids = ["n1", "n2", "n3"];
   const founders = ids.map(memberOf);
-  const migrations = [...kernelMigrations, ...transportSlice(() => {}).migrations];
+  const migrations = migrationsOf([transportSlice(() => {})]);
   for (const id of ids) await cluster.start(id, { founders, migrations });
   const { clock } = cluster;
   let opened = 0;

@@ -9,40 +9,29 @@ import type { JsonObject } from "#base/json.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { auditPage } from "../audit/audit-search.ts";
+import { text } from "../declare/column.ts";
 import { Refusal, Unavailable } from "../declare/errors.ts";
 import { operationFor } from "../declare/operation.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import { allow, denyForbidden, hasRole, signedIn, systemOnly } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 import { FileReference, uploadIdField } from "../files/held-blobs.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { openKernelGroup } from "../testing/kernel-group.ts";
 import { personToken } from "../testing.ts";
 import { failoverMsMax, throughFailover } from "./failover.ts";
 import type { Leadership } from "./leadership.ts";
 
-interface LedgerTables {
-  entries: { id: string; text: string };
-}
+const tables = { entries: table({ columns: { id: text, text: text }, key: ["id"], personal: [] }) };
+type LedgerTables = RowsOf<typeof tables>;
 const operation = operationFor<LedgerTables>();
 
 const ledger: Slice = {
   name: "ledger",
   grpcService: "LedgerService",
   summary: "Entries, to try what becomes of commands.",
-  person: holdsNobody,
-  tables: { entries: { personal: [] } },
-  migrations: [
-    {
-      name: "ledger/0001-entries",
-      up: (schema) => [
-        schema
-          .createTable("entries")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("text", "text", (column) => column.notNull()),
-      ],
-    },
-  ],
+  ...withoutHistory("ledger", tables),
   operations: [
     operation({
       name: "ledger.addEntry",

@@ -1,7 +1,7 @@
 /**
- * How a slice takes part in the life of a person: which rows belong to them, how they're exported, and what happens
- * when the person is erased. Every table must declare this, even if it has no personal data, so that exports and
- * erasures are complete. The identity slice calls the others without knowing their tables.
+ * How a slice takes part in exporting, merging and erasing a person. Each table says under `person` which rows belong to
+ * them, and that is often all. Whatever needs code goes in the slice's `person-life.ts`. The identity slice calls the
+ * others without knowing their tables.
  */
 import type { Kysely } from "kysely";
 import type { JsonObject } from "#base/json.ts";
@@ -15,32 +15,24 @@ export const erasedPersonId = "00000000-0000-7000-8000-000000000000";
 /** The maximum number of conflicts per slice in the preview of a merge. */
 export const conflictsShownMax = 50;
 
-type Column<Row> = keyof Row & string;
-
-/** What a table has about people. */
-export interface PersonTableSpec<Row> {
-  /** The primary key, in order. */
-  readonly key: readonly Column<Row>[];
+/** What a table has about people. Tables are erased and merged in the order in which they are declared. */
+export interface PersonRows<Column extends string = string> {
   /** If one of these columns has the person's id, the row belongs to them: it's exported, and deleted with them. */
-  readonly theirs?: readonly Column<Row>[];
+  readonly theirs?: readonly Column[];
   /** Who did something that stays when the person is erased. The id is then replaced. */
-  readonly authored?: readonly Column<Row>[];
+  readonly authored?: readonly Column[];
   /**
    * How these rows are exported: as they are, under this heading; by a section of the slice; or never, for this reason.
    */
   readonly shown?: string | { readonly by: string } | { readonly never: string };
   /** Columns that aren't exported, such as secrets and technical values. */
-  readonly leaveOut?: readonly Column<Row>[];
+  readonly leaveOut?: readonly Column[];
   /**
    * Columns that can contain someone's name or address from a file or form, without their id. Such a row is erased like
    * one of their own. If another person's id is in a column of `theirs`, the row stays with that person, unless it has
    * an address that only the erased person uses.
    */
-  readonly named?: readonly Column<Row>[];
-  /** For rows that need more than deleting when the person is erased. */
-  readonly erase?: RowErasure;
-  /** Other unique columns that name the person, so that a merge doesn't create duplicates. */
-  readonly unique?: readonly (readonly Column<Row>[])[];
+  readonly named?: readonly Column[];
   /**
    * What happens to these rows when the account is merged into another one of the same person: they move, unless the
    * kept account has a row with the same key (`merge` combines those first); or they end with the account; or they
@@ -53,16 +45,12 @@ export interface PersonTableSpec<Row> {
    * They are erased in a merge and when someone starts over (`private-rows.ts`), unless `whenMerged` keeps them.
    */
   readonly isPrivate?: true;
-  /** Replaces that erasure for a private row that others still need. Afterward, the account must not be able to read it. */
-  readonly disown?: RowErasure;
   /** For a table in which only some rows are private. Admins get no counts, and only what a section exports. */
   readonly isPartlyPrivate?: true;
 }
 
 /** Whether a table's rows, or their number, would tell an admin something private. */
-export function hasPrivateRows(
-  plan: Pick<PersonTableSpec<unknown>, "isPrivate" | "isPartlyPrivate">,
-): boolean {
+export function hasPrivateRows(plan: PersonRows): boolean {
   return plan.isPrivate === true || plan.isPartlyPrivate === true;
 }
 
@@ -72,9 +60,6 @@ export function hasPrivateRows(
  * the row no longer exists.
  */
 export type RowErasure = (step: never, key: readonly string[], personId: string) => Promise<boolean>;
-
-/** `nobody`: the table has nothing about people. */
-export type PersonTable<Row> = "nobody" | PersonTableSpec<Row>;
 
 /** A stored file in an export. */
 export interface ExportedFile {
@@ -146,7 +131,13 @@ export interface EraseStep<Tables> extends Step<Tables> {
 }
 
 export interface PersonLifeSpec<Tables> {
-  readonly tables: { readonly [Table in keyof Tables]: PersonTable<Tables[Table]> };
+  /** For rows that need more than deleting when the person is erased, by table. */
+  readonly erase?: { readonly [Table in keyof Tables]?: RowErasure };
+  /**
+   * Replaces the erasure of a private row that others still need, in a merge and when someone starts over. Afterward,
+   * the account must not be able to read it.
+   */
+  readonly disown?: { readonly [Table in keyof Tables]?: RowErasure };
   readonly sections?: readonly PersonSection[];
   /**
    * Combines what both accounts have but only one can keep, such as enrollments or submissions. Changes at most 400
@@ -169,7 +160,8 @@ export interface PersonSection {
 
 /** What a slice declares under `person`. */
 export interface PersonLife {
-  readonly tables: Readonly<Record<string, PersonTable<Record<string, unknown>>>>;
+  readonly erase: Readonly<Record<string, RowErasure | undefined>>;
+  readonly disown: Readonly<Record<string, RowErasure | undefined>>;
   readonly sections: readonly PersonSection[];
   readonly merge: (step: never, merge: AccountMerge) => Promise<boolean>;
   readonly mergeConflicts: (db: never, merge: AccountMerge) => Promise<readonly MergeConflict[]>;
@@ -194,12 +186,10 @@ export function personSectionFor<Tables>() {
 /** Declares how a slice takes part in the life of people. */
 export function personLifeFor<Tables>() {
   return (spec: PersonLifeSpec<Tables>): PersonLife => ({
-    tables: spec.tables as PersonLife["tables"],
+    erase: spec.erase ?? {},
+    disown: spec.disown ?? {},
     sections: spec.sections ?? [],
     merge: spec.merge?.bind(spec) ?? (async () => false),
     mergeConflicts: spec.mergeConflicts?.bind(spec) ?? (async () => []),
   });
 }
-
-/** For a slice without tables. */
-export const holdsNobody: PersonLife = personLifeFor<Record<never, never>>()({ tables: {} });

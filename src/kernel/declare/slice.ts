@@ -12,20 +12,9 @@ import type { PersonLife } from "./person-life.ts";
 import type { Room } from "./room.ts";
 import type { SliceSchedule } from "./slice-schedule.ts";
 import type { Subscriber } from "./subscriber.ts";
+import type { DeclaredTables } from "./table.ts";
 import type { ThingKind } from "./things.ts";
 import type { Topic } from "./topic.ts";
-
-export interface TableFacts {
-  /** The columns with personal data, so that exports and erasures are complete. */
-  readonly personal: readonly string[];
-  /** Text columns that are stored encrypted. See `encryptedTexts` in `kernel/encryption/`. */
-  readonly encrypted?: readonly string[];
-  /**
-   * Only for tables that grow with activity: the column that decides a row's shard on Citus. CONTRIBUTING.md has the
-   * rules for their keys and queries.
-   */
-  readonly distributedBy?: string;
-}
 
 export interface Slice {
   /** The folder in `src/slices`, and the first part of its operations' names. */
@@ -47,17 +36,17 @@ export interface Slice {
   readonly staysOpen?: readonly StaysOpen[];
   /** Everything else is refused to teaching assistants who are limited to their sections. */
   readonly withinSections?: readonly WithinSections[];
+  /** Generated from `tables` by `npm run migration`. */
   readonly migrations: readonly Migration[];
-  /** Every table that the migrations create, by name. */
-  readonly tables: Readonly<Record<string, TableFacts>>;
+  readonly tables: DeclaredTables;
   readonly subscribers?: readonly Subscriber[];
   readonly jobs?: readonly Job[];
   readonly schedules?: readonly SliceSchedule[];
   readonly nodeSchedules?: readonly NodeSchedule[];
   /** What belongs to courses: how it's copied, deleted and counted with them. */
   readonly course?: CourseLife | undefined;
-  /** What belongs to people: how it's exported and erased. Without tables: `holdsNobody`. */
-  readonly person: PersonLife;
+  /** What exporting, merging and erasing a person needs beyond what its tables declare. */
+  readonly person?: PersonLife | undefined;
   /** The time zone of a course, or of the school for null. Only one slice has this. */
   readonly timeZone?: (database: Database, courseId: string | null) => Promise<string>;
   /** The names of its things. */

@@ -1,5 +1,6 @@
 /** The one declaration of a table. Its row type and its migrations follow from it. See docs/design/tables.md. */
 import type { Columns, RowOf } from "./column.ts";
+import type { PersonRows } from "./person-life.ts";
 
 /** The columns of an index, in order. `where` and `expression` are SQL that both databases understand. */
 export type Index<Name extends string = string> =
@@ -17,6 +18,8 @@ interface TableSpec<Name extends string> {
   readonly unique?: Readonly<Record<string, Index<Name>>>;
   /** The columns with personal data, so that exports and erasures are complete. */
   readonly personal: readonly Name[];
+  /** Which rows belong to a person, and how they are exported. Without it, no row names anyone. */
+  readonly person?: PersonRows<Name>;
   /** Text columns that are stored encrypted. See `encryptedTexts` in `kernel/encryption/`. */
   readonly encrypted?: readonly Name[];
   /**

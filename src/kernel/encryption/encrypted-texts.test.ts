@@ -4,24 +4,21 @@ import { test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { KeyMissing, keyIdOf, masterKeysFrom } from "#engines/encryption/keys.ts";
 import { keyIdOfText, prefixFor } from "#engines/encryption/texts.ts";
-import { type Migration, type Store, tablesOf } from "#engines/store/port.ts";
+import { type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { text } from "../declare/column.ts";
+import { type RowsOf, table } from "../declare/table.ts";
+import { withoutHistory } from "../schema/difference.ts";
+import { migrationsOf } from "../tables.ts";
 import { countUnconverted, pageMax, textConversions } from "./conversion.ts";
 import { damagedText, encryptedTexts, storeWithTextKeys } from "./encrypted-texts.ts";
-import { activateKey, encryptionMigration } from "./tables.ts";
+import { activateKey } from "./tables.ts";
 
-type Tables = { diaries: { id: string; text: string } };
-const tables = { diaries: { personal: ["text"], encrypted: ["text"] } };
-const diaryTexts = encryptedTexts(tables, "diaries");
-const diaries: Migration = {
-  name: "diaries/0001-diaries",
-  up: (schema) => [
-    schema
-      .createTable("diaries")
-      .addColumn("id", "text", (column) => column.notNull().primaryKey())
-      .addColumn("text", "text", (column) => column.notNull()),
-  ],
+const tables = {
+  diaries: table({ columns: { id: text, text }, key: ["id"], personal: ["text"], encrypted: ["text"] }),
 };
+type Tables = RowsOf<typeof tables>;
+const diaryTexts = encryptedTexts(tables, "diaries");
 const [first, second] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
 
 /** A node whose key file has these keys. */
@@ -48,7 +45,7 @@ function nodeOn(shared: Store, masters: readonly Uint8Array[]) {
 }
 
 eachEngine("encrypted texts", (engine) => {
-  const migrations = [diaries, encryptionMigration];
+  const migrations = migrationsOf([withoutHistory("test", tables)]);
 
   test("old texts are converted, and a rotation that stops halfway is continued", async (t) => {
     const store = await engine.open(t, { clock: new ManualClock(), migrations });
@@ -95,16 +92,4 @@ eachEngine("encrypted texts", (engine) => {
     await node.write("f", text);
     assert.deepEqual(await node.texts(), ["Dear diary", ...Array(4).fill(damagedText), text]);
   });
-
-  if (engine.name === "sqlite")
-    test("nothing is encrypted until every node knows how to decrypt", async (t) => {
-      const store = await engine.open(t, { clock: new ManualClock(), migrations: [diaries] });
-      const node = nodeOn(store, [first]);
-      await node.write("a", "Dear diary");
-      await node.convertPage();
-      assert.deepEqual(await node.stored(), [{ id: "a", text: "Dear diary" }]);
-      await store.migrate(migrations);
-      await node.convertPage();
-      assert.notDeepEqual(await node.stored(), [{ id: "a", text: "Dear diary" }]);
-    });
 });

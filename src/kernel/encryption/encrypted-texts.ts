@@ -8,7 +8,7 @@ import { type Key, KeyMissing, type Keys } from "#engines/encryption/keys.ts";
 import { decryptText, encryptText, keyIdOfText } from "#engines/encryption/texts.ts";
 import type { Database, Store } from "#engines/store/port.ts";
 import { withAccess } from "#engines/store/with-access.ts";
-import type { TableFacts } from "../declare/slice.ts";
+import type { Table } from "../declare/table.ts";
 import { currentKey } from "./current-key.ts";
 import { activations } from "./tables.ts";
 
@@ -25,9 +25,9 @@ export interface EncryptedTexts {
 }
 
 /** Declares the encrypted texts of a table, whose primary key must be `id`. */
-export function encryptedTexts<Table extends string>(
-  tables: Readonly<Record<Table, TableFacts>>,
-  table: Table,
+export function encryptedTexts<Name extends string>(
+  tables: Readonly<Record<Name, Table>>,
+  table: Name,
 ): EncryptedTexts {
   const columns = present(tables[table].encrypted, `${table} has encrypted columns`);
   return {

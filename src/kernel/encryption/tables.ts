@@ -1,39 +1,35 @@
 /** Which master key encrypts new data, and how far older data has been converted. No key is stored here. */
-import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
-import { hasMigration, isPostgres } from "../declare/has-migration.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { integer, text } from "../declare/column.ts";
+import { isPostgres } from "../declare/has-migration.ts";
 import { prepared } from "../declare/prepared.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 
-export interface EncryptionTables {
+export const encryptionTables = {
   /** The master keys that an admin has activated. The latest is the current one. Without a row, it's the first key. */
-  master_keys: { id: string; activated_at: number };
-  /** One row for each table with encrypted texts, and one for shared files, once there was something to convert. A row named `paused` stops encryption on PostgreSQL. */
-  encryption_progress: {
-    name: string;
-    /** The activation that this pass is for. 0 for the first key. */
-    activated_at: number;
-    /** Everything up to this id or hash is under that key. */
-    done_up_to: string;
-    /** When the pass last changed something, or 0. */
-    changed_at: number;
-  };
-}
+  master_keys: table({
+    columns: { id: text, activated_at: integer },
+    key: ["id"],
+    personal: [],
+  }),
 
-/** In a cluster, it only runs when every node knows it. So it also tells when all of them can decrypt. */
-export const encryptionMigration: Migration = {
-  name: "kernel/0021-encryption",
-  up: (schema) => [
-    schema
-      .createTable("master_keys")
-      .addColumn("id", "text", (column) => column.notNull().primaryKey())
-      .addColumn("activated_at", "integer", (column) => column.notNull()),
-    schema
-      .createTable("encryption_progress")
-      .addColumn("name", "text", (column) => column.notNull().primaryKey())
-      .addColumn("activated_at", "integer", (column) => column.notNull())
-      .addColumn("done_up_to", "text", (column) => column.notNull())
-      .addColumn("changed_at", "integer", (column) => column.notNull()),
-  ],
+  /** One row for each table with encrypted texts, and one for shared files, once there was something to convert. A row named `paused` stops encryption on PostgreSQL. */
+  encryption_progress: table({
+    columns: {
+      name: text,
+      /** The activation that this pass is for. 0 for the first key. */
+      activated_at: integer,
+      /** Everything up to this id or hash is under that key. */
+      done_up_to: text,
+      /** When the pass last changed something, or 0. */
+      changed_at: integer,
+    },
+    key: ["name"],
+    personal: [],
+  }),
 };
+
+export type EncryptionTables = RowsOf<typeof encryptionTables>;
 
 export type Activation = EncryptionTables["master_keys"];
 
@@ -43,9 +39,7 @@ const latestFirst = prepared<EncryptionTables>()((db) =>
 
 /** Latest first. Null during the upgrade that brings encryption: until then, nothing may be encrypted. */
 export async function activations(database: Database): Promise<Activation[] | null> {
-  const isWaiting = isPostgres(database)
-    ? await isEncryptionPaused(database)
-    : !(await hasMigration(database, encryptionMigration.name));
+  const isWaiting = isPostgres(database) && (await isEncryptionPaused(database));
   return isWaiting ? null : latestFirst(database, {});
 }
 

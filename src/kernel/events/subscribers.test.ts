@@ -9,7 +9,7 @@ import { eventType } from "../declare/event.ts";
 import type { Services } from "../declare/services.ts";
 import type { ClusterSubscriber, LocalSubscriber, Subscriber } from "../declare/subscriber.ts";
 import { retryMsMax } from "../run/work-loop.ts";
-import { kernelMigrations } from "../tables.ts";
+import { migrationsOf } from "../tables.ts";
 import { appendEvents } from "./event-log.ts";
 import { setSubscriberPosition, subscriberPosition, trimmedMark } from "./event-log-ends.ts";
 import { createSubscribers, type Subscribers, silentEventsMax } from "./subscribers.ts";
@@ -21,7 +21,7 @@ interface Tables {
 const noteMade = eventType<{ text: string }>("note.made");
 
 const migrations: readonly Migration[] = [
-  ...kernelMigrations,
+  ...migrationsOf([]),
   {
     name: "notes/0001-notes",
     up: (schema) => [

@@ -4,46 +4,38 @@
  */
 
 import { dayMs } from "#base/time-units.ts";
-import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { integer, text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 import type { HeldBlobs } from "./held-blobs.ts";
 
 /** How long an unused blob is kept: long enough to undo a removal, or to restore a backup. */
 export const blobGraceMs = 7 * dayMs;
 
-export interface BlobsTable {
-  sha256: string;
-  bytes: number;
-  /** When its last holder was removed. Null while it has one. */
-  released_at: number | null;
-  /** When its deletion started. From then on it can't be used again. */
-  collected_at: number | null;
-}
+export const blobTables = {
+  blobs: table({
+    columns: {
+      sha256: text,
+      bytes: integer,
+      /** When its last holder was removed. Null while it has one. */
+      released_at: integer.orNull,
+      /** When its deletion started. From then on it can't be used again. */
+      collected_at: integer.orNull,
+    },
+    key: ["sha256"],
+    indexes: { blobs_by_release: ["released_at"] },
+    personal: [],
+  }),
 
-export interface BlobTables {
-  blobs: BlobsTable;
-  blob_holders: { sha256: string; holder: string };
-}
+  blob_holders: table({
+    columns: { sha256: text, holder: text },
+    key: ["sha256", "holder"],
+    personal: [],
+  }),
+};
 
-export const blobMigrations: readonly Migration[] = [
-  {
-    name: "kernel/0005-blobs",
-    up: (schema) => [
-      schema
-        .createTable("blobs")
-        .addColumn("sha256", "text", (column) => column.notNull().primaryKey())
-        .addColumn("bytes", "integer", (column) => column.notNull())
-        .addColumn("released_at", "integer")
-        .addColumn("collected_at", "integer"),
-      schema.createIndex("blobs_by_release").on("blobs").column("released_at"),
-      schema
-        .createTable("blob_holders")
-        .addColumn("sha256", "text", (column) => column.notNull())
-        .addColumn("holder", "text", (column) => column.notNull())
-        .addPrimaryKeyConstraint("blob_holders_pk", ["sha256", "holder"]),
-    ],
-  },
-];
+export type BlobTables = RowsOf<typeof blobTables>;
 
 /** The holds that a command can change, in its transaction. */
 export function heldBlobs(database: Database, now: number): HeldBlobs {

@@ -11,14 +11,15 @@ import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { Refusal } from "../declare/errors.ts";
-import { blobGraceMs, blobMigrations, heldBlobs } from "./blob-holds.ts";
+import { migrationsOf } from "../tables.ts";
+import { blobGraceMs, heldBlobs } from "./blob-holds.ts";
 import { collectSchedule, orphanAgeMs, sweepSchedule, usedBlobsOf } from "./collector.ts";
 import { scrubSchedule } from "./scrub.ts";
 
 async function setUp(t: TestContext, engine: TestEngine) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-collect-"));
   const clock = new ManualClock();
-  const store = await engine.open(t, { clock, migrations: blobMigrations });
+  const store = await engine.open(t, { clock, migrations: migrationsOf([]) });
   const blobs = await openLocalBlobStore({ folder, clock, random: seededRandom(1) });
   t.after(async () => {
     await blobs.close();

@@ -9,7 +9,6 @@ import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { FinalFailure } from "../declare/job.ts";
 import { operationFor } from "../declare/operation.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import { signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { BlobTables } from "../files/blob-holds.ts";
@@ -100,7 +99,6 @@ function wordsSlice(meet: (event: string, importId: string) => Promise<unknown>)
     summary: "Words.",
     migrations: [migration],
     tables: {},
-    person: holdsNobody,
     jobs: words.jobs,
     schedules: [words.forget],
     operations: [

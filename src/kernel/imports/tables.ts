@@ -1,36 +1,39 @@
 /** The columns that every importer's two tables have. The tables belong to its slice, which adds its own columns. */
 import { type Kysely, sql } from "kysely";
+import { integer, type RowOf, text } from "../declare/column.ts";
 import type { Step } from "../declare/step.ts";
 import type { FileReference } from "../files/held-blobs.ts";
 
 export const importStates = ["reading", "ready", "failed", "applying", "done", "cancelled"] as const;
 
 /** An uploaded file, and how far its import has come. With a `course_id`, it belongs to that course. */
-export interface ImportColumns {
-  id: string;
-  file_name: string;
-  sha256: string;
-  state: (typeof importStates)[number];
+export const importColumns = {
+  id: text,
+  file_name: text,
+  sha256: text,
+  state: text.as<(typeof importStates)[number]>(),
   /** Why the file couldn't be read, why applying stopped, or why Lyceum canceled the import. */
-  problem: string | null;
+  problem: text.orNull,
   /** A JSON list of the parts of the file that aren't used. */
-  ignored_columns: string;
-  skipped: number;
-  made_by: string;
-  made_at: number;
-  applied_by: string | null;
-  ended_at: number | null;
-}
+  ignored_columns: text,
+  skipped: integer,
+  made_by: text,
+  made_at: integer,
+  applied_by: text.orNull,
+  ended_at: integer.orNull,
+};
+export type ImportColumns = RowOf<typeof importColumns>;
 
 /** A line of the preview, and later of the report: one thing that the import does or leaves alone. */
-export interface ImportLineColumns {
-  import_id: string;
+export const importLineColumns = {
+  import_id: text,
   /** From 0, in the order in which lines are applied. */
-  position: number;
-  outcome: string;
+  position: integer,
+  outcome: text,
   /** Why the line wasn't applied as previewed. */
-  skipped: string | null;
-}
+  skipped: text.orNull,
+};
+export type ImportLineColumns = RowOf<typeof importLineColumns>;
 
 const linesDroppedAtOnce = 200;
 

@@ -20,6 +20,7 @@ const insert = prepared<EventLogTables>()((db, p: Parameter<Values>) =>
     fence: 0,
     created_at: p("now"),
     queue: p("queue"),
+    chunks_saved: 0,
   }),
 );
 

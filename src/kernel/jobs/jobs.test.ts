@@ -12,7 +12,7 @@ import { eventType } from "../declare/event.ts";
 import { type EnqueueOptions, type Job, type JobRun, jobFor, lanes, NotYet } from "../declare/job.ts";
 import type { Services } from "../declare/services.ts";
 import { readEvents } from "../events/event-log.ts";
-import { kernelMigrations } from "../tables.ts";
+import { migrationsOf } from "../tables.ts";
 import { createDispatcher, retryDelayMs } from "./dispatcher.ts";
 import { findJob, type JobEntry, jobPage, requeueJob, withdrawJob } from "./job-admin.ts";
 import { enqueueJob, updateWaitingJob } from "./job-queue.ts";
@@ -28,7 +28,7 @@ type Input = { readonly number: number };
 type Run = (run: JobRun<Tables, Input>) => Promise<{ doubled: number }>;
 
 const migrations: readonly Migration[] = [
-  ...kernelMigrations,
+  ...migrationsOf([]),
   {
     name: "results/0001-results",
     up: (schema) => [

@@ -6,20 +6,13 @@
 import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { largeRowsAtOnce } from "../declare/drop-rows.ts";
-import {
-  type EraseStep,
-  erasedPersonId,
-  hasPrivateRows,
-  type PersonTableSpec,
-  type RowErasure,
-} from "../declare/person-life.ts";
+import { type EraseStep, erasedPersonId, hasPrivateRows, type RowErasure } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Step, Steps } from "../declare/step.ts";
 import {
   deleteRows,
   isRow,
   type Key,
-  plansOf,
   type Read,
   rewriteAuthors,
   rowsNaming,
@@ -27,6 +20,7 @@ import {
   rowWith,
 } from "./person-rows.ts";
 import { type PersonWords, saysOneOf, wordsIn } from "./person-words.ts";
+import { type Plan, plansOf } from "./plans.ts";
 
 /** The result or the preview for a slice. */
 export interface ErasedShare {
@@ -49,7 +43,6 @@ export interface ErasureDependencies {
 }
 
 type AnyRow = Record<string, unknown>;
-type Plan = PersonTableSpec<AnyRow>;
 
 /** The number of rows that a step deletes or changes, to keep transactions small. */
 const rowsPerStep = largeRowsAtOnce;

@@ -14,11 +14,11 @@ import {
   type ExportedPage,
   type ExportSource,
   hasPrivateRows,
-  type PersonTableSpec,
 } from "../declare/person-life.ts";
 import { isPerson } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import { type ArchiveEntry, archiveEntriesMax, textEntry } from "../files/archive.ts";
+import { type Plan, plansOf } from "./plans.ts";
 
 /** The maximum size of all texts in an export, because they are in memory until it's sent. */
 const exportTextBytesMax = 64 * 1024 * 1024;
@@ -29,7 +29,6 @@ const rowsPerFile = 5_000;
 const actionsMax = 10_000;
 
 type AnyRow = Record<string, unknown>;
-type Plan = PersonTableSpec<AnyRow>;
 
 interface Section {
   readonly folder: string;
@@ -146,9 +145,10 @@ function tooLarge(): Refusal {
   );
 }
 
-function sectionsOf({ name: folder, person }: Slice, source: ExportSource<Database>): Section[] {
+function sectionsOf(slice: Slice, source: ExportSource<Database>): Section[] {
+  const folder = slice.name;
   const { db: database, personId } = source;
-  const own = person.sections.map(
+  const own = (slice.person?.sections ?? []).map(
     ({ name, title, page }): Section => ({
       folder,
       name,
@@ -156,10 +156,8 @@ function sectionsOf({ name: folder, person }: Slice, source: ExportSource<Databa
       page: (range) => page(source as ExportSource<never>, range),
     }),
   );
-  const bare = Object.entries(person.tables).flatMap(([table, plan]) =>
-    plan === "nobody" ||
-    typeof plan.shown !== "string" ||
-    (hasPrivateRows(plan) && !isPerson(source.actor, personId))
+  const bare = plansOf(slice).flatMap(([table, plan]) =>
+    typeof plan.shown !== "string" || (hasPrivateRows(plan) && !isPerson(source.actor, personId))
       ? []
       : [
           {

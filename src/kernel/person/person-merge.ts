@@ -6,10 +6,11 @@
 import { type Kysely, sql } from "kysely";
 import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type AccountMerge, hasPrivateRows, type PersonTableSpec } from "../declare/person-life.ts";
+import { type AccountMerge, hasPrivateRows } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Steps } from "../declare/step.ts";
-import { isRow, type Key, plansOf, type Read, rowsNaming } from "./person-rows.ts";
+import { isRow, type Key, type Read, rowsNaming } from "./person-rows.ts";
+import { type Plan, plansOf } from "./plans.ts";
 import { erasePrivateRows, findPrivateRows } from "./private-rows.ts";
 
 /**
@@ -29,7 +30,6 @@ export interface MergeDependencies {
 }
 
 type AnyRow = Record<string, unknown>;
-type Plan = PersonTableSpec<AnyRow>;
 
 /** The number of rows that a step moves, to keep transactions small. */
 const rowsPerStep = 100;
@@ -44,7 +44,9 @@ export async function mergePerson(
 
 async function mergeSlice(dependencies: MergeDependencies, slice: Slice): Promise<MergedShare> {
   const { steps, merge, signal } = dependencies;
-  while (await steps.write((step) => slice.person.merge(step as never, merge))) signal.throwIfAborted();
+  const { person } = slice;
+  while (person !== undefined && (await steps.write((step) => person.merge(step as never, merge))))
+    signal.throwIfAborted();
   for await (const rows of findPrivateRows(steps.read as Read, [slice], merge.from))
     await steps.write((step) => erasePrivateRows(step, [slice], rows));
   const share = { slice: slice.name, moved: 0, ended: 0 };
@@ -118,7 +120,7 @@ async function isThere(
   { table, plan }: Pick<MergeTarget, "table" | "plan">,
   { key, row, changes }: { readonly key: Key; readonly row: AnyRow; readonly changes: AnyRow },
 ): Promise<boolean> {
-  for (const unique of [plan.key, ...(plan.unique ?? [])]) {
+  for (const unique of [plan.key, ...plan.unique]) {
     if (!unique.some((column) => column in changes)) continue;
     const wanted = unique.map((column) => changes[column] ?? row[column]);
     const other = await db
@@ -179,5 +181,5 @@ async function countOf(
 function titleOf({ person }: Slice, { shown }: Plan): string | null {
   if (shown === undefined || typeof shown === "string") return shown ?? null;
   if ("never" in shown) return null;
-  return person.sections.find(({ name }) => name === shown.by)?.title ?? null;
+  return person?.sections.find(({ name }) => name === shown.by)?.title ?? null;
 }

@@ -5,15 +5,13 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type Kysely, sql } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { PersonTableSpec } from "../declare/person-life.ts";
-import type { Slice } from "../declare/slice.ts";
+import type { Plan } from "./plans.ts";
 
 /** The number of rows to check together. */
 const rowsPerLook = 4_000;
 
 type AnyRow = Record<string, unknown>;
 type AnyTables = Record<string, AnyRow>;
-type Plan = PersonTableSpec<AnyRow>;
 /** A row's primary key. */
 export type Key = readonly unknown[];
 
@@ -175,11 +173,4 @@ export async function rewriteAuthors(
     rows += Number(result.numUpdatedRows);
   }
   return rows;
-}
-
-/** The tables of a slice that have rows about people, each with its plan. */
-export function plansOf({ person }: Slice): (readonly [string, Plan])[] {
-  return Object.entries(person.tables).flatMap(([table, plan]) =>
-    plan === "nobody" ? [] : [[table, plan] as const],
-  );
 }

@@ -3,7 +3,7 @@
  * are folded first, because files write names in many ways.
  */
 import { wholeWord } from "#base/whole-words.ts";
-import type { PersonTableSpec } from "../declare/person-life.ts";
+import type { Plan } from "./plans.ts";
 
 export interface PersonWords {
   /** Current addresses, which no one else has. */
@@ -13,7 +13,6 @@ export interface PersonWords {
 }
 
 type AnyRow = Record<string, unknown>;
-type Plan = PersonTableSpec<AnyRow>;
 
 /** Whether a row contains one of `words` in the columns for names. */
 export function saysOneOf(plan: Plan, words: PersonWords): (row: AnyRow) => boolean {

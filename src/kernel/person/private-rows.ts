@@ -5,10 +5,10 @@
 
 import { batchesOf } from "#base/batches.ts";
 import type { Database } from "#engines/store/port.ts";
-import type { PersonTableSpec } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Step } from "../declare/step.ts";
 import { deleteRows, type Read, rowsNaming } from "./person-rows.ts";
+import { type Plan, plansOf } from "./plans.ts";
 
 /** Few, because a row can have a file to release. */
 export const privateRowsPerStep = 50;
@@ -19,8 +19,6 @@ export interface PrivateRows {
   readonly table: string;
   readonly keys: string[][];
 }
-
-type Plan = PersonTableSpec<Record<string, unknown>>;
 
 /** Yields the private rows that end with the account, as many at a time as one step can erase. */
 export async function* findPrivateRows(
@@ -52,12 +50,6 @@ export async function erasePrivateRows(
 
 function privateTables(slices: readonly Slice[]): Map<string, Plan> {
   return new Map(
-    slices
-      .flatMap(({ person }) => Object.entries(person.tables))
-      .flatMap(([table, plan]) =>
-        plan !== "nobody" && plan.isPrivate && (plan.whenMerged ?? "ended") === "ended"
-          ? [[table, plan] as const]
-          : [],
-      ),
+    slices.flatMap(plansOf).filter(([, plan]) => plan.isPrivate && (plan.whenMerged ?? "ended") === "ended"),
   );
 }

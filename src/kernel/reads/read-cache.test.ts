@@ -2,33 +2,28 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";
-import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { integer, text } from "../declare/column.ts";
 import { operationFor } from "../declare/operation.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import { allow, denyForbidden } from "../declare/policy.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 import { digestOf } from "../live/protocol.ts";
 import { createRegistry } from "../run/registry.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { ReadCache } from "./read-cache.ts";
 
-type Tables = { lamps: { id: string; level: number } };
+const tables = { lamps: table({ columns: { id: text, level: integer }, key: ["id"], personal: [] }) };
+type Tables = RowsOf<typeof tables>;
 
-const migration: Migration = {
-  name: "lamps/0001-lamps",
-  up: (schema) => [
-    schema
-      .createTable("lamps")
-      .addColumn("id", "text", (column) => column.notNull().primaryKey())
-      .addColumn("level", "integer"),
-  ],
-};
+const { migrations } = withoutHistory("lamps", tables);
 const lamp = (database: Database, id: string) =>
   tablesOf<Tables>(database).selectFrom("lamps").select("level").where("id", "=", id).executeTakeFirst();
 const [dawn, noon, closing] = [100, 200, 300];
 
 eachEngine("the read cache", (engine) => {
   async function setUp(t: TestContext, { usesClock = false } = {}) {
-    const store = await engine.open(t, { migrations: [migration] });
+    const store = await engine.open(t, { migrations });
     const cache = new ReadCache();
     store.onChange((changes) => cache.changed(changes));
     let runs = 0;
@@ -51,17 +46,14 @@ eachEngine("the read cache", (engine) => {
         return row;
       },
     });
-    const tables = { lamps: { personal: [] } };
     const slice = {
       name: "lamps",
       grpcService: "LampService",
       summary: "Lamps.",
-      person: holdsNobody,
       tables,
     };
     const operation =
-      createRegistry([{ ...slice, migrations: [migration], operations: [getLamp] }]).byName(getLamp.name) ??
-      assert.fail();
+      createRegistry([{ ...slice, migrations, operations: [getLamp] }]).byName(getLamp.name) ?? assert.fail();
     const dependencies = {
       store,
       slices: [],

@@ -4,48 +4,42 @@
  */
 
 import { dayMs, minuteMs } from "#base/time-units.ts";
-import { type Database, isSnapshot, type Migration, tablesOf } from "#engines/store/port.ts";
+import { type Database, isSnapshot, tablesOf } from "#engines/store/port.ts";
+import { integer, text } from "../declare/column.ts";
 import { fenced } from "../declare/fence.ts";
 import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
+import { type RowsOf, table } from "../declare/table.ts";
 
-export interface RoomTables {
-  room_leases: {
-    /** `<room's name>/<id>`. */
-    room_id: string;
-    /** A bus address. Null if the room is free. */
-    owner: string | null;
-    /** Grows with each claim, and is at least the time of the claim, so it also grows after the row was deleted. */
-    fence: number;
-  };
-  room_idempotency_records: {
-    room_id: string;
-    fence: number;
-    seq: number;
-    /** Hashes of the ids of one batch's messages, separated by spaces. */
-    hashes: string;
-    saved_at: number;
-  };
-}
+export const roomTables = {
+  room_leases: table({
+    columns: {
+      /** `<room's name>/<id>`. */
+      room_id: text,
+      /** A bus address. Null if the room is free. */
+      owner: text.orNull,
+      /** Grows with each claim, and is at least the time of the claim, so it also grows after the row was deleted. */
+      fence: integer,
+    },
+    key: ["room_id"],
+    personal: [],
+  }),
 
-export const roomsMigration: Migration = {
-  name: "kernel/0009-rooms",
-  up: (schema) => [
-    schema
-      .createTable("room_leases")
-      .addColumn("room_id", "text", (column) => column.notNull().primaryKey())
-      .addColumn("owner", "text")
-      .addColumn("fence", "integer", (column) => column.notNull()),
-    schema
-      .createTable("room_idempotency_records")
-      .addColumn("room_id", "text", (column) => column.notNull())
-      .addColumn("fence", "integer", (column) => column.notNull())
-      .addColumn("seq", "integer", (column) => column.notNull())
-      .addColumn("hashes", "text", (column) => column.notNull())
-      .addColumn("saved_at", "integer", (column) => column.notNull())
-      .addPrimaryKeyConstraint("room_idempotency_records_key", ["room_id", "fence", "seq"]),
-    schema.createIndex("room_idempotency_records_by_time").on("room_idempotency_records").column("saved_at"),
-  ],
+  room_idempotency_records: table({
+    columns: {
+      room_id: text,
+      fence: integer,
+      seq: integer,
+      /** Hashes of the ids of one batch's messages, separated by spaces. */
+      hashes: text,
+      saved_at: integer,
+    },
+    key: ["room_id", "fence", "seq"],
+    indexes: { room_idempotency_records_by_time: ["saved_at"] },
+    personal: [],
+  }),
 };
+
+export type RoomTables = RowsOf<typeof roomTables>;
 
 /** Clients send a message again for at most half of this time. */
 export const idempotencyRetentionMs = 10 * minuteMs;

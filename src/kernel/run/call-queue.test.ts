@@ -7,7 +7,6 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { operationFor } from "../declare/operation.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import { signedIn } from "../declare/policy.ts";
 import { openTestKernel, tokenOf } from "../testing.ts";
 import { burstMsMax, CallQueue, recoveryMs, storeBacklogMax, waitMsMax } from "./call-queue.ts";
@@ -37,7 +36,7 @@ async function open(t: TestContext) {
   ];
   const slice = { name: "work", grpcService: "WorkService", summary: "Work.", operations };
   const school = await openTestKernel({
-    slices: [{ ...slice, migrations: [], tables: {}, person: holdsNobody }],
+    slices: [{ ...slice, migrations: [], tables: {} }],
     clock,
   });
   t.after(() => school.close());

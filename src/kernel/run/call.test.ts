@@ -7,17 +7,20 @@ import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import type { AuditEntry } from "../audit/audit.ts";
 import { auditPage } from "../audit/audit-search.ts";
+import { text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
 import { eventType } from "../declare/event.ts";
 import { operationFor } from "../declare/operation.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import { allow, denyForbidden, hasRole, personOf, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
+import { type RowsOf, table } from "../declare/table.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { openTestKernel, personToken, type TestKernel, tokenOf } from "../testing.ts";
 
-interface NotesTables {
-  notes: { id: string; owner: string; body: string };
-}
+const tables = {
+  notes: table({ columns: { id: text, owner: text, body: text }, key: ["id"], personal: ["body"] }),
+};
+type NotesTables = RowsOf<typeof tables>;
 const operation = operationFor<NotesTables>();
 const Note = z.object({ noteId: z.string(), body: z.string() });
 const noteWritten = eventType<{ noteId: string }>("note.written");
@@ -26,20 +29,7 @@ const notes: Slice = {
   name: "notes",
   grpcService: "NotesService",
   summary: "Notes, to try the kernel on.",
-  person: holdsNobody,
-  tables: { notes: { personal: ["body"] } },
-  migrations: [
-    {
-      name: "notes/0001-notes",
-      up: (schema) => [
-        schema
-          .createTable("notes")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("owner", "text", (column) => column.notNull())
-          .addColumn("body", "text", (column) => column.notNull()),
-      ],
-    },
-  ],
+  ...withoutHistory("notes", tables),
   operations: [
     operation({
       name: "notes.writeNote",

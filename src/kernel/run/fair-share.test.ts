@@ -6,7 +6,6 @@ import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
 import { currentCaller } from "#engines/caller.ts";
 import { operationFor } from "../declare/operation.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import { signedIn } from "../declare/policy.ts";
 import { openTestKernel, tokenOf } from "../testing.ts";
 import { burstMs, inStoreMax } from "./fair-share.ts";
@@ -47,7 +46,7 @@ async function open(t: TestContext) {
   ];
   const slice = { name: "work", grpcService: "WorkService", summary: "Work.", operations };
   const school = await openTestKernel({
-    slices: [{ ...slice, migrations: [], tables: {}, person: holdsNobody }],
+    slices: [{ ...slice, migrations: [], tables: {} }],
     clock,
   });
   t.after(() => school.close());

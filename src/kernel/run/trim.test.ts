@@ -22,7 +22,7 @@ import { jobPage, withdrawJob } from "../jobs/job-admin.ts";
 import { enqueueJob } from "../jobs/job-queue.ts";
 import { endLease } from "../jobs/leases.ts";
 import { createSchedules } from "../jobs/schedules.ts";
-import { kernelMigrations } from "../tables.ts";
+import { migrationsOf } from "../tables.ts";
 import { endedJobRetentionMs, parkedJobRetentionMs, trimChunkMax, trimSchedule } from "./trim.ts";
 
 const subscriber: Subscriber = { where: "once", name: "notes.take", events: [], take: async () => {} };
@@ -37,7 +37,7 @@ const print = jobFor<object>()({
 
 async function setUp(t: TestContext, engine: TestEngine) {
   const clock = new ManualClock();
-  const store = await engine.open(t, { clock, migrations: kernelMigrations });
+  const store = await engine.open(t, { clock, migrations: migrationsOf([]) });
   const logged: string[] = [];
   const log = (_level: string, line: string) => logged.push(line);
   const schedules = createSchedules({ schedules: [trimSchedule(store, [subscriber], [print])], clock, log });

@@ -5,9 +5,9 @@
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import { withAccess } from "#engines/store/with-access.ts";
 import { hasMigration } from "../declare/has-migration.ts";
-import { holdsNobody } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Subscriber } from "../declare/subscriber.ts";
+import type { Table } from "../declare/table.ts";
 
 export interface WaitingSlices {
   /** What operations and background work get as `slices`. */
@@ -60,14 +60,7 @@ function waiting(
   isReady: () => boolean,
   hasTable: (name: string) => boolean,
 ): Slice {
-  const {
-    contributes = [],
-    things = [],
-    subscribers = [],
-    schedules = [],
-    nodeSchedules = [],
-    person,
-  } = slice;
+  const { contributes = [], things = [], subscribers = [], schedules = [], nodeSchedules = [] } = slice;
   return {
     ...slice,
     get contributes() {
@@ -80,10 +73,17 @@ function waiting(
       return isReady() ? slice.course : undefined;
     },
     get person() {
-      if (!isReady()) return holdsNobody;
-      // An older slice can get a new table too.
-      const existing = Object.entries(person.tables).filter(([name]) => hasTable(name));
-      return { ...person, tables: Object.fromEntries(existing) };
+      return isReady() ? slice.person : undefined;
+    },
+    // An older slice can get a new table too.
+    get tables() {
+      if (Object.keys(slice.tables).every(hasTable)) return slice.tables;
+      return Object.fromEntries(
+        Object.entries(slice.tables).map(([name, table]) => [
+          name,
+          hasTable(name) ? table : untouched(table),
+        ]),
+      );
     },
     subscribers: subscribers.map((each): Subscriber => {
       // Asked only once, so it includes the events of slices that are still waiting.
@@ -95,4 +95,9 @@ function waiting(
     schedules: schedules.map((each) => ({ ...each, run: async (run) => isReady() && each.run(run) })),
     nodeSchedules: nodeSchedules.map((each) => ({ ...each, run: async (run) => isReady() && each.run(run) })),
   };
+}
+
+/** A table that doesn't exist yet is still listed, for the code that reads the list once, when the node starts. */
+function untouched({ person: _, ...table }: Table): Table {
+  return table;
 }

@@ -1,5 +1,4 @@
 /** Everything that belongs to the access slice. */
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
 import { explainAccessWith } from "./explain-access.ts";
@@ -15,6 +14,5 @@ export function accessSlice(things: readonly ThingKind[]) {
     operations: [explainAccessWith(things), listAccessWith(things), explainOperation],
     migrations: [],
     tables: {},
-    person: holdsNobody,
   } as const satisfies Slice;
 }

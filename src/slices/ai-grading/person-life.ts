@@ -16,21 +16,5 @@ const eraseCopy = rowErasureFor<AiGradingTables>()(async (step, [id = ""]) => {
 });
 
 export const aiGradingPerson = personLifeFor<AiGradingTables>()({
-  tables: {
-    ai_grading_tasks: { key: ["id"], authored: ["updated_by"] },
-    ai_grading_copies: {
-      key: ["id"],
-      theirs: ["student_id"],
-      shown: { never: "Copies of work that is exported itself, with proposals that aren't grades." },
-      erase: eraseCopy,
-    },
-    ai_grading_reports: "nobody",
-    ai_grading_decisions: {
-      key: ["id"],
-      theirs: ["student_id"],
-      shown: "Work that was graded with AI",
-      // The grade may not be released.
-      leaveOut: ["proposed", "edition"],
-    },
-  },
+  erase: { ai_grading_copies: eraseCopy },
 });

@@ -9,7 +9,7 @@ import { gradeGroup } from "./decisions/grade-group.ts";
 import { getMistakes } from "./findings/get-mistakes.ts";
 import { getSimilarity } from "./findings/get-similarity.ts";
 import { gradingTrial } from "./grader/model-trial.ts";
-import { proposals } from "./migrations/0001-proposals.ts";
+import { migrations } from "./migrations.ts";
 import { aiGradingNotifications } from "./notifications.ts";
 import { aiGradingPerson } from "./person-life.ts";
 import { cancelStep } from "./steps/cancel-step.ts";
@@ -41,7 +41,7 @@ export const aiGradingSlice = {
     getSimilarity,
     getGradeOrigin,
   ],
-  migrations: [proposals],
+  migrations,
   tables: aiGradingTables,
   jobs: [stepJob],
   schedules: [forgetIdleTasks],

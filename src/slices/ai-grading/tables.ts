@@ -1,91 +1,121 @@
 /** The tables of the ai-grading slice. Grades are not here: they belong to assignments and quizzes. */
+
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { GradeSource, StepName, StepProblem } from "./schema.ts";
 
-/** An assignment or a quiz question that is graded with AI. The version is that of the notes. */
-export interface ProposalTasksTable extends Versioned {
-  id: string;
-  course_id: string;
-  work_id: string;
-  part_id: string;
-  /** For notifications. */
-  title: string;
-  notes: string;
-  reference: string;
-  /** The latest step. Null if there are no copies. */
-  step: StepName | null;
-  started_at: number | null;
-  job_id: string | null;
-  /** Why the latest step ended early. */
-  problem: StepProblem | null;
-  /** JSON: `Sorting`. */
-  sorting: string;
-  /** JSON: the latest trials, newest first. */
-  trials: string;
-}
+export const aiGradingTables = {
+  /** An assignment or a quiz question that is graded with AI. The version is that of the notes. */
+  ai_grading_tasks: table({
+    columns: {
+      id: text,
+      course_id: text,
+      work_id: text,
+      part_id: text,
+      /** For notifications. */
+      title: text,
+      notes: text,
+      reference: text,
+      /** The latest step. Null if there are no copies. */
+      step: text.as<StepName>().orNull,
+      started_at: integer.orNull,
+      job_id: text.orNull,
+      /** Why the latest step ended early. */
+      problem: text.as<StepProblem>().orNull,
+      /** JSON: `Sorting`. */
+      sorting: text,
+      /** JSON: the latest trials, newest first. */
+      trials: text,
+      ...versioned,
+    },
+    key: ["id"],
+    unique: { ai_grading_tasks_by_work: ["course_id", "work_id", "part_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** The text of one edition of an answer as models get it, and the latest proposal for it. */
-export interface ProposalCopiesTable {
-  id: string;
-  course_id: string;
-  task_id: string;
-  answer_id: string;
-  /** For group work, one of the members. */
-  student_id: string;
-  edition: string;
-  /** JSON: what makes it a case for a person before any model has seen it. */
-  concerns: string;
-  /** JSON: `StoredProposal`. */
-  proposal: string | null;
-  /** JSON: the evidence and the reason for each criterion. */
-  reasons: string | null;
-  /** JSON: unreadable pages, hidden text and suspected instructions. */
-  suspected: string;
-  text: string;
-}
+  /** The text of one edition of an answer as models get it, and the latest proposal for it. */
+  ai_grading_copies: table({
+    columns: {
+      id: text,
+      course_id: text,
+      task_id: text,
+      answer_id: text,
+      /** For group work, one of the members. */
+      student_id: text,
+      edition: text,
+      /** JSON: what makes it a case for a person before any model has seen it. */
+      concerns: text,
+      /** JSON: `StoredProposal`. */
+      proposal: text.orNull,
+      /** JSON: the evidence and the reason for each criterion. */
+      reasons: text.orNull,
+      /** JSON: unreadable pages, hidden text and suspected instructions. */
+      suspected: text,
+      text: text,
+    },
+    key: ["id"],
+    unique: { ai_grading_copies_by_task: ["task_id", "answer_id"] },
+    indexes: { ai_grading_copies_by_student: ["student_id"] },
+    personal: ["student_id", "concerns", "proposal", "reasons", "suspected", "text"],
+    person: {
+      theirs: ["student_id"],
+      shown: { never: "Copies of work that is exported itself, with proposals that aren't grades." },
+    },
+  }),
 
-/** The latest recurring mistakes or similar pairs of a task. */
-export interface ProposalReportsTable {
-  id: string;
-  course_id: string;
-  task_id: string;
-  kind: "mistakes" | "similarity";
-  made_at: number;
-  /** JSON, with quotes from many students. */
-  content: string;
-}
+  /** The latest recurring mistakes or similar pairs of a task. */
+  ai_grading_reports: table({
+    columns: {
+      id: text,
+      course_id: text,
+      task_id: text,
+      kind: text.as<"mistakes" | "similarity">(),
+      made_at: integer,
+      /** JSON, with quotes from many students. */
+      content: text,
+    },
+    key: ["id"],
+    unique: { ai_grading_reports_by_task: ["task_id", "kind"] },
+    // A report is deleted with any copy that it was made from.
+    personal: [],
+  }),
 
-/** Where a student's grade came from, if a person didn't start from nothing. */
-export interface ProposalDecisionsTable {
-  id: string;
-  course_id: string;
-  task_id: string;
-  answer_id: string;
-  student_id: string;
-  edition: string;
-  source: GradeSource;
-  model: string | null;
-  /** The `gradeKey` of what was proposed. */
-  proposed: string;
-}
-
-export interface AiGradingTables {
-  ai_grading_tasks: ProposalTasksTable;
-  ai_grading_copies: ProposalCopiesTable;
-  ai_grading_reports: ProposalReportsTable;
-  ai_grading_decisions: ProposalDecisionsTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const aiGradingTables: Readonly<Record<keyof AiGradingTables, TableFacts>> = {
-  ai_grading_tasks: { personal: ["updated_by"] },
-  ai_grading_copies: { personal: ["student_id", "concerns", "proposal", "reasons", "suspected", "text"] },
-  // A report is deleted with any copy that it was made from.
-  ai_grading_reports: { personal: [] },
-  ai_grading_decisions: { personal: ["student_id", "proposed"] },
+  /** Where a student's grade came from, if a person didn't start from nothing. */
+  ai_grading_decisions: table({
+    columns: {
+      id: text,
+      course_id: text,
+      task_id: text,
+      answer_id: text,
+      student_id: text,
+      edition: text,
+      source: text.as<GradeSource>(),
+      model: text.orNull,
+      /** The `gradeKey` of what was proposed. */
+      proposed: text,
+    },
+    key: ["id"],
+    indexes: {
+      ai_grading_decisions_by_task: ["task_id", "answer_id"],
+      ai_grading_decisions_by_course: ["course_id"],
+      ai_grading_decisions_by_student: ["student_id", "answer_id"],
+    },
+    personal: ["student_id", "proposed"],
+    person: {
+      theirs: ["student_id"],
+      shown: "Work that was graded with AI",
+      // The grade may not be released.
+      leaveOut: ["proposed", "edition"],
+    },
+  }),
 };
+
+export type AiGradingTables = RowsOf<typeof aiGradingTables>;
+export type ProposalTasksTable = AiGradingTables["ai_grading_tasks"];
+export type ProposalCopiesTable = AiGradingTables["ai_grading_copies"];
+export type ProposalReportsTable = AiGradingTables["ai_grading_reports"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<AiGradingTables>();

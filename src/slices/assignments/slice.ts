@@ -9,10 +9,6 @@ import { type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
 import { listAnnotations } from "./annotations/list-annotations.ts";
 import { removeAnnotation } from "./annotations/remove-annotation.ts";
 import { saveAnnotation } from "./annotations/save-annotation.ts";
-import { answerRegradeRequest } from "./regrade-requests/answer-regrade-request.ts";
-import { listRegradeRequests } from "./regrade-requests/list-regrade-requests.ts";
-import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
-import { reopenRegradeRequest } from "./regrade-requests/reopen-regrade-request.ts";
 import { assignmentParts } from "./assignment/course-parts.ts";
 import { createAssignment } from "./assignment/create-assignment.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
@@ -54,17 +50,14 @@ import { saveGradingComment } from "./grading/save-grading-comment.ts";
 import { showNames } from "./grading/show-names.ts";
 import { updateGrading } from "./grading/update-grading.ts";
 import { indexedAssignments } from "./indexed.ts";
-import { assignments } from "./migrations/0001-assignments.ts";
-import { settingAndSubmitting } from "./migrations/0002-setting-and-submitting.ts";
-import { grading } from "./migrations/0003-grading.ts";
-import { movedAttempts } from "./migrations/0004-moved-attempts.ts";
-import { waivedLateness } from "./migrations/0005-waived-lateness.ts";
-import { annotations } from "./migrations/0006-annotations.ts";
-import { queuedAttempts } from "./migrations/0007-queued-attempts.ts";
-import { workByStudent } from "./migrations/0008-work-by-student.ts";
+import { migrations } from "./migrations.ts";
 import { assignmentsNotifications } from "./notifications.ts";
 import { assignmentsPerson } from "./personal-data/person-life.ts";
 import { verifyReceipt } from "./receipts/verify-receipt.ts";
+import { answerRegradeRequest } from "./regrade-requests/answer-regrade-request.ts";
+import { listRegradeRequests } from "./regrade-requests/list-regrade-requests.ts";
+import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
+import { reopenRegradeRequest } from "./regrade-requests/reopen-regrade-request.ts";
 import { getGradeRelease } from "./release/get-grade-release.ts";
 import { hideGrades } from "./release/hide-grades.ts";
 import { releaseJob } from "./release/release.ts";
@@ -178,16 +171,7 @@ export const assignmentsSlice = {
       when: ({ row }: { row: AssignmentsTable }) => row.group_set_id === null,
     },
   ],
-  migrations: [
-    assignments,
-    settingAndSubmitting,
-    grading,
-    movedAttempts,
-    waivedLateness,
-    annotations,
-    queuedAttempts,
-    workByStudent,
-  ],
+  migrations,
   withinSections: [
     { reason: "Their own comments, and receipts." },
     {

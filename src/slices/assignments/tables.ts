@@ -1,223 +1,280 @@
 /** The tables of the assignments slice. Points are whole hundredths, so that sums and comparisons are exact. */
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { LatePolicyKind, Resubmission, Withdrawal } from "./assignment/settings-schema.ts";
-import { type GradingTables, gradingTables } from "./grading/grading-tables.ts";
+import { gradingTables } from "./grading/grading-tables.ts";
 
-export interface AssignmentsTable {
-  id: string;
-  course_id: string;
-  title: string;
-  instructions: string;
-  points_max_hundredths: number;
-  /** Before this, students only see that there is an assignment. */
-  available_from: number | null;
-  due_at: number | null;
-  /** The sort key of the list: `due_at`, or a value after all dates if there is none. */
-  due_key: number;
-  /** Nothing is accepted after this. */
-  until_at: number | null;
-  late_policy: LatePolicyKind;
-  late_percent: number;
-  late_floor_percent: number;
-  /** JSON arrays. If both are empty, all file types are accepted. */
-  accepted_kinds: string;
-  accepted_endings: string;
-  file_bytes_max: number;
-  /** Files per attempt, 0 for text only. */
-  files_max: number;
-  accepts_text: 0 | 1;
-  /** Null for unlimited. */
-  attempts_max: number | null;
-  resubmission: Resubmission;
-  withdrawal: Withdrawal;
-  /** Groups of this set submit together. Null if each student submits. */
-  group_set_id: string | null;
-  /** Whether names are hidden from graders. */
-  anonymous: 0 | 1;
-  published: 0 | 1;
-  version: number;
-  created_by: string;
-  created_at: number;
-  updated_by: string;
-  updated_at: number;
-}
+export const assignmentsTables = {
+  assignments: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      instructions: text,
+      points_max_hundredths: integer,
+      due_at: integer.orNull,
+      /** The sort key of the list: `due_at`, or a value after all dates if there is none. */
+      due_key: integer,
+      published: integer.as<0 | 1>(),
+      version: integer,
+      created_by: text,
+      created_at: integer,
+      updated_by: text,
+      updated_at: integer,
+      /** Before this, students only see that there is an assignment. */
+      available_from: integer.orNull,
+      /** Nothing is accepted after this. */
+      until_at: integer.orNull,
+      late_policy: text.as<LatePolicyKind>().withDefault("none"),
+      late_percent: integer.withDefault(0),
+      late_floor_percent: integer.withDefault(0),
+      /** JSON arrays. If both are empty, all file types are accepted. */
+      accepted_kinds: text.withDefault("[]"),
+      accepted_endings: text.withDefault("[]"),
+      file_bytes_max: integer.withDefault(2147483648),
+      /** Files per attempt, 0 for text only. */
+      files_max: integer.withDefault(1),
+      accepts_text: integer.as<0 | 1>().withDefault(0),
+      /** Null for unlimited. */
+      attempts_max: integer.orNull,
+      resubmission: text.as<Resubmission>().withDefault("until_graded"),
+      withdrawal: text.as<Withdrawal>().withDefault("until_graded"),
+      /** Groups of this set submit together. Null if each student submits. */
+      group_set_id: text.orNull,
+      /** Whether names are hidden from graders. */
+      anonymous: integer.as<0 | 1>().withDefault(0),
+    },
+    key: ["id"],
+    indexes: { assignments_by_course: ["course_id", "due_key", "id"] },
+    personal: ["created_by", "updated_by"],
+    person: { authored: ["created_by", "updated_by"] },
+  }),
 
-/** A file in an assignment's description. New versions replace it, and older ones are kept. */
-export interface AssignmentAttachmentsTable {
-  id: string;
-  course_id: string;
-  assignment_id: string;
-  version: number;
-  removed_at: number | null;
-}
+  /** A file in an assignment's description. New versions replace it, and older ones are kept. */
+  assignment_attachments: table({
+    columns: {
+      id: text,
+      course_id: text,
+      assignment_id: text,
+      version: integer,
+      removed_at: integer.orNull,
+    },
+    key: ["id"],
+    indexes: { assignment_attachments_by_assignment: ["assignment_id", "id"] },
+    personal: [],
+  }),
 
-export interface AssignmentAttachmentVersionsTable extends FileColumns {
-  attachment_id: string;
-  version: number;
-  added_by: string;
-  added_at: number;
-}
+  assignment_attachment_versions: table({
+    columns: {
+      attachment_id: text,
+      ...fileColumns,
+      version: integer,
+      added_by: text,
+      added_at: integer,
+    },
+    key: ["attachment_id", "version"],
+    personal: ["added_by"],
+    person: { authored: ["added_by"] },
+  }),
 
-/** Extra time or attempts for one student or group. */
-export interface AssignmentExtensionsTable {
-  id: string;
-  course_id: string;
-  assignment_id: string;
-  /** The student's id, or the group's. */
-  owner_key: string;
-  /** Null if the assignment's own date applies. */
-  due_at: number | null;
-  until_at: number | null;
-  extra_attempts: number;
-  reason: string;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+  /** Extra time or attempts for one student or group. */
+  assignment_extensions: table({
+    columns: {
+      id: text,
+      course_id: text,
+      assignment_id: text,
+      /** The student's id, or the group's. */
+      owner_key: text,
+      /** Null if the assignment's own date applies. */
+      due_at: integer.orNull,
+      until_at: integer.orNull,
+      extra_attempts: integer,
+      reason: text,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["id"],
+    unique: { assignment_extensions_by_owner: ["assignment_id", "owner_key"] },
+    indexes: { assignment_extensions_of_owner: ["owner_key"] },
+    personal: ["owner_key", "reason", "updated_by"],
+    person: { theirs: ["owner_key"], authored: ["updated_by"], shown: "Extensions" },
+  }),
 
-/** What a student or group is about to submit. The row stays, empty, after submitting, so that versions only grow. */
-export interface SubmissionDraftsTable {
-  assignment_id: string;
-  /** The student's id, or the group's. */
-  owner_key: string;
-  course_id: string;
-  text: string;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+  /** What a student or group is about to submit. The row stays, empty, after submitting, so that versions only grow. */
+  submission_drafts: table({
+    columns: {
+      assignment_id: text,
+      /** The student's id, or the group's. */
+      owner_key: text,
+      course_id: text,
+      text: text,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["assignment_id", "owner_key"],
+    personal: ["owner_key", "text", "updated_by"],
+    person: { theirs: ["owner_key"], authored: ["updated_by"], shown: "Drafts of submissions" },
+  }),
 
-export interface SubmissionDraftFilesTable extends FileColumns {
-  id: string;
-  assignment_id: string;
-  owner_key: string;
-  added_by: string;
-  added_at: number;
-}
+  submission_draft_files: table({
+    columns: {
+      id: text,
+      assignment_id: text,
+      owner_key: text,
+      ...fileColumns,
+      added_by: text,
+      added_at: integer,
+    },
+    key: ["id"],
+    indexes: { submission_draft_files_by_draft: ["assignment_id", "owner_key", "id"] },
+    personal: ["owner_key", "file_name", "added_by"],
+    person: { theirs: ["owner_key"], authored: ["added_by"], shown: { by: "draft-files" } },
+  }),
 
-/** One student's or group's work for one assignment: one row for all attempts. */
-export interface SubmissionsTable {
-  id: string;
-  course_id: string;
-  assignment_id: string;
-  /** The owner. For group work, the first to submit among the members who took part in the latest attempt. */
-  student_id: string;
-  group_id: string | null;
-  /** The number of the latest attempt. */
-  attempt: number;
-  /** When the latest attempt was withdrawn, or null. */
-  withdrawn_at: number | null;
-  /** Increases with each attempt, withdrawal and grade. */
-  version: number;
-  /** Who changed it last, and when. */
-  updated_by: string;
-  updated_at: number;
-}
+  /** One student's or group's work for one assignment: one row for all attempts. */
+  submissions: table({
+    columns: {
+      id: text,
+      course_id: text,
+      assignment_id: text,
+      /** The owner. For group work, the first to submit among the members who took part in the latest attempt. */
+      student_id: text,
+      /** The number of the latest attempt. */
+      attempt: integer,
+      /** Increases with each attempt, withdrawal and grade. */
+      version: integer,
+      /** Who changed it last, and when. */
+      updated_by: text,
+      updated_at: integer,
+      group_id: text.orNull,
+      /** When the latest attempt was withdrawn, or null. */
+      withdrawn_at: integer.orNull,
+    },
+    key: ["id"],
+    unique: {
+      submissions_by_one_student: { columns: ["assignment_id", "student_id"], where: "group_id is null" },
+      submissions_by_group: { columns: ["assignment_id", "group_id"], where: "group_id is not null" },
+    },
+    indexes: {
+      submissions_by_assignment: ["assignment_id", "id"],
+      submissions_of_student: ["student_id", "assignment_id"],
+    },
+    personal: ["student_id", "updated_by"],
+    person: { theirs: ["student_id"], authored: ["updated_by"], shown: { by: "submissions" } },
+  }),
 
-/** One attempt. The file columns are for its first file, and the name is empty if there is none. */
-export interface SubmissionAttemptsTable extends FileColumns {
-  submission_id: string;
-  attempt: number;
-  received_at: number;
-  /** Whether it was late by the dates at that time, as the receipt says. */
-  late: 0 | 1;
-  /** Null for attempts older than this column. Then it was the student. */
-  submitted_by: string | null;
-  text_answer: string | null;
-  text_sha256: string | null;
-  /** The receipt as issued, with its signature. Null for attempts older than receipts. */
-  receipt_text: string | null;
-  withdrawn_at: number | null;
-  /** When the student's device says it was queued offline. Only shown, and decides nothing. Missing during an upgrade. */
-  queued_at?: number | null | undefined;
-}
+  /** One attempt. The file columns are for its first file, and the name is empty if there is none. */
+  submission_attempts: table({
+    columns: {
+      submission_id: text,
+      attempt: integer,
+      ...fileColumns,
+      received_at: integer,
+      /** Whether it was late by the dates at that time, as the receipt says. */
+      late: integer.as<0 | 1>(),
+      /** Null for attempts older than this column. Then it was the student. */
+      submitted_by: text.orNull,
+      text_answer: text.orNull,
+      text_sha256: text.orNull,
+      /** The receipt as issued, with its signature. Null for attempts older than receipts. */
+      receipt_text: text.orNull,
+      withdrawn_at: integer.orNull,
+      /** When the student's device says it was queued offline. Only shown, and decides nothing. */
+      queued_at: integer.orNull,
+    },
+    key: ["submission_id", "attempt"],
+    personal: ["file_name", "submitted_by", "text_answer", "receipt_text"],
+    person: { theirs: ["submitted_by"], shown: { by: "submissions" } },
+  }),
 
-/** The second and further files of an attempt. */
-export interface SubmissionFilesTable extends FileColumns {
-  submission_id: string;
-  attempt: number;
-  place: number;
-}
+  /** The second and further files of an attempt. */
+  submission_files: table({
+    columns: { submission_id: text, attempt: integer, place: integer, ...fileColumns },
+    key: ["submission_id", "attempt", "place"],
+    personal: ["file_name"],
+  }),
 
-/** Who was in the group when an attempt came in. It counts for them. */
-export interface SubmissionMembersTable {
-  submission_id: string;
-  attempt: number;
-  student_id: string;
-  assignment_id: string;
-}
+  /** Who was in the group when an attempt came in. It counts for them. */
+  submission_members: table({
+    columns: { submission_id: text, attempt: integer, student_id: text, assignment_id: text },
+    key: ["submission_id", "attempt", "student_id"],
+    indexes: { submission_members_by_student: ["assignment_id", "student_id", "submission_id"] },
+    personal: ["student_id"],
+    person: { theirs: ["student_id"], shown: { by: "submissions" } },
+  }),
 
-/** Where an attempt went that belonged to another submission, as its receipt says. */
-export interface MovedAttemptsTable {
-  submission_id: string;
-  attempt: number;
-  course_id: string;
-  to_submission_id: string;
-  to_attempt: number;
-}
+  /** Where an attempt went that belonged to another submission, as its receipt says. */
+  moved_attempts: table({
+    columns: {
+      submission_id: text,
+      attempt: integer,
+      course_id: text,
+      to_submission_id: text,
+      to_attempt: integer,
+    },
+    key: ["submission_id", "attempt"],
+    indexes: { moved_attempts_by_course: ["course_id"] },
+    personal: [],
+  }),
 
-/** The grade of a submission. The student's id is part of the key, so it can never appear next to another name. */
-export interface GradesTable {
-  submission_id: string;
-  student_id: string;
-  course_id: string;
-  assignment_id: string;
-  attempt: number;
-  /** What counts, after the late deduction. */
-  points_hundredths: number;
-  /** What the grader gave. Null if the two are the same, for grades older than this column. */
-  raw_hundredths: number | null;
-  late_percent: number;
-  /** The student's due date, if there was a late deduction. */
-  late_due_at: number | null;
-  /** Whether the grader waived the late deduction. Null for grades older than this column. */
-  late_waived: 0 | 1 | null;
-  /** JSON: the chosen levels with comments. Null if graded by points. */
-  levels: string | null;
-  rubric_version: number | null;
-  feedback: string;
-  graded_by: string;
-  graded_at: number;
-  released_at: number | null;
-  /** The release that showed it. */
-  release_id: string | null;
-}
-
-export interface AssignmentsTables extends GradingTables {
-  assignments: AssignmentsTable;
-  assignment_attachments: AssignmentAttachmentsTable;
-  assignment_attachment_versions: AssignmentAttachmentVersionsTable;
-  assignment_extensions: AssignmentExtensionsTable;
-  submission_drafts: SubmissionDraftsTable;
-  submission_draft_files: SubmissionDraftFilesTable;
-  submissions: SubmissionsTable;
-  submission_attempts: SubmissionAttemptsTable;
-  submission_files: SubmissionFilesTable;
-  submission_members: SubmissionMembersTable;
-  moved_attempts: MovedAttemptsTable;
-  grades: GradesTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const assignmentsTables: Readonly<Record<keyof AssignmentsTables, TableFacts>> = {
-  assignments: { personal: ["created_by", "updated_by"] },
-  assignment_attachments: { personal: [] },
-  assignment_attachment_versions: { personal: ["added_by"] },
-  assignment_extensions: { personal: ["owner_key", "reason", "updated_by"] },
-  submission_drafts: { personal: ["owner_key", "text", "updated_by"] },
-  submission_draft_files: { personal: ["owner_key", "file_name", "added_by"] },
-  submissions: { personal: ["student_id", "updated_by"] },
-  submission_attempts: { personal: ["file_name", "submitted_by", "text_answer", "receipt_text"] },
-  submission_files: { personal: ["file_name"] },
-  submission_members: { personal: ["student_id"] },
-  moved_attempts: { personal: [] },
-  grades: {
+  /** The grade of a submission. The student's id is part of the key, so it can never appear next to another name. */
+  grades: table({
+    columns: {
+      submission_id: text,
+      student_id: text,
+      course_id: text,
+      assignment_id: text,
+      attempt: integer,
+      /** What counts, after the late deduction. */
+      points_hundredths: integer,
+      feedback: text,
+      graded_by: text,
+      graded_at: integer,
+      released_at: integer.orNull,
+      /** What the grader gave. Null if the two are the same, for grades older than this column. */
+      raw_hundredths: integer.orNull,
+      late_percent: integer.withDefault(0),
+      /** The student's due date, if there was a late deduction. */
+      late_due_at: integer.orNull,
+      /** JSON: the chosen levels with comments. Null if graded by points. */
+      levels: text.orNull,
+      rubric_version: integer.orNull,
+      /** The release that showed it. */
+      release_id: text.orNull,
+      /** Whether the grader waived the late deduction. Null for grades older than this column. */
+      late_waived: integer.as<0 | 1>().orNull,
+    },
+    key: ["submission_id", "student_id"],
+    indexes: {
+      grades_by_course: ["course_id", "submission_id"],
+      grades_by_student: ["course_id", "student_id", "submission_id"],
+      grades_by_assignment: ["assignment_id", "submission_id"],
+      grades_by_release: ["release_id", "submission_id", "student_id"],
+    },
     personal: ["student_id", "points_hundredths", "raw_hundredths", "levels", "feedback", "graded_by"],
-  },
+    person: { theirs: ["student_id"], authored: ["graded_by"], shown: { by: "grades" } },
+  }),
+
   ...gradingTables,
 };
+
+export type AssignmentsTables = RowsOf<typeof assignmentsTables>;
+export type AssignmentsTable = AssignmentsTables["assignments"];
+export type AssignmentAttachmentsTable = AssignmentsTables["assignment_attachments"];
+export type AssignmentAttachmentVersionsTable = AssignmentsTables["assignment_attachment_versions"];
+export type AssignmentExtensionsTable = AssignmentsTables["assignment_extensions"];
+export type SubmissionDraftsTable = AssignmentsTables["submission_drafts"];
+export type SubmissionDraftFilesTable = AssignmentsTables["submission_draft_files"];
+export type SubmissionsTable = AssignmentsTables["submissions"];
+export type SubmissionAttemptsTable = AssignmentsTables["submission_attempts"];
+export type SubmissionFilesTable = AssignmentsTables["submission_files"];
+export type SubmissionMembersTable = AssignmentsTables["submission_members"];
+export type GradesTable = AssignmentsTables["grades"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<AssignmentsTables>();

@@ -5,9 +5,8 @@ import { calendarLife } from "./course-life.ts";
 import { createEvent } from "./create-event.ts";
 import { getCalendar } from "./get-calendar.ts";
 import { getFeed } from "./get-feed.ts";
-import { calendar } from "./migrations/0001-calendar.ts";
+import { migrations } from "./migrations.ts";
 import { openFeed } from "./open-feed.ts";
-import { calendarPerson } from "./person-life.ts";
 import { readFeed } from "./read-feed.ts";
 import { removeEvent } from "./remove-event.ts";
 import { calendarTables } from "./tables.ts";
@@ -25,10 +24,9 @@ export const calendarSlice = {
       only: [getCalendar, getFeed, openFeed, closeFeed, readFeed],
     },
   ],
-  migrations: [calendar],
+  migrations,
   withinSections: [{ reason: "Dates.", only: "all" }],
   tables: calendarTables,
   things: calendarThings,
   course: calendarLife,
-  person: calendarPerson,
 } as const satisfies Slice;

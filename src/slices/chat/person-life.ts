@@ -94,57 +94,5 @@ const eraseFile = erasure(async (step, [id = ""]) => {
 
 export const chatPerson = personLifeFor<ChatTables>()({
   sections: [writtenMessages, sentFiles],
-  tables: {
-    chat_rooms: "nobody",
-    chat_counters: "nobody",
-    chat_settings: "nobody",
-    chat_messages: {
-      key: ["id"],
-      theirs: ["author_id"],
-      isPartlyPrivate: true,
-      shown: { by: writtenMessages.name },
-      erase: eraseMessage,
-    },
-    chat_files: {
-      key: ["id"],
-      theirs: ["added_by"],
-      isPartlyPrivate: true,
-      shown: { by: sentFiles.name },
-      erase: eraseFile,
-    },
-    chat_reactions: {
-      key: ["course_id", "message_id", "person_id", "reaction"],
-      theirs: ["person_id"],
-      isPartlyPrivate: true,
-      shown: "Reactions to chat messages",
-    },
-    chat_members: {
-      key: ["course_id", "room_id", "person_id"],
-      theirs: ["person_id"],
-      isPartlyPrivate: true,
-      shown: "Chat rooms read or muted",
-      leaveOut: ["room_id"],
-    },
-    chat_muted_students: {
-      key: ["course_id", "person_id"],
-      theirs: ["person_id"],
-      authored: ["muted_by"],
-      shown: "Muted in the chat of a course",
-    },
-    // A block only belongs to the person who set it, so that no other export reveals it.
-    chat_blocks: {
-      key: ["id"],
-      theirs: ["person_id"],
-      authored: ["blocked_id"],
-      shown: "Blocked people",
-      isPrivate: true,
-    },
-    // An admin could merge an account into their own. So its direct conversations stay with the other person only.
-    chat_direct_members: {
-      key: ["room_id", "person_id"],
-      theirs: ["person_id"],
-      shown: "Direct conversations",
-      isPrivate: true,
-    },
-  },
+  erase: { chat_messages: eraseMessage, chat_files: eraseFile },
 });

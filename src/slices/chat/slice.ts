@@ -18,8 +18,7 @@ import { postMessage } from "./messages/post-message.ts";
 import { messageRetention } from "./messages/retention.ts";
 import { setReaction } from "./messages/set-reaction.ts";
 import { roomTopic } from "./messages/topic.ts";
-import { chat } from "./migrations/0001-chat.ts";
-import { mutesAndBlocks } from "./migrations/0002-mutes-and-blocks.ts";
+import { migrations } from "./migrations.ts";
 import { chatPerson } from "./person-life.ts";
 import { blockPerson } from "./rooms/block-person.ts";
 import { getChatSettings, updateChatSettings } from "./rooms/chat-settings.ts";
@@ -71,7 +70,7 @@ export const chatSlice = {
   rooms: [presenceRoom],
   jobs: [answerInRoom, dropRoomJob],
   schedules: [dropUnsentFiles],
-  migrations: [chat, mutesAndBlocks],
+  migrations,
   withinSections: [{ reason: "Chat is for the whole course.", only: "all" }],
   tables: chatTables,
   things: [roomThing],

@@ -6,9 +6,7 @@ import { createJoinToken } from "./create-join-token.ts";
 import { getCluster } from "./get-cluster.ts";
 import { getLeader } from "./get-leader.ts";
 import { keepAuthority } from "./keep-authority.ts";
-import { cluster0001 } from "./migrations/0001-cluster.ts";
-import { cluster0002 } from "./migrations/0002-nodes.ts";
-import { clusterPerson } from "./person-life.ts";
+import { migrations } from "./migrations.ts";
 import { readProbe } from "./read-probe.ts";
 import { removeNode } from "./remove-node.ts";
 import { clusterTables } from "./tables.ts";
@@ -32,8 +30,7 @@ export const clusterSlice = {
     keepAuthority,
   ],
   staysOpen: [{ reason: "Finding a node that works, so that an exam outlasts a failure." }],
-  migrations: [cluster0001, cluster0002],
+  migrations,
   withinSections: [{ reason: "Finding a node." }],
   tables: clusterTables,
-  person: clusterPerson,
 } as const satisfies Slice;

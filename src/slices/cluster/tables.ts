@@ -1,63 +1,71 @@
 /** The tables of the cluster slice. They don't include the members of a Raft group, which are in the log itself. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
-/** Small values to write and read, to check what the store guarantees. */
-export interface ClusterProbesTable {
-  key: string;
-  value: string;
-  /** 1 for the key's first value. Increases with each new one. */
-  version: number;
-  written_at: number;
-}
+export const clusterTables = {
+  /** The last heartbeat of each node on PostgreSQL. Empty on other engines. */
+  cluster_nodes: table({
+    columns: {
+      name: text,
+      /** A `NodeReport` as JSON. */
+      report: text,
+      /** By the database's clock. */
+      seen_at: integer,
+    },
+    key: ["name"],
+    personal: [],
+  }),
 
-/** One-time permissions to join. The tokens themselves aren't stored. */
-export interface ClusterJoinTokensTable {
-  id: string;
-  /** SHA-256 of the token's secret. */
-  secret_hash: string;
-  created_at: number;
-  expires_at: number;
-  /** The key that used it. From then on it only works for that key, so that an interrupted join can be repeated. */
-  used_by: string | null;
-  used_at: number | null;
-  /** The node that joined with it, and what it said about itself. */
-  node_id: string | null;
-  node_label: string | null;
-  peer_at: string | null;
-  http_url: string | null;
-  grpc_at: string | null;
-}
+  /** Small values to write and read, to check what the store guarantees. */
+  cluster_probes: table({
+    columns: {
+      key: text,
+      value: text,
+      /** 1 for the key's first value. Increases with each new one. */
+      version: integer,
+      written_at: integer,
+    },
+    key: ["key"],
+    indexes: { cluster_probes_by_time: ["written_at"] },
+    personal: [],
+  }),
 
-/** The key of the cluster's own authority, sealed with the master key. */
-export interface ClusterAuthorityTable {
-  id: number;
-  sealed: string;
-}
+  /** One-time permissions to join. The tokens themselves aren't stored. */
+  cluster_join_tokens: table({
+    columns: {
+      id: text,
+      /** SHA-256 of the token's secret. */
+      secret_hash: text,
+      created_at: integer,
+      expires_at: integer,
+      /** The key that used it. From then on it only works for that key, so that an interrupted join can be repeated. */
+      used_by: text.orNull,
+      used_at: integer.orNull,
+      /** The node that joined with it, and what it said about itself. */
+      node_id: text.orNull,
+      node_label: text.orNull,
+      peer_at: text.orNull,
+      http_url: text.orNull,
+      grpc_at: text.orNull,
+    },
+    key: ["id"],
+    unique: { cluster_join_tokens_by_secret: ["secret_hash"], cluster_join_tokens_by_node: ["node_id"] },
+    personal: [],
+  }),
 
-/** The last heartbeat of each node on PostgreSQL. Empty on other engines. */
-export interface ClusterNodesTable {
-  name: string;
-  /** A `NodeReport` as JSON. */
-  report: string;
-  /** By the database's clock. */
-  seen_at: number;
-}
-
-export interface ClusterTables {
-  cluster_nodes: ClusterNodesTable;
-  cluster_probes: ClusterProbesTable;
-  cluster_join_tokens: ClusterJoinTokensTable;
-  cluster_authority: ClusterAuthorityTable;
-}
-
-/** All tables. None of them contains personal data. */
-export const clusterTables: Readonly<Record<keyof ClusterTables, TableFacts>> = {
-  cluster_nodes: { personal: [] },
-  cluster_probes: { personal: [] },
-  cluster_join_tokens: { personal: [] },
-  cluster_authority: { personal: [] },
+  /** The key of the cluster's own authority, sealed with the master key. */
+  cluster_authority: table({
+    columns: { id: integer, sealed: text },
+    key: ["id"],
+    personal: [],
+  }),
 };
+
+export type ClusterTables = RowsOf<typeof clusterTables>;
+export type ClusterProbesTable = ClusterTables["cluster_probes"];
+export type ClusterJoinTokensTable = ClusterTables["cluster_join_tokens"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ClusterTables>();

@@ -21,49 +21,8 @@ const disclosuresSection = personSectionFor<ConsentTables>()({
   },
 });
 
-const disclosureColumns = {
-  key: ["person_id", "id"],
-  theirs: ["person_id"],
-  authored: ["recipient_id", "recorded_by"],
-} as const;
-
 export const consentPerson = personLifeFor<ConsentTables>()({
   sections: [disclosuresSection],
-  tables: {
-    consent_defaults: "nobody",
-    retention_periods: "nobody",
-    consent_choices: {
-      key: ["person_id", "purpose"],
-      theirs: ["person_id"],
-      shown: "Consent",
-      whenMerged: "ended",
-    },
-    consent_history: {
-      key: ["id"],
-      theirs: ["person_id"],
-      authored: ["chosen_by"],
-      shown: "History of consent",
-    },
-    minors: { key: ["person_id"], theirs: ["person_id"], shown: "Coming of age" },
-    guardians: {
-      key: ["student_id", "guardian_id"],
-      theirs: ["student_id", "guardian_id"],
-      shown: { never: "It only has the ids of two people. The export of observers has their names." },
-    },
-    disclosures: { ...disclosureColumns, shown: { by: disclosuresSection.name } },
-    private_disclosures: {
-      ...disclosureColumns,
-      shown: "Who received your questions to the tutor",
-      leaveOut: ["id", "records", "reason", "basis", "retracted_at"],
-      isPrivate: true,
-    },
-    corrections: {
-      key: ["id"],
-      theirs: ["person_id"],
-      authored: ["requested_by", "answered_by"],
-      shown: "Requests to correct a record",
-    },
-  },
   /** Refusals carry over to the kept account. Consent doesn't, because an admin's merge must not give it. */
   async merge(step, { from, into, by }) {
     const { tx } = step;

@@ -18,7 +18,7 @@ import { comeOfAge } from "./guardians/come-of-age.ts";
 import { guardianIdsOf } from "./guardians/guardians.ts";
 import { listMinorsInCare } from "./guardians/list-minors-in-care.ts";
 import { setGuardians } from "./guardians/set-guardians.ts";
-import { consent } from "./migrations/0001-consent.ts";
+import { migrations } from "./migrations.ts";
 import { consentPerson } from "./person-life.ts";
 import { applyRetention } from "./retention/apply-retention.ts";
 import { archivedCourseRetention, disclosureRetention } from "./retention/own-rules.ts";
@@ -53,7 +53,7 @@ export const consentSlice = {
     setRetention,
   ],
   staysOpen: [{ reason: "Privacy choices and requests, which are a right at any time." }],
-  migrations: [consent],
+  migrations,
   withinSections: [
     { reason: "Their own privacy choices." },
     { reason: "The input names the student.", only: [recordDisclosure] },

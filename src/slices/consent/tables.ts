@@ -1,129 +1,163 @@
 /** The tables of the consent slice. Days are written `2026-10-21`, in the school's time zone. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
+import { integer, type RowOf, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { consent } from "./migrations/0001-consent.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ChoiceSource, CorrectionState, DisclosureKind, LegalBasis, PurposeName } from "./schema.ts";
 
-/** The latest choice for a person and a purpose. Only `choices/decide.ts` says what it means. */
-export interface ConsentChoicesTable {
-  person_id: string;
-  purpose: PurposeName;
-  is_given: number;
-  source: ChoiceSource;
-  chosen_at: number;
-}
-
-/** Every choice that was ever made. Rows are never changed. */
-export interface ConsentHistoryTable extends ConsentChoicesTable {
-  id: string;
-  chosen_by: string;
-  /** Which form an admin recorded it from. Otherwise empty. */
-  note: string;
-}
-
-/** What applies to adults who haven't chosen, where the school has changed that. */
-export interface ConsentDefaultsTable {
-  purpose: PurposeName;
-  is_given: number;
-}
-
-/** A student for whom guardians decide. The row is deleted when they come of age. */
-export interface MinorsTable {
-  person_id: string;
-  adult_on: string;
-}
-
-export interface GuardiansTable {
-  student_id: string;
-  guardian_id: string;
-}
+const consentChoiceColumns = {
+  person_id: text,
+  purpose: text.as<PurposeName>(),
+  is_given: integer,
+  source: text.as<ChoiceSource>(),
+  chosen_at: integer,
+};
 
 /** Records of a person that someone received, on one day or over several. */
-export interface DisclosuresTable {
-  person_id: string;
+const disclosureColumns = {
+  person_id: text,
   /** The same for repeats, so that they share a row (`disclosures/log.ts`). */
-  id: string;
-  kind: DisclosureKind;
+  id: text,
+  kind: text.as<DisclosureKind>(),
   /** A host, a tool or an organization. Empty if `recipient_id` names a person. */
-  recipient: string;
-  recipient_id: string | null;
-  first_day: string;
-  last_day: string;
+  recipient: text,
+  recipient_id: text.orNull,
+  first_day: text,
+  last_day: text,
   /** These are only set for entries that staff record by hand. */
-  records: string | null;
-  reason: string | null;
-  basis: LegalBasis | null;
-  recorded_by: string | null;
-  retracted_at: number | null;
-}
+  records: text.orNull,
+  reason: text.orNull,
+  basis: text.as<LegalBasis>().orNull,
+  recorded_by: text.orNull,
+  retracted_at: integer.orNull,
+};
+export type DisclosuresTable = RowOf<typeof disclosureColumns>;
 
-/** A request to correct a record, with the school's latest answer. */
-export interface CorrectionsTable {
-  id: string;
-  person_id: string;
-  /** The person or their guardian. */
-  requested_by: string;
-  requested_at: number;
-  record: string;
-  reason: string;
-  state: CorrectionState;
-  /** When the state last changed. */
-  changed_at: number;
-  answer: string | null;
-  answered_by: string | null;
-  /** The person's comment on a record that the school won't change. */
-  statement: string | null;
-}
+export const consentTables = {
+  /** The latest choice for a person and a purpose. Only `choices/decide.ts` says what it means. */
+  consent_choices: table({
+    columns: consentChoiceColumns,
+    key: ["person_id", "purpose"],
+    personal: ["person_id", "is_given"],
+    person: { theirs: ["person_id"], shown: "Consent", whenMerged: "ended" },
+  }),
 
-/** How long a kind of record is kept, where the school has changed that. Null days mean no limit. */
-export interface RetentionPeriodsTable {
-  kind: string;
-  days: number | null;
-  starts_at: number;
-  /** Applies until `starts_at`. */
-  previous_days: number | null;
-}
+  /** Every choice that was ever made. Rows are never changed. */
+  consent_history: table({
+    columns: {
+      ...consentChoiceColumns,
+      id: text,
+      chosen_by: text,
+      /** Which form an admin recorded it from. Otherwise empty. */
+      note: text,
+    },
+    key: ["id"],
+    indexes: { consent_history_by_person: ["person_id", "id"] },
+    personal: ["person_id", "is_given", "chosen_by", "note"],
+    person: { theirs: ["person_id"], authored: ["chosen_by"], shown: "History of consent" },
+  }),
 
-export interface ConsentTables {
-  consent_choices: ConsentChoicesTable;
-  consent_history: ConsentHistoryTable;
-  consent_defaults: ConsentDefaultsTable;
-  minors: MinorsTable;
-  guardians: GuardiansTable;
-  disclosures: DisclosuresTable;
+  /** What applies to adults who haven't chosen, where the school has changed that. */
+  consent_defaults: table({
+    columns: { purpose: text.as<PurposeName>(), is_given: integer },
+    key: ["purpose"],
+    personal: [],
+  }),
+
+  /** A student for whom guardians decide. The row is deleted when they come of age. */
+  minors: table({
+    columns: { person_id: text, adult_on: text },
+    key: ["person_id"],
+    personal: ["person_id", "adult_on"],
+    person: { theirs: ["person_id"], shown: "Coming of age" },
+  }),
+
+  guardians: table({
+    columns: { student_id: text, guardian_id: text },
+    key: ["student_id", "guardian_id"],
+    indexes: { guardians_by_guardian: ["guardian_id"] },
+    personal: ["student_id", "guardian_id"],
+    person: {
+      theirs: ["student_id", "guardian_id"],
+      shown: { never: "It only has the ids of two people. The export of observers has their names." },
+    },
+  }),
+
+  disclosures: table({
+    columns: disclosureColumns,
+    key: ["person_id", "id"],
+    indexes: { disclosures_by_day: ["last_day"] },
+    distributedBy: "person_id",
+    personal: ["person_id", "recipient", "recipient_id", "records", "reason", "recorded_by"],
+    person: {
+      theirs: ["person_id"],
+      authored: ["recipient_id", "recorded_by"],
+      shown: { by: "disclosures" },
+    },
+  }),
+
   /** Those that would reveal that someone asked the tutor. Only the person can read them. */
-  private_disclosures: DisclosuresTable;
-  corrections: CorrectionsTable;
-  retention_periods: RetentionPeriodsTable;
-}
+  private_disclosures: table({
+    columns: disclosureColumns,
+    key: ["person_id", "id"],
+    indexes: { private_disclosures_by_day: ["last_day"] },
+    distributedBy: "person_id",
+    personal: ["person_id", "recipient", "recipient_id", "records", "reason", "recorded_by"],
+    person: {
+      theirs: ["person_id"],
+      authored: ["recipient_id", "recorded_by"],
+      shown: "Who received your questions to the tutor",
+      leaveOut: ["id", "records", "reason", "basis", "retracted_at"],
+      isPrivate: true,
+    },
+  }),
 
-const disclosureFacts = {
-  personal: ["person_id", "recipient", "recipient_id", "records", "reason", "recorded_by"],
-  distributedBy: "person_id",
-};
-
-/** All tables, with the columns that contain personal data. */
-export const consentTables: Readonly<Record<keyof ConsentTables, TableFacts>> = {
-  consent_choices: { personal: ["person_id", "is_given"] },
-  consent_history: { personal: ["person_id", "is_given", "chosen_by", "note"] },
-  consent_defaults: { personal: [] },
-  minors: { personal: ["person_id", "adult_on"] },
-  guardians: { personal: ["student_id", "guardian_id"] },
-  disclosures: disclosureFacts,
-  private_disclosures: disclosureFacts,
-  corrections: {
+  /** A request to correct a record, with the school's latest answer. */
+  corrections: table({
+    columns: {
+      id: text,
+      person_id: text,
+      /** The person or their guardian. */
+      requested_by: text,
+      requested_at: integer,
+      record: text,
+      reason: text,
+      state: text.as<CorrectionState>(),
+      /** When the state last changed. */
+      changed_at: integer,
+      answer: text.orNull,
+      answered_by: text.orNull,
+      /** The person's comment on a record that the school won't change. */
+      statement: text.orNull,
+    },
+    key: ["id"],
+    indexes: { corrections_by_person: ["person_id", "id"], corrections_by_state: ["state", "id"] },
     personal: ["person_id", "requested_by", "record", "reason", "answer", "answered_by", "statement"],
-  },
-  retention_periods: { personal: [] },
+    person: {
+      theirs: ["person_id"],
+      authored: ["requested_by", "answered_by"],
+      shown: "Requests to correct a record",
+    },
+  }),
+
+  /** How long a kind of record is kept, where the school has changed that. Null days mean no limit. */
+  retention_periods: table({
+    columns: {
+      kind: text,
+      days: integer.orNull,
+      starts_at: integer,
+      /** Applies until `starts_at`. */
+      previous_days: integer.orNull,
+    },
+    key: ["kind"],
+    personal: [],
+  }),
 };
 
-/** False during an upgrade, until every voter has this version. */
-export function hasConsentTables(database: Database): Promise<boolean> {
-  return hasMigration(database, consent.name);
-}
+export type ConsentTables = RowsOf<typeof consentTables>;
+export type MinorsTable = ConsentTables["minors"];
+export type CorrectionsTable = ConsentTables["corrections"];
 
 /** For functions that other slices call with their own transaction or snapshot. */
 export const consentTablesOf = (database: Database) => tablesOf<ConsentTables>(database);

@@ -1,7 +1,6 @@
 /** Everything that belongs to the course-import slice. */
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
-import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { exportCourse } from "./exports/export-course.ts";
 import { applyCourseImport } from "./imports/apply-course-import.ts";
@@ -13,7 +12,7 @@ import { listCourseImports } from "./imports/list-course-imports.ts";
 import { undoCourseImport } from "./imports/undo-course-import.ts";
 import { undoJob } from "./imports/undo-job.ts";
 import { uploadCourseImport } from "./imports/upload-course-import.ts";
-import { imports } from "./migrations/0001-imports.ts";
+import { migrations } from "./migrations.ts";
 import { type CourseImportTables, courseImportTables } from "./tables.ts";
 
 export const courseImportSlice = {
@@ -30,7 +29,7 @@ export const courseImportSlice = {
     undoCourseImport,
     exportCourse,
   ],
-  migrations: [imports],
+  migrations,
   withinSections: [{ reason: "Content, without work from students.", only: "all" }],
   tables: courseImportTables,
   jobs: [...courseImporter.jobs, undoJob],
@@ -38,12 +37,5 @@ export const courseImportSlice = {
   course: courseLifeFor<CourseImportTables>()({
     purge: async (step, courseId) =>
       (await courseImporter.purge(step, courseId)) || dropRowsOfCourse(step.tx, ["imported_items"], courseId),
-  }),
-  person: personLifeFor<CourseImportTables>()({
-    tables: {
-      course_imports: { key: ["id"], authored: ["made_by", "applied_by", "undone_by"] },
-      course_import_lines: "nobody",
-      imported_items: "nobody",
-    },
   }),
 } as const satisfies Slice;

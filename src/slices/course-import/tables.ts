@@ -1,72 +1,84 @@
 /** The tables of the course-import slice. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { ContentKind, CourseFormat, Fidelity, LineStatus, UndoState } from "./schema.ts";
 
-/** A package for a course. */
-export interface CourseImportsTable extends ImportColumns {
-  course_id: string;
-  /** Null until the package is read. */
-  format: CourseFormat | null;
-  title: string;
-  total: number;
-  exact: number;
-  degraded: number;
-  refused: number;
-  present: number;
-  /** JSON: how many of each kind are new. */
-  kinds: string;
-  /** The course's `importHistory` when the package was uploaded. */
-  history: number;
-  as_drafts: number;
-  without_dates: number;
-  /** The position of the last line that was applied. */
-  applied_to: number;
-  added: number;
-  undo_state: UndoState | null;
-  undone_by: string | null;
-  kept: number;
-}
+export const courseImportTables = {
+  /** A package for a course. */
+  course_imports: table({
+    columns: {
+      ...importColumns,
+      course_id: text,
+      /** Null until the package is read. */
+      format: text.as<CourseFormat>().orNull,
+      title: text,
+      total: integer,
+      exact: integer,
+      degraded: integer,
+      refused: integer,
+      present: integer,
+      /** JSON: how many of each kind are new. */
+      kinds: text,
+      /** The course's `importHistory` when the package was uploaded. */
+      history: integer,
+      as_drafts: integer,
+      without_dates: integer,
+      /** The position of the last line that was applied. */
+      applied_to: integer,
+      added: integer,
+      undo_state: text.as<UndoState>().orNull,
+      undone_by: text.orNull,
+      kept: integer,
+    },
+    key: ["id"],
+    indexes: { course_imports_by_course: ["course_id", "id"] },
+    personal: ["made_by", "applied_by", "undone_by"],
+    person: { authored: ["made_by", "applied_by", "undone_by"] },
+  }),
 
-/** One item of the package. */
-export interface CourseImportLinesTable extends ImportLineColumns {
-  outcome: Fidelity;
-  status: LineStatus;
-  kind: ContentKind;
-  title: string;
-  place: string;
-  /** Sentences as JSON. */
-  notes: string;
-  /** The id that it gets, or has already. */
-  item_id: string;
-  /** A `PlannedItem` as JSON. Null if there is nothing to add, and once it's added. */
-  plan: string | null;
-}
+  /** One item of the package. */
+  course_import_lines: table({
+    columns: {
+      ...importLineColumns,
+      outcome: text.as<Fidelity>(),
+      status: text.as<LineStatus>(),
+      kind: text.as<ContentKind>(),
+      title: text,
+      place: text,
+      /** Sentences as JSON. */
+      notes: text,
+      /** The id that it gets, or has already. */
+      item_id: text,
+      /** A `PlannedItem` as JSON. Null if there is nothing to add, and once it's added. */
+      plan: text.orNull,
+    },
+    key: ["import_id", "position"],
+    personal: [],
+  }),
 
-/** Remembers where something came from, for as long as the course exists. */
-export interface ImportedItemsTable {
-  /** The course's id and the item's key, with a colon between them. */
-  id: string;
-  course_id: string;
-  item_id: string;
-  /** A hash of what was imported, to tell whether the original has changed since. */
-  fingerprint: string;
-}
-
-export interface CourseImportTables {
-  course_imports: CourseImportsTable;
-  course_import_lines: CourseImportLinesTable;
-  imported_items: ImportedItemsTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const courseImportTables: Readonly<Record<keyof CourseImportTables, TableFacts>> = {
-  course_imports: { personal: ["made_by", "applied_by", "undone_by"] },
-  course_import_lines: { personal: [] },
-  imported_items: { personal: [] },
+  /** Remembers where something came from, for as long as the course exists. */
+  imported_items: table({
+    columns: {
+      /** The course's id and the item's key, with a colon between them. */
+      id: text,
+      course_id: text,
+      item_id: text,
+      /** A hash of what was imported, to tell whether the original has changed since. */
+      fingerprint: text,
+    },
+    key: ["id"],
+    indexes: { imported_items_by_course: ["course_id", "id"] },
+    personal: [],
+  }),
 };
+
+export type CourseImportTables = RowsOf<typeof courseImportTables>;
+export type CourseImportsTable = CourseImportTables["course_imports"];
+export type CourseImportLinesTable = CourseImportTables["course_import_lines"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<CourseImportTables>();

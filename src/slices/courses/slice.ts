@@ -78,21 +78,7 @@ import { restoreEnrollment } from "./members/restore-enrollment.ts";
 import { revokeCourseLink } from "./members/revoke-course-link.ts";
 import { setJoinCode } from "./members/set-join-code.ts";
 import { showCourseLink } from "./members/show-course-link.ts";
-import { courses } from "./migrations/0001-courses.ts";
-import { announcements } from "./migrations/0002-announcements.ts";
-import { outline } from "./migrations/0003-outline.ts";
-import { groups } from "./migrations/0004-groups.ts";
-import { life } from "./migrations/0005-life.ts";
-import { storage } from "./migrations/0006-storage.ts";
-import { announcementsInFull } from "./migrations/0007-announcements-in-full.ts";
-import { waysIn } from "./migrations/0008-ways-in.ts";
-import { copyNotes } from "./migrations/0009-copy-notes.ts";
-import { images } from "./migrations/0010-images.ts";
-import { language } from "./migrations/0011-language.ts";
-import { headings } from "./migrations/0012-headings.ts";
-import { sections } from "./migrations/0013-sections.ts";
-import { assignTo } from "./migrations/0014-assign-to.ts";
-import { studentNumbers } from "./migrations/0015-student-numbers.ts";
+import { migrations } from "./migrations.ts";
 import { coursesNotifications } from "./notifications.ts";
 import { createHeading } from "./outline/create-heading.ts";
 import { createModule } from "./outline/create-module.ts";
@@ -241,23 +227,7 @@ export const coursesSlice = {
       ],
     },
   ],
-  migrations: [
-    courses,
-    announcements,
-    outline,
-    groups,
-    life,
-    storage,
-    announcementsInFull,
-    waysIn,
-    copyNotes,
-    images,
-    language,
-    headings,
-    sections,
-    assignTo,
-    studentNumbers,
-  ],
+  migrations,
   withinSections: [
     { reason: "Listing, joining and creating other courses." },
     {

@@ -1,296 +1,263 @@
 /** The tables of the courses slice. */
 import type { Language } from "#base/languages.ts";
 import type { CourseRole } from "#contributions/membership.ts";
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
-import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import { type AssignTables, assignTables } from "./assign/tables.ts";
-import { type MemberImportTables, memberImportTables } from "./imports/tables.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { announcementTables } from "./announcements/tables.ts";
+import { assignTables } from "./assign/tables.ts";
+import { groupTables } from "./groups/tables.ts";
+import { memberImportTables } from "./imports/tables.ts";
 import type { LinkRole } from "./members/course-link-schema.ts";
 import type { CopyState, EnrollmentOrigin } from "./schema.ts";
 
-export interface CoursesTable {
-  id: string;
-  code: string;
-  /** The normalized code, which must be unique (`keys.ts`). */
-  code_key: string;
-  term: string;
-  term_key: string;
-  title: string;
-  summary: string;
-  /** Without the hyphen that people see. */
-  join_code: string;
-  /** 1 if no one can join with it. */
-  join_code_off: 0 | 1;
-  /** An IANA time zone. Null for older courses, which use the school's. */
-  time_zone: string | null;
-  /** The language of its content. Null for English, and missing during the upgrade that adds it. */
-  language?: Language | null | undefined;
-  /** 0 for a draft, which only instructors can see. */
-  published: 0 | 1;
-  /** 1 while it is being copied. No one can see it then. */
-  staged: 0 | 1;
-  archived_at: number | null;
-  archived_by: string | null;
-  trashed_at: number | null;
-  trashed_by: string | null;
-  /** The limit for its files. Null for the school's default. */
-  storage_bytes_max: number | null;
-  version: number;
-  created_by: string;
-  created_at: number;
-  updated_by: string;
-  updated_at: number;
-}
+export const coursesTables = {
+  /** A link that lets people join a course. */
+  course_links: table({
+    columns: {
+      id: text,
+      course_id: text,
+      label: text,
+      role: text.as<LinkRole>(),
+      /** The secret is derived from this and the master key. */
+      secret_id: text,
+      secret_hash: text,
+      uses: integer,
+      uses_max: integer.orNull,
+      expires_at: integer,
+      made_by: text,
+      made_at: integer,
+      revoked_at: integer.orNull,
+      revoked_by: text.orNull,
+      /** The section that people join with it. */
+      section_id: text.orNull,
+    },
+    key: ["id"],
+    unique: { course_links_by_secret: ["secret_hash"] },
+    indexes: { course_links_by_course: ["course_id", "id"] },
+    personal: ["made_by", "revoked_by"],
+    person: { authored: ["made_by", "revoked_by"] },
+  }),
 
-export interface EnrollmentsTable {
-  id: string;
-  course_id: string;
-  person_id: string;
-  role: CourseRole;
-  origin: EnrollmentOrigin;
-  /** The link or import that it came from. */
-  origin_id: string | null;
-  /** When the current enrollment started, or last restarted. */
-  since: number;
-  ended_at: number | null;
-  ended_by: string | null;
-  /** 1 if, as a teaching assistant, they only see their sections. Missing during the upgrade that adds it. */
-  limited?: 0 | 1 | null | undefined;
-}
+  courses: table({
+    columns: {
+      id: text,
+      code: text,
+      /** The normalized code, which must be unique (`keys.ts`). */
+      code_key: text,
+      term: text,
+      term_key: text,
+      title: text,
+      summary: text,
+      /** Without the hyphen that people see. */
+      join_code: text,
+      version: integer,
+      created_by: text,
+      created_at: integer,
+      updated_by: text,
+      updated_at: integer,
+      /** An IANA time zone. Null for older courses, which use the school's. */
+      time_zone: text.orNull,
+      /** 0 for a draft, which only instructors can see. */
+      published: integer.as<0 | 1>().withDefault(1),
+      /** 1 while it is being copied. No one can see it then. */
+      staged: integer.as<0 | 1>().withDefault(0),
+      archived_at: integer.orNull,
+      archived_by: text.orNull,
+      trashed_at: integer.orNull,
+      trashed_by: text.orNull,
+      /** The limit for its files. Null for the school's default. */
+      storage_bytes_max: integer.orNull,
+      /** 1 if no one can join with it. */
+      join_code_off: integer.as<0 | 1>().withDefault(0),
+      /** The language of its content. Null for English. */
+      language: text.as<Language>().orNull,
+    },
+    key: ["id"],
+    unique: { courses_by_code: ["code_key", "term_key"], courses_by_join_code: ["join_code"] },
+    indexes: { courses_by_trash: ["trashed_at", "id"], courses_by_term: ["term_key", "id"] },
+    personal: ["created_by", "updated_by", "archived_by", "trashed_by"],
+    person: { authored: ["created_by", "updated_by", "archived_by", "trashed_by"] },
+  }),
 
-/** A part of the class, such as a Tuesday lab. */
-export interface SectionsTable {
-  id: string;
-  course_id: string;
-  name: string;
-  /** The normalized name, which must be unique in the course. */
-  name_key: string;
-}
+  enrollments: table({
+    columns: {
+      id: text,
+      course_id: text,
+      person_id: text,
+      role: text.as<CourseRole>(),
+      origin: text.as<EnrollmentOrigin>(),
+      /** When the current enrollment started, or last restarted. */
+      since: integer,
+      ended_at: integer.orNull,
+      ended_by: text.orNull,
+      /** The link or import that it came from. */
+      origin_id: text.orNull,
+      /** 1 if, as a teaching assistant, they only see their sections. */
+      limited: integer.as<0 | 1>().orNull,
+    },
+    key: ["id"],
+    // There is only ever one enrollment per person and course. It is ended and restarted, never duplicated.
+    unique: { enrollments_by_person: ["person_id", "course_id"] },
+    indexes: { enrollments_by_course: ["course_id", "id"], enrollments_by_origin: ["origin_id", "id"] },
+    personal: ["person_id", "ended_by"],
+    person: { theirs: ["person_id"], authored: ["ended_by"], shown: { by: "enrollments" } },
+  }),
 
-/** The students and staff of sections. A row outlasts the enrollment, so that restoring that restores this too. */
-export interface SectionMembersTable {
-  section_id: string;
-  person_id: string;
-  course_id: string;
-}
+  /** A part of the class, such as a Tuesday lab. */
+  sections: table({
+    columns: {
+      id: text,
+      course_id: text,
+      name: text,
+      /** The normalized name, which must be unique in the course. */
+      name_key: text,
+    },
+    key: ["id"],
+    unique: { sections_by_course: ["course_id", "name_key"] },
+    personal: [],
+  }),
 
-/** A link that lets people join a course. */
-export interface CourseLinksTable {
-  id: string;
-  course_id: string;
-  label: string;
-  role: LinkRole;
-  /** The section that people join with it. Missing during the upgrade that adds it. */
-  section_id?: string | null | undefined;
-  /** The secret is derived from this and the master key. */
-  secret_id: string;
-  secret_hash: string;
-  uses: number;
-  uses_max: number | null;
-  expires_at: number;
-  made_by: string;
-  made_at: number;
-  revoked_at: number | null;
-  revoked_by: string | null;
-}
+  /** The students and staff of sections. A row outlasts the enrollment, so that restoring that restores this too. */
+  section_members: table({
+    columns: { section_id: text, person_id: text, course_id: text },
+    key: ["section_id", "person_id"],
+    indexes: {
+      section_members_by_course: ["course_id"],
+      section_members_by_person: ["person_id", "course_id"],
+    },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: { by: "sections" } },
+  }),
 
-export interface AnnouncementsTable {
-  id: string;
-  course_id: string;
-  title: string;
-  body: string;
-  posted_by: string;
-  /** When it was posted, or will be. */
-  posted_at: number;
-  /** 0 if scheduled. Only instructors can see it then. */
-  posted: 0 | 1;
-  pinned: 0 | 1;
-  /** When its text last changed after it was posted. */
-  edited_at: number | null;
-  removed_at: number | null;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+  ...announcementTables,
 
-/** Who has read which announcement, and when. */
-export interface AnnouncementReadsTable {
-  announcement_id: string;
-  person_id: string;
-  course_id: string;
-  read_at: number;
-}
+  /** An image in instructions, an announcement or a description. */
+  course_images: table({
+    columns: { id: text, course_id: text, ...fileColumns },
+    key: ["id"],
+    indexes: { course_images_by_course: ["course_id"] },
+    personal: [],
+  }),
 
-export interface AnnouncementFilesTable extends TextAttachmentColumns {
-  /** Null until its announcement is posted. */
-  announcement_id: string | null;
-}
+  /** A heading in a course's outline. */
+  course_headings: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      published: integer.as<0 | 1>(),
+      /** Ascending within the course. */
+      position: integer,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["id"],
+    indexes: { course_headings_by_course: ["course_id", "position"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** An image in instructions, an announcement or a description. */
-export interface CourseImagesTable extends FileColumns {
-  id: string;
-  course_id: string;
-}
+  /** A module, such as a week or a topic. Its contents belong to their own slices. */
+  course_modules: table({
+    columns: {
+      id: text,
+      course_id: text,
+      /** Its heading. Null for modules before the first one. */
+      heading_id: text.orNull,
+      title: text,
+      summary: text,
+      published: integer.as<0 | 1>(),
+      /** Ascending within the heading. */
+      position: integer,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+      removed_at: integer.orNull,
+    },
+    key: ["id"],
+    indexes: { course_modules_by_course: ["course_id", "heading_id", "position"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A heading in a course's outline. */
-export interface CourseHeadingsTable {
-  id: string;
-  course_id: string;
-  title: string;
-  published: 0 | 1;
-  /** Ascending within the course. */
-  position: number;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+  ...groupTables,
 
-export interface GroupSetsTable {
-  id: string;
-  course_id: string;
-  name: string;
-  /** The normalized name, which must be unique in the course. */
-  name_key: string;
-  size_max: number | null;
-  /** 1 if students choose their own groups. */
-  sign_up: number;
-  sign_up_until: number | null;
-  removed_at: number | null;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+  terms: table({
+    columns: {
+      id: text,
+      name: text,
+      /** Normalized like the term of a course, because courses belong to the term with the same name. */
+      name_key: text,
+      /** `2026-09-01`, in the school's time zone. */
+      first_day: text,
+      last_day: text,
+      current: integer.as<0 | 1>(),
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["id"],
+    unique: { terms_by_name: ["name_key"] },
+    indexes: { terms_by_day: ["first_day", "id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A module, such as a week or a topic. Its contents belong to their own slices. */
-export interface CourseModulesTable {
-  id: string;
-  course_id: string;
-  /** Its heading. Null for modules before the first one. */
-  heading_id: string | null;
-  title: string;
-  summary: string;
-  published: 0 | 1;
-  /** Ascending within the heading. */
-  position: number;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-  removed_at: number | null;
-}
+  /** One row, `school`, with the defaults for all courses. */
+  course_defaults: table({
+    columns: { id: text, storage_bytes_max: integer },
+    key: ["id"],
+    personal: [],
+  }),
 
-export interface CourseGroupsTable {
-  id: string;
-  group_set_id: string;
-  name: string;
-  name_key: string;
-  removed_at: number | null;
-}
+  /** A requested copy of a course: in progress, done or failed. */
+  course_copies: table({
+    columns: {
+      id: text,
+      source_id: text,
+      /** The new course. No one can see it until the copy is complete. */
+      course_id: text,
+      asked_by: text,
+      asked_at: integer,
+      /** A JSON array. */
+      choices: text,
+      shift_days: integer,
+      state: text.as<CopyState>(),
+      done: integer,
+      total: integer.orNull,
+      reason: text.orNull,
+      ended_at: integer.orNull,
+      /** A JSON array of `CopyNote`. */
+      notes: text.withDefault("[]"),
+    },
+    key: ["id"],
+    indexes: { course_copies_by_person: ["asked_by", "id"], course_copies_by_end: ["ended_at", "id"] },
+    personal: ["asked_by"],
+    person: { authored: ["asked_by"] },
+  }),
 
-/** The current members of groups. */
-export interface GroupMembersTable {
-  group_set_id: string;
-  person_id: string;
-  group_id: string;
-  since: number;
-}
-
-/** Former members of groups. The group's submissions from their time are still theirs. */
-export interface FormerGroupMembersTable {
-  id: string;
-  group_set_id: string;
-  group_id: string;
-  person_id: string;
-  since: number;
-  until: number;
-  ended_by: string;
-}
-
-export interface TermsTable {
-  id: string;
-  name: string;
-  /** Normalized like the term of a course, because courses belong to the term with the same name. */
-  name_key: string;
-  /** `2026-09-01`, in the school's time zone. */
-  first_day: string;
-  last_day: string;
-  current: 0 | 1;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
-
-/** A requested copy of a course: in progress, done or failed. */
-export interface CourseCopiesTable {
-  id: string;
-  source_id: string;
-  /** The new course. No one can see it until the copy is complete. */
-  course_id: string;
-  asked_by: string;
-  asked_at: number;
-  /** A JSON array. */
-  choices: string;
-  shift_days: number;
-  state: CopyState;
-  done: number;
-  total: number | null;
-  reason: string | null;
-  ended_at: number | null;
-  /** A JSON array of `CopyNote`. */
-  notes: string;
-}
-
-/** One row, `school`, with the defaults for all courses. */
-export interface CourseDefaultsTable {
-  id: string;
-  storage_bytes_max: number;
-}
-
-export interface CoursesTables extends AssignTables, MemberImportTables {
-  course_links: CourseLinksTable;
-  courses: CoursesTable;
-  enrollments: EnrollmentsTable;
-  sections: SectionsTable;
-  section_members: SectionMembersTable;
-  announcements: AnnouncementsTable;
-  announcement_reads: AnnouncementReadsTable;
-  announcement_files: AnnouncementFilesTable;
-  course_images: CourseImagesTable;
-  course_headings: CourseHeadingsTable;
-  course_modules: CourseModulesTable;
-  group_sets: GroupSetsTable;
-  course_groups: CourseGroupsTable;
-  group_members: GroupMembersTable;
-  former_group_members: FormerGroupMembersTable;
-  terms: TermsTable;
-  course_defaults: CourseDefaultsTable;
-  course_copies: CourseCopiesTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const coursesTables: Readonly<Record<keyof CoursesTables, TableFacts>> = {
-  courses: { personal: ["created_by", "updated_by", "archived_by", "trashed_by"] },
-  enrollments: { personal: ["person_id", "ended_by"] },
-  sections: { personal: [] },
-  section_members: { personal: ["person_id"] },
-  announcements: { personal: ["title", "body", "posted_by", "updated_by"] },
-  announcement_reads: { personal: ["person_id", "read_at"] },
-  announcement_files: { personal: ["added_by", "file_name"] },
-  course_images: { personal: [] },
-  course_headings: { personal: ["updated_by"] },
-  course_modules: { personal: ["updated_by"] },
-  group_sets: { personal: ["updated_by"] },
-  course_groups: { personal: [] },
-  group_members: { personal: ["person_id"] },
-  former_group_members: { personal: ["person_id", "ended_by"] },
-  terms: { personal: ["updated_by"] },
-  course_defaults: { personal: [] },
-  course_copies: { personal: ["asked_by"] },
-  course_links: { personal: ["made_by", "revoked_by"] },
   ...assignTables,
+
   ...memberImportTables,
 };
+
+export type CoursesTables = RowsOf<typeof coursesTables>;
+export type CourseLinksTable = CoursesTables["course_links"];
+export type CoursesTable = CoursesTables["courses"];
+export type EnrollmentsTable = CoursesTables["enrollments"];
+export type AnnouncementsTable = CoursesTables["announcements"];
+export type AnnouncementFilesTable = CoursesTables["announcement_files"];
+export type CourseImagesTable = CoursesTables["course_images"];
+export type CourseHeadingsTable = CoursesTables["course_headings"];
+export type CourseModulesTable = CoursesTables["course_modules"];
+export type GroupSetsTable = CoursesTables["group_sets"];
+export type CourseGroupsTable = CoursesTables["course_groups"];
+export type GroupMembersTable = CoursesTables["group_members"];
+export type TermsTable = CoursesTables["terms"];
+export type CourseCopiesTable = CoursesTables["course_copies"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<CoursesTables>();

@@ -1,13 +1,10 @@
 /** Protects changes from overwriting each other: rows have a version, and record who changed them and when. */
 import type { Database } from "#engines/store/port.ts";
+import type { RowOf, versioned } from "#kernel/declare/column.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 
-export interface Versioned {
-  readonly version: number;
-  readonly updated_by: string;
-  readonly updated_at: number;
-}
+export type Versioned = RowOf<typeof versioned>;
 
 /** Refuses with `stale_version`, and says who changed `row` and when, unless it still has the version that was seen. */
 export async function requireVersion(

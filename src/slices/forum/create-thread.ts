@@ -8,12 +8,10 @@ import { assignmentIdField, assignmentsSeenBy } from "#slices/assignments/api.ts
 import { courseIdField } from "#slices/courses/api.ts";
 import { materialIdField, openMaterials } from "#slices/materials/api.ts";
 import { threadFiles } from "./attachments/attachments.ts";
-import { threadCreated } from "./events.ts";
 import { requireAllowed } from "./discussions/settings.ts";
+import { threadCreated } from "./events.ts";
 import { asksInCourse } from "./policy.ts";
 import { notifyMentioned } from "./posting.ts";
-import { askerFacts, newThreadRow, threadOf } from "./threads.ts";
-import { ask } from "./thread.ts";
 import {
   anonymousField,
   attachmentIdsField,
@@ -24,7 +22,9 @@ import {
   titleField,
   Visibility,
 } from "./schema.ts";
-import { operation, type ForumTables } from "./tables.ts";
+import { type ForumTables, operation } from "./tables.ts";
+import { ask } from "./thread.ts";
+import { askerFacts, newThreadRow, threadOf } from "./threads.ts";
 
 /** Asks a question about a course, or about one of its materials, pages or assignments. */
 export const createThread = operation({
@@ -69,7 +69,7 @@ export const createThread = operation({
       body: input.body,
       visibility: input.visibility,
       anonymous: input.anonymous ? 1 : 0,
-      category_id: input.categoryId,
+      category_id: input.categoryId ?? null,
     } as const;
     await tx.insertInto("threads").values(row).execute();
     emit(threadCreated, { ...askerFacts(row), courseId });

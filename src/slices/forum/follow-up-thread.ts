@@ -2,11 +2,11 @@ import { z } from "zod";
 import { threadFollowedUp } from "./events.ts";
 import { followsUp } from "./policy.ts";
 import { insertReply } from "./posting.ts";
-import { askerFacts, lifeOf, moveThread, separatedFrom } from "./threads.ts";
-import { followUp } from "./thread.ts";
-import { replyIdField, attachmentIdsField, bodyField, ThreadDetail, threadIdField } from "./schema.ts";
+import { attachmentIdsField, bodyField, replyIdField, ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
+import { followUp } from "./thread.ts";
 import { threadDetailOf } from "./thread-detail.ts";
+import { askerFacts, lifeOf, moveThread, separatedFrom } from "./threads.ts";
 
 /**
  * Adds a follow-up and reopens the question, even if it was closed. A merged question becomes independent again and
@@ -34,7 +34,8 @@ export const followUpThread = operation({
       author_role: "asker",
       kind: "follow_up",
       body: input.body,
-      reply_to: input.replyTo,
+      reply_to: input.replyTo ?? null,
+      anonymous: null,
     } as const;
     const replyId = await insertReply(context, row, reply, input.attachmentIds);
     const parted = row.merged_into === null ? {} : separatedFrom(row.merged_into, now);

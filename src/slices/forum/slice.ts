@@ -5,12 +5,6 @@ import { news, unansweredQuestions } from "#contributions/news.ts";
 import { lastActive } from "#contributions/work.ts";
 import { isPerson, type Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { announceAnswering } from "./replies/announce-answering.ts";
-import { replyToThread } from "./replies/reply-to-thread.ts";
-import { approvedForumAnswers } from "./replies/approved.ts";
-import { editReply } from "./replies/edit-reply.ts";
-import { endorseReply } from "./replies/endorse-reply.ts";
-import { indexedEndorsedAnswers } from "./replies/endorsed.ts";
 import { askSameQuestion } from "./ask-same-question.ts";
 import { addAttachment } from "./attachments/add-attachment.ts";
 import { dropUnsent } from "./attachments/drop-unsent.ts";
@@ -20,8 +14,6 @@ import { forumLife } from "./course-life.ts";
 import { createThread } from "./create-thread.ts";
 import { deleteReply } from "./deleting/delete-reply.ts";
 import { deleteThread } from "./deleting/delete-thread.ts";
-import { editThread } from "./edit-thread.ts";
-import { followUpThread } from "./follow-up-thread.ts";
 import { discussionsChoice } from "./discussions/course-parts.ts";
 import { followThread } from "./discussions/follow-thread.ts";
 import { getForumHealth } from "./discussions/get-forum-health.ts";
@@ -34,22 +26,27 @@ import { startDiscussion } from "./discussions/start-discussion.ts";
 import { updateForumSettings } from "./discussions/update-forum-settings.ts";
 import { voteForPost } from "./discussions/vote-for-post.ts";
 import { voteInPoll } from "./discussions/vote-in-poll.ts";
-import { listThreads } from "./list-threads.ts";
+import { editThread } from "./edit-thread.ts";
+import { followUpThread } from "./follow-up-thread.ts";
 import { getThread } from "./get-thread.ts";
 import { indexedThreads } from "./indexed.ts";
 import { listRevisions } from "./list-revisions.ts";
+import { listThreads } from "./list-threads.ts";
 import { mergeThreads } from "./merge-threads.ts";
-import { threads } from "./migrations/0001-queries.ts";
-import { forTheClass } from "./migrations/0002-for-the-class.ts";
-import { forum } from "./migrations/0003-forum.ts";
+import { migrations } from "./migrations.ts";
 import { forumNotifications } from "./notifications.ts";
 import { forumPerson } from "./personal-data/person-life.ts";
 import { answersSince, lastAsked, waitingThreads } from "./recent.ts";
 import { reopenThread } from "./reopen-thread.ts";
+import { announceAnswering } from "./replies/announce-answering.ts";
+import { approvedForumAnswers } from "./replies/approved.ts";
+import { editReply } from "./replies/edit-reply.ts";
+import { endorseReply } from "./replies/endorse-reply.ts";
+import { indexedEndorsedAnswers } from "./replies/endorsed.ts";
+import { replyToThread } from "./replies/reply-to-thread.ts";
 import { setThreadVisibility } from "./set-thread-visibility.ts";
 import { threadSubject } from "./subjects.ts";
 import { forumTables } from "./tables.ts";
-
 import { forumActs, forumThings } from "./things.ts";
 import { unmergeThread } from "./unmerge-thread.ts";
 
@@ -106,7 +103,7 @@ export const forumSlice = {
       when: ({ row }: { row: { added_by: string } }, { actor }) => isPerson(actor, row.added_by),
     },
   ],
-  migrations: [threads, forTheClass, forum],
+  migrations,
   schedules: [dropUnsent],
   withinSections: [{ reason: "The forum is for the whole course.", only: "all" }],
   tables: forumTables,

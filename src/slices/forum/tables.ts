@@ -1,160 +1,204 @@
 /** The tables of the forum slice. */
-import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
+
+import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
+import { integer, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { AuthorRole, PostKind, ThreadState, Visibility } from "./schema.ts";
 
-/** A column that is missing during an upgrade, until `0003-forum.ts` has run. Inserts leave out what is undefined. */
-type Added<Value> = Value | null | undefined;
-
-/** A thread. In a discussion, `assignment_id` is the assignment that grades it, and `state` is never `open`. */
-export interface ThreadsTable {
-  id: string;
-  course_id: string;
-  asker_id: string;
-  material_id: string | null;
-  page: number | null;
-  assignment_id: string | null;
-  title: string;
-  body: string;
-  state: ThreadState;
-  /** The order in lists: 0 open, 1 answered, 2 closed. */
-  state_rank: 0 | 1 | 2;
-  /** The ascending order within a state: open ones by waiting time, others by latest change. */
-  order_key: number;
-  waiting_since: number | null;
-  /** Including follow-ups. */
-  reply_count: number;
-  created_at: number;
-  updated_at: number;
-  visibility: Visibility;
-  /** Whether classmates don't see who asked. Instructors always do. */
-  anonymous: 0 | 1;
-  /** How many classmates said "me too". */
-  same_count: number;
-  version: number;
-  edited_at: number | null;
-  /** The question whose answers and state apply to this one. */
-  merged_into: string | null;
-  /** The state to restore if the merge is undone. */
-  state_before_merge: ThreadState | null;
-  waiting_before_merge: number | null;
-  /** The question that it was merged into before a follow-up. Answers from that time stay visible here. */
-  shared_from: string | null;
-  shared_until: number | null;
-  /** Null for a question. */
-  kind?: Added<"discussion">;
-  /** Whether someone who teaches started it. */
-  by_staff?: Added<0 | 1>;
-  /** One of the `categories` in the settings, or one that was removed since. */
-  category_id?: Added<string>;
-  pinned_at?: Added<number>;
-  /** A `PollInput` as JSON. */
-  poll?: Added<string>;
-  /** Set while a moderator hides it. Its `visibility` is then `staff`. */
-  visibility_before_hiding?: Added<Visibility>;
-}
-
-export interface RepliesTable {
-  id: string;
-  thread_id: string;
-  author_id: string;
-  body: string;
-  created_at: number;
-  /** `follow_up`: by the student who asked. */
-  kind: PostKind;
-  author_role: AuthorRole;
-  endorsed_by: string | null;
-  endorsed_at: number | null;
-  version: number;
-  edited_at: number | null;
-  /** The reply that it responds to. */
-  reply_to?: Added<string>;
-  anonymous?: Added<1>;
-  /** When a moderator hid it. */
-  hidden_at?: Added<number>;
-}
-
-/** Courses without a row have the defaults. */
-export interface ForumSettingsTable extends Versioned {
-  course_id: string;
-  allows_anonymous: 0 | 1;
-  /** A list of `Category` as JSON. */
-  categories: string;
-}
-
 /** Someone's vote for a thread or reply, or that they follow a thread. */
-export interface MarksTable {
-  id: string;
-  course_id: string;
-  post_id: string;
-  person_id: string;
-}
+const markColumns = { id: text, course_id: text, post_id: text, person_id: text };
+export type MarksTable = RowOf<typeof markColumns>;
 
-/** Someone's vote in the poll of a thread. */
-export interface BallotsTable extends MarksTable {
-  /** The positions of the chosen options as JSON, in order. */
-  choices: string;
-}
+export const forumTables = {
+  /** A thread. In a discussion, `assignment_id` is the assignment that grades it, and `state` is never `open`. */
+  threads: table({
+    columns: {
+      id: text,
+      course_id: text,
+      asker_id: text,
+      material_id: text.orNull,
+      page: integer.orNull,
+      assignment_id: text.orNull,
+      title: text,
+      body: text,
+      state: text.as<ThreadState>(),
+      /** The order in lists: 0 open, 1 answered, 2 closed. */
+      state_rank: integer.as<0 | 1 | 2>(),
+      /** The ascending order within a state: open ones by waiting time, others by latest change. */
+      order_key: integer,
+      waiting_since: integer.orNull,
+      /** Including follow-ups. */
+      reply_count: integer,
+      created_at: integer,
+      updated_at: integer,
+      visibility: text.as<Visibility>().withDefault("staff"),
+      /** Whether classmates don't see who asked. Instructors always do. */
+      anonymous: integer.as<0 | 1>().withDefault(0),
+      /** How many classmates said "me too". */
+      same_count: integer.withDefault(0),
+      version: integer.withDefault(1),
+      edited_at: integer.orNull,
+      /** The question whose answers and state apply to this one. */
+      merged_into: text.orNull,
+      /** The state to restore if the merge is undone. */
+      state_before_merge: text.as<ThreadState>().orNull,
+      waiting_before_merge: integer.orNull,
+      /** The question that it was merged into before a follow-up. Answers from that time stay visible here. */
+      shared_from: text.orNull,
+      shared_until: integer.orNull,
+      /** Null for a question. */
+      kind: text.as<"discussion">().orNull,
+      /** Whether someone who teaches started it. */
+      by_staff: integer.as<0 | 1>().orNull,
+      /** One of the `categories` in the settings, or one that was removed since. */
+      category_id: text.orNull,
+      pinned_at: integer.orNull,
+      /** A `PollInput` as JSON. */
+      poll: text.orNull,
+      /** Set while a moderator hides it. Its `visibility` is then `staff`. */
+      visibility_before_hiding: text.as<Visibility>().orNull,
+    },
+    key: ["id"],
+    indexes: {
+      threads_by_course: ["course_id", "state_rank", "order_key", "id"],
+      threads_by_asker: ["asker_id", "state_rank", "order_key", "id"],
+      threads_by_merge: ["merged_into"],
+      threads_by_activity: ["course_id", "updated_at", "id"],
+    },
+    personal: ["asker_id", "title", "body", "poll"],
+    person: { theirs: ["asker_id"], shown: { by: "threads" } },
+  }),
 
-/** A classmate who said "me too". */
-export interface SameQuestionsTable {
-  thread_id: string;
-  person_id: string;
-  added_at: number;
-}
+  replies: table({
+    columns: {
+      id: text,
+      thread_id: text,
+      author_id: text,
+      body: text,
+      created_at: integer,
+      /** `follow_up`: by the student who asked. */
+      kind: text.as<PostKind>().withDefault("answer"),
+      author_role: text.as<AuthorRole>().withDefault("staff"),
+      endorsed_by: text.orNull,
+      endorsed_at: integer.orNull,
+      version: integer.withDefault(1),
+      edited_at: integer.orNull,
+      /** The reply that it responds to. */
+      reply_to: text.orNull,
+      anonymous: integer.as<1>().orNull,
+      /** When a moderator hid it. */
+      hidden_at: integer.orNull,
+    },
+    key: ["id"],
+    indexes: { replies_by_thread: ["thread_id", "id"] },
+    personal: ["author_id", "body", "endorsed_by"],
+    person: { theirs: ["author_id"], authored: ["endorsed_by"], shown: { by: "replies" } },
+  }),
 
-/** An earlier version of a question or answer. */
-export interface ThreadRevisionsTable {
-  id: string;
-  thread_id: string;
-  reply_id: string | null;
-  title: string | null;
-  body: string;
-  written_by: string;
-  replaced_at: number;
-}
+  /** A classmate who said "me too". */
+  same_questions: table({
+    columns: { thread_id: text, person_id: text, added_at: integer },
+    key: ["thread_id", "person_id"],
+    indexes: { same_questions_by_person: ["person_id"] },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Questions marked as theirs too" },
+  }),
 
-/** An instructor who is writing an answer. */
-export interface ThreadAnsweringTable {
-  thread_id: string;
-  person_id: string;
-  since: number;
-}
+  /** An earlier version of a question or answer. */
+  thread_revisions: table({
+    columns: {
+      id: text,
+      thread_id: text,
+      reply_id: text.orNull,
+      title: text.orNull,
+      body: text,
+      written_by: text,
+      replaced_at: integer,
+    },
+    key: ["id"],
+    indexes: { thread_revisions_by_thread: ["thread_id", "id"] },
+    personal: ["title", "body", "written_by"],
+    person: { authored: ["written_by"] },
+  }),
 
-/** A file of a question or answer. Belongs to neither until it is sent. */
-export interface ThreadAttachmentsTable extends TextAttachmentColumns {
-  thread_id: string | null;
-  reply_id: string | null;
-}
+  /** An instructor who is writing an answer. */
+  thread_answering: table({
+    columns: { thread_id: text, person_id: text, since: integer },
+    key: ["thread_id", "person_id"],
+    personal: ["person_id"],
+    person: {
+      theirs: ["person_id"],
+      shown: { never: "only shows for a minute that someone is writing an answer" },
+    },
+  }),
 
-export interface ForumTables {
-  threads: ThreadsTable;
-  replies: RepliesTable;
-  same_questions: SameQuestionsTable;
-  thread_revisions: ThreadRevisionsTable;
-  thread_answering: ThreadAnsweringTable;
-  thread_attachments: ThreadAttachmentsTable;
-  forum_settings: ForumSettingsTable;
-  forum_votes: MarksTable;
-  forum_follows: MarksTable;
-  forum_ballots: BallotsTable;
-}
+  /** A file of a question or answer. Belongs to neither until it is sent. */
+  thread_attachments: table({
+    columns: { ...textAttachmentColumns, thread_id: text.orNull, reply_id: text.orNull },
+    key: ["id"],
+    indexes: {
+      thread_attachments_by_thread: ["thread_id", "id"],
+      thread_attachments_by_time: ["added_at"],
+      thread_attachments_by_course: ["course_id", "id"],
+    },
+    personal: ["added_by", "file_name"],
+    person: { theirs: ["added_by"], shown: { by: "attachments" } },
+  }),
 
-/** All tables, with the columns that contain personal data. */
-export const forumTables: Readonly<Record<keyof ForumTables, TableFacts>> = {
-  threads: { personal: ["asker_id", "title", "body", "poll"] },
-  replies: { personal: ["author_id", "body", "endorsed_by"] },
-  same_questions: { personal: ["person_id"] },
-  thread_revisions: { personal: ["title", "body", "written_by"] },
-  thread_answering: { personal: ["person_id"] },
-  thread_attachments: { personal: ["added_by", "file_name"] },
-  forum_settings: { personal: ["updated_by"] },
-  forum_votes: { personal: ["person_id"], distributedBy: "course_id" },
-  forum_follows: { personal: ["person_id"], distributedBy: "course_id" },
-  forum_ballots: { personal: ["person_id", "choices"], distributedBy: "course_id" },
+  /** Courses without a row have the defaults. */
+  forum_settings: table({
+    columns: {
+      course_id: text,
+      allows_anonymous: integer.as<0 | 1>(),
+      /** A list of `Category` as JSON. */
+      categories: text,
+      ...versioned,
+    },
+    key: ["course_id"],
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
+
+  forum_votes: table({
+    columns: markColumns,
+    key: ["id"],
+    unique: { forum_votes_by_post: ["course_id", "post_id", "person_id"] },
+    distributedBy: "course_id",
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Posts marked as helpful" },
+  }),
+
+  forum_follows: table({
+    columns: markColumns,
+    key: ["id"],
+    unique: { forum_follows_by_post: ["course_id", "post_id", "person_id"] },
+    distributedBy: "course_id",
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Followed threads" },
+  }),
+
+  /** Someone's vote in the poll of a thread. */
+  forum_ballots: table({
+    columns: {
+      ...markColumns,
+      /** The positions of the chosen options as JSON, in order. */
+      choices: text,
+    },
+    key: ["id"],
+    unique: { forum_ballots_by_post: ["course_id", "post_id", "person_id"] },
+    distributedBy: "course_id",
+    personal: ["person_id", "choices"],
+    person: { theirs: ["person_id"], shown: "Votes in polls", isPrivate: true },
+  }),
 };
+
+export type ForumTables = RowsOf<typeof forumTables>;
+export type ThreadsTable = ForumTables["threads"];
+export type RepliesTable = ForumTables["replies"];
+export type ThreadRevisionsTable = ForumTables["thread_revisions"];
+export type ThreadAttachmentsTable = ForumTables["thread_attachments"];
+export type ForumSettingsTable = ForumTables["forum_settings"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ForumTables>();

@@ -8,9 +8,9 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { isDeleted } from "./deleting/deleted-threads.ts";
 import { loadVotes } from "./discussions/marks.ts";
 import { decideSee } from "./policy.ts";
-import { orderOf, type ThreadLife } from "./thread.ts";
 import type { Thread } from "./schema.ts";
-import type { ThreadsTable, ForumTables } from "./tables.ts";
+import type { ForumTables, ThreadsTable } from "./tables.ts";
+import { orderOf, type ThreadLife } from "./thread.ts";
 
 export type Db = Kysely<ForumTables>;
 
@@ -156,6 +156,12 @@ export function newThreadRow({
     waiting_before_merge: null,
     shared_from: null,
     shared_until: null,
+    kind: null,
+    by_staff: null,
+    category_id: null,
+    pinned_at: null,
+    poll: null,
+    visibility_before_hiding: null,
   };
 }
 

@@ -27,15 +27,9 @@ async function didBetter(
   return lead === 0 ? one.finished_at !== null && other.finished_at === null : lead > 0;
 }
 
-const ofPlayer = { theirs: ["person_id"], shown: { by: exportedPlays.name } } as const;
-
 export const gamesPerson = personLifeFor<GamesTables>()({
   sections: [exportedPlays],
-  tables: {
-    games: { key: ["id"], authored: ["updated_by"] },
-    game_players: { ...ofPlayer, key: ["id"], unique: [["person_id", "game_id"]], erase: erasePlayer },
-    game_answers: { ...ofPlayer, key: ["game_id", "player_id", "number"] },
-  },
+  erase: { game_players: erasePlayer },
   /** One game at a time, so that its room can be told. If both accounts played it, the better result counts. */
   async merge({ tx }, { from, into }) {
     const player = await tx

@@ -19,8 +19,7 @@ import { getHomework } from "./homework/get-homework.ts";
 import { startHomework } from "./homework/start-homework.ts";
 import { closeOldGames } from "./live/close-old-games.ts";
 import { gameRoom } from "./live/room.ts";
-import { games } from "./migrations/0001-games.ts";
-import { confirmedWork } from "./migrations/0002-confirmed-work.ts";
+import { migrations } from "./migrations.ts";
 import { gamesPerson } from "./person-life.ts";
 import { getGameReport } from "./results/get-game-report.ts";
 import { listOwnMistakes } from "./results/list-own-mistakes.ts";
@@ -49,7 +48,7 @@ export const gamesSlice = {
   ],
   rooms: [gameRoom],
   staysOpen: [{ reason: "The list of games, which only has titles.", only: [listGames] }],
-  migrations: [games, confirmedWork],
+  migrations,
   withinSections: [
     {
       reason: "Hosting shows what the players see.",

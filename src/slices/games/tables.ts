@@ -1,101 +1,118 @@
 /** The tables of the games slice. */
+
+import { integer, real, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { GameStage } from "./rules/views.ts";
 import type { GamePace } from "./schema.ts";
 
-/** A game, and where a live one stands. */
-export interface GamesTable extends Versioned {
-  id: string;
-  course_id: string;
-  title: string;
-  pace: GamePace;
-  /** JSON: `GameSettings`. They never change. */
-  settings: string;
-  /** JSON: a list of `FrozenQuestion`. They never change. */
-  questions: string;
-  /** How many questions count: all, or those that were asked if a live game ended early. */
-  question_count: number;
-  /** How many of those have a correct answer. */
-  scored_count: number;
-  /** Unique. Null for homework, and from a few hours after the game. */
-  code: string | null;
-  graded: 0 | 1;
-  /** The game whose missed questions this one repeats, or null. */
-  practice_of: string | null;
-  /** The ids of the graded work that its creator agreed to reveal, as JSON. */
-  confirmed_work?: string | null | undefined;
-  /** When homework is due, or null. */
-  closes_at: number | null;
-  /** Of a live game. It's over at the podium. */
-  phase: GameStage["phase"];
-  /** The current question of a live game, from 1. */
-  number: number;
-  phase_started_at: number;
-  locked: 0 | 1;
-  created_at: number;
-}
+export const gamesTables = {
+  /** A game, and where a live one stands. */
+  games: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      pace: text.as<GamePace>(),
+      /** JSON: `GameSettings`. They never change. */
+      settings: text,
+      /** How many questions count: all, or those that were asked if a live game ended early. */
+      question_count: integer,
+      /** How many of those have a correct answer. */
+      scored_count: integer,
+      /** Unique. Null for homework, and from a few hours after the game. */
+      code: text.orNull,
+      graded: integer.as<0 | 1>(),
+      /** The game whose missed questions this one repeats, or null. */
+      practice_of: text.orNull,
+      /** When homework is due, or null. */
+      closes_at: integer.orNull,
+      /** Of a live game. It's over at the podium. */
+      phase: text.as<GameStage["phase"]>(),
+      /** The current question of a live game, from 1. */
+      number: integer,
+      phase_started_at: integer,
+      locked: integer.as<0 | 1>(),
+      created_at: integer,
+      ...versioned,
+      /** JSON: a list of `FrozenQuestion`. They never change. */
+      questions: text,
+      /** The ids of the graded work that its creator agreed to reveal, as JSON. */
+      confirmed_work: text.orNull,
+    },
+    key: ["id"],
+    unique: { games_by_code: ["code"] },
+    indexes: { games_by_course: ["course_id"], games_by_closing: ["closes_at"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** Someone who has joined a game. Totals aren't stored: they are the sums of the answers. */
-export interface GamePlayersTable {
-  /** For a guest, their id in the room. */
-  id: string;
-  course_id: string;
-  game_id: string;
-  /** Null for guests and simulated players. */
-  person_id: string | null;
-  /** The name that other players see. */
-  name: string;
-  simulated: 0 | 1;
-  /** From 0, or null without teams. */
-  team: number | null;
-  /** The accommodation when they last connected, or got a question of their homework. 150 is time and a half. */
-  time_percent: number;
-  /** Whether the host has removed them. They can't come back, and count nowhere. */
-  removed: 0 | 1;
-  /** In homework, the current question, from 1. One past the last at the podium. */
-  number: number;
-  /** When they joined a live game. In homework, when the current question was shown. */
-  active_at: number;
-  /** In homework, when the last question was answered or passed. */
-  finished_at: number | null;
-}
+  /** Someone who has joined a game. Totals aren't stored: they are the sums of the answers. */
+  game_players: table({
+    columns: {
+      /** For a guest, their id in the room. */
+      id: text,
+      course_id: text,
+      game_id: text,
+      /** Null for guests and simulated players. */
+      person_id: text.orNull,
+      /** The name that other players see. */
+      name: text,
+      simulated: integer.as<0 | 1>(),
+      /** From 0, or null without teams. */
+      team: integer.orNull,
+      /** The accommodation when they last connected, or got a question of their homework. 150 is time and a half. */
+      time_percent: integer,
+      /** Whether the host has removed them. They can't come back, and count nowhere. */
+      removed: integer.as<0 | 1>(),
+      /** In homework, the current question, from 1. One past the last at the podium. */
+      number: integer,
+      /** When they joined a live game. In homework, when the current question was shown. */
+      active_at: integer,
+      /** In homework, when the last question was answered or passed. */
+      finished_at: integer.orNull,
+    },
+    key: ["id"],
+    unique: { game_players_by_person: ["person_id", "game_id"] },
+    indexes: { game_players_by_game: ["game_id"], game_players_by_course: ["course_id"] },
+    personal: ["person_id", "name", "time_percent"],
+    person: { theirs: ["person_id"], shown: { by: "games-played" } },
+  }),
 
-/** An answer. Its key allows one for each player and question, and it never changes. */
-export interface GameAnswersTable {
-  game_id: string;
-  player_id: string;
-  /** Of the question, from 1. */
-  number: number;
-  person_id: string | null;
-  /** JSON: a `GameAnswer`. */
-  response: string;
-  /** The share of the credit, from 0 to 1. Null for polls and word clouds. */
-  fraction: number | null;
-  /** Including the bonus. */
-  points: number;
-  bonus: number;
-  /** Correct answers in a row, including this one. */
-  streak: number;
-  /** How long it took, without the network's delay. */
-  elapsed_ms: number;
-}
-
-export interface GamesTables {
-  games: GamesTable;
-  game_players: GamePlayersTable;
-  game_answers: GameAnswersTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const gamesTables: Readonly<Record<keyof GamesTables, TableFacts>> = {
-  games: { personal: ["updated_by"] },
-  game_players: { personal: ["person_id", "name", "time_percent"] },
-  game_answers: { personal: ["person_id", "response", "fraction", "points"], distributedBy: "game_id" },
+  /** An answer. Its key allows one for each player and question, and it never changes. */
+  game_answers: table({
+    columns: {
+      game_id: text,
+      player_id: text,
+      /** Of the question, from 1. */
+      number: integer,
+      person_id: text.orNull,
+      /** JSON: a `GameAnswer`. */
+      response: text,
+      /** The share of the credit, from 0 to 1. Null for polls and word clouds. */
+      fraction: real.orNull,
+      /** Including the bonus. */
+      points: integer,
+      bonus: integer,
+      /** Correct answers in a row, including this one. */
+      streak: integer,
+      /** How long it took, without the network's delay. */
+      elapsed_ms: integer,
+    },
+    key: ["game_id", "player_id", "number"],
+    indexes: { game_answers_by_person: ["person_id"] },
+    distributedBy: "game_id",
+    personal: ["person_id", "response", "fraction", "points"],
+    person: { theirs: ["person_id"], shown: { by: "games-played" } },
+  }),
 };
+
+export type GamesTables = RowsOf<typeof gamesTables>;
+export type GamesTable = GamesTables["games"];
+export type GamePlayersTable = GamesTables["game_players"];
+export type GameAnswersTable = GamesTables["game_answers"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<GamesTables>();

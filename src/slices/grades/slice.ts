@@ -22,8 +22,7 @@ import { resolveGradeConflicts } from "./imports/resolve-grade-conflicts.ts";
 import { uploadGradeImport } from "./imports/upload-grade-import.ts";
 import { listGradeChanges } from "./list-grade-changes.ts";
 import { listGradebookRows } from "./list-gradebook-rows.ts";
-import { grades } from "./migrations/0001-grades.ts";
-import { gradeImports } from "./migrations/0002-grade-imports.ts";
+import { migrations } from "./migrations.ts";
 import { gradesPerson } from "./personal-data/person-life.ts";
 import { portableCategories } from "./portable.ts";
 import { removeGradeColumn } from "./remove-grade-column.ts";
@@ -59,7 +58,7 @@ export const gradesSlice = {
     getGradeImportReport,
   ],
   staysOpen: [{ reason: "Their own grades, which are only points.", only: [getStudentGrades] }],
-  migrations: [grades, gradeImports],
+  migrations,
   jobs: gradeImporter.jobs,
   schedules: [gradeImporter.forget],
   withinSections: [

@@ -1,136 +1,105 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
 import type { MissingPolicy, TotalMethod } from "./schema.ts";
 
-/** How a course calculates its totals. Without a row, the defaults apply. */
-export interface GradingSchemesTable {
-  course_id: string;
-  method: TotalMethod;
-  missing: MissingPolicy;
-  /** JSON: a list of `{ letter, from }`, `from` in hundredths of a percent. */
-  letters: string;
-  shows_total: 0 | 1;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+export const gradesTables = {
+  /** How a course calculates its totals. Without a row, the defaults apply. */
+  grading_schemes: table({
+    columns: {
+      course_id: text,
+      method: text.as<TotalMethod>(),
+      missing: text.as<MissingPolicy>(),
+      /** JSON: a list of `{ letter, from }`, `from` in hundredths of a percent. */
+      letters: text,
+      shows_total: integer.as<0 | 1>(),
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["course_id"],
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-export interface GradeCategoriesTable {
-  id: string;
-  course_id: string;
-  title: string;
-  weight: number;
-  drop_lowest: number;
-  position: number;
-}
+  grade_categories: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      weight: integer,
+      drop_lowest: integer,
+      position: integer,
+    },
+    key: ["id"],
+    indexes: { grade_categories_by_course: ["course_id", "position"] },
+    personal: [],
+  }),
 
-/**
- * A column of a gradebook. An assignment's column has the assignment's id, and only has a row once someone changes its
- * settings here. Its title, points and date come from the assignment.
- */
-export interface GradeColumnsTable {
-  id: string;
-  course_id: string;
-  assignment_id: string | null;
-  category_id: string | null;
-  title: string;
-  hundredths_max: number;
-  posted: 0 | 1;
-  counts: 0 | 1;
-  created_at: number;
-}
+  /**
+   * A column of a gradebook. An assignment's column has the assignment's id, and only has a row once someone changes its
+   * settings here. Its title, points and date come from the assignment.
+   */
+  grade_columns: table({
+    columns: {
+      id: text,
+      course_id: text,
+      assignment_id: text.orNull,
+      category_id: text.orNull,
+      title: text,
+      hundredths_max: integer,
+      posted: integer.as<0 | 1>(),
+      counts: integer.as<0 | 1>(),
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: { grade_columns_by_course: ["course_id", "id"] },
+    personal: [],
+  }),
 
-/** What was set in the gradebook for a student in a column: a grade, which overrides the assignment's, or an excuse. */
-export interface GradeCellsTable {
-  column_id: string;
-  student_id: string;
-  course_id: string;
-  hundredths: number | null;
-  excused: 0 | 1;
-  version: number;
-}
+  /** What was set in the gradebook for a student in a column: a grade, which overrides the assignment's, or an excuse. */
+  grade_cells: table({
+    columns: {
+      column_id: text,
+      student_id: text,
+      course_id: text,
+      hundredths: integer.orNull,
+      excused: integer.as<0 | 1>(),
+      version: integer,
+    },
+    key: ["column_id", "student_id"],
+    indexes: { grade_cells_by_student: ["course_id", "student_id"] },
+    personal: ["student_id", "hundredths", "excused"],
+    person: { theirs: ["student_id"], shown: { by: "gradebook-grades" } },
+  }),
 
-/** The full history of each cell. */
-export interface GradeCellChangesTable {
-  id: string;
-  column_id: string;
-  student_id: string;
-  course_id: string;
-  hundredths_before: number | null;
-  hundredths_after: number | null;
-  excused_before: 0 | 1;
-  excused_after: 0 | 1;
-  reason: string;
-  changed_by: string;
-  changed_at: number;
-  /** The import that made the change, or null if someone made it by hand. */
-  import_id: string | null;
-}
-
-/** An uploaded file of grades, with its preview and progress. */
-export interface GradeImportsTable extends ImportColumns {
-  course_id: string;
-  /** When the file was exported. Null if it wasn't exported from here. */
-  exported_at: number | null;
-  lines_read: number;
-  cells_same: number;
-  changes: number;
-  conflicts: number;
-  newer: number;
-  invalid: number;
-  /** Conflicts resolved one by one. */
-  chosen: number;
-  /** The choice for all other conflicts. */
-  default_choice: ImportChoice | null;
-  /** Cells up to this position are applied. */
-  applied_to: number;
-  applied: number;
-}
-
-/** What an import does to one cell. Unchanged cells have no row. */
-export interface GradeImportCellsTable extends ImportLineColumns {
-  course_id: string;
-  line: number;
-  /** Empty if we couldn't match the file's row or column. */
-  column_id: string;
-  student_id: string;
-  /** The student and column as the file names them. */
-  student_label: string;
-  column_label: string;
-  outcome: GradeImportOutcome;
-  file_text: string;
-  hundredths: number | null;
-  excused: 0 | 1;
-  here_hundredths: number | null;
-  here_excused: 0 | 1;
-  here_version: number;
-  here_by: string | null;
-  here_at: number | null;
-  choice: ImportChoice | null;
-  reason: string | null;
-}
-
-export interface GradesTables {
-  grading_schemes: GradingSchemesTable;
-  grade_categories: GradeCategoriesTable;
-  grade_columns: GradeColumnsTable;
-  grade_cells: GradeCellsTable;
-  grade_cell_changes: GradeCellChangesTable;
-  grade_imports: GradeImportsTable;
-  grade_import_cells: GradeImportCellsTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const gradesTables: Readonly<Record<keyof GradesTables, TableFacts>> = {
-  grading_schemes: { personal: ["updated_by"] },
-  grade_categories: { personal: [] },
-  grade_columns: { personal: [] },
-  grade_cells: { personal: ["student_id", "hundredths", "excused"] },
-  grade_cell_changes: {
+  /** The full history of each cell. */
+  grade_cell_changes: table({
+    columns: {
+      id: text,
+      column_id: text,
+      student_id: text,
+      course_id: text,
+      hundredths_before: integer.orNull,
+      hundredths_after: integer.orNull,
+      excused_before: integer.as<0 | 1>(),
+      excused_after: integer.as<0 | 1>(),
+      reason: text,
+      changed_by: text,
+      changed_at: integer,
+      /** The import that made the change, or null if someone made it by hand. */
+      import_id: text.orNull,
+    },
+    key: ["id"],
+    indexes: {
+      grade_cell_changes_by_cell: ["column_id", "student_id", "id"],
+      grade_cell_changes_by_course: ["course_id"],
+    },
     personal: [
       "student_id",
       "hundredths_before",
@@ -140,9 +109,70 @@ export const gradesTables: Readonly<Record<keyof GradesTables, TableFacts>> = {
       "reason",
       "changed_by",
     ],
-  },
-  grade_imports: { personal: ["made_by", "applied_by"] },
-  grade_import_cells: {
+    person: {
+      theirs: ["student_id"],
+      authored: ["changed_by"],
+      shown: { never: "how a grade was decided. The grade itself is included once it's released" },
+    },
+  }),
+
+  /** An uploaded file of grades, with its preview and progress. */
+  grade_imports: table({
+    columns: {
+      ...importColumns,
+      course_id: text,
+      /** When the file was exported. Null if it wasn't exported from here. */
+      exported_at: integer.orNull,
+      lines_read: integer,
+      cells_same: integer,
+      changes: integer,
+      conflicts: integer,
+      newer: integer,
+      invalid: integer,
+      /** Conflicts resolved one by one. */
+      chosen: integer,
+      /** The choice for all other conflicts. */
+      default_choice: text.as<ImportChoice>().orNull,
+      /** Cells up to this position are applied. */
+      applied_to: integer,
+      applied: integer,
+    },
+    key: ["id"],
+    indexes: { grade_imports_by_course: ["course_id", "id"], grade_imports_by_time: ["made_at", "id"] },
+    personal: ["made_by", "applied_by"],
+    person: { authored: ["made_by", "applied_by"] },
+  }),
+
+  /** What an import does to one cell. Unchanged cells have no row. */
+  grade_import_cells: table({
+    columns: {
+      ...importLineColumns,
+      course_id: text,
+      line: integer,
+      /** Empty if we couldn't match the file's row or column. */
+      column_id: text,
+      student_id: text,
+      /** The student and column as the file names them. */
+      student_label: text,
+      column_label: text,
+      outcome: text.as<GradeImportOutcome>(),
+      file_text: text,
+      hundredths: integer.orNull,
+      excused: integer.as<0 | 1>(),
+      here_hundredths: integer.orNull,
+      here_excused: integer.as<0 | 1>(),
+      here_version: integer,
+      here_by: text.orNull,
+      here_at: integer.orNull,
+      choice: text.as<ImportChoice>().orNull,
+      reason: text.orNull,
+    },
+    key: ["import_id", "position"],
+    indexes: {
+      grade_import_cells_by_outcome: ["import_id", "outcome", "position"],
+      grade_import_cells_by_student: ["student_id"],
+      grade_import_cells_by_course: ["course_id", "import_id"],
+    },
     personal: [
       "student_id",
       "student_label",
@@ -153,8 +183,23 @@ export const gradesTables: Readonly<Record<keyof GradesTables, TableFacts>> = {
       "here_excused",
       "here_by",
     ],
-  },
+    person: {
+      theirs: ["student_id"],
+      authored: ["here_by"],
+      named: ["student_label"],
+      shown: {
+        never: "previews of imported grades, deleted after 30 days. The results are included in the grades",
+      },
+    },
+  }),
 };
+
+export type GradesTables = RowsOf<typeof gradesTables>;
+export type GradingSchemesTable = GradesTables["grading_schemes"];
+export type GradeColumnsTable = GradesTables["grade_columns"];
+export type GradeCellsTable = GradesTables["grade_cells"];
+export type GradeImportsTable = GradesTables["grade_imports"];
+export type GradeImportCellsTable = GradesTables["grade_import_cells"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<GradesTables>();

@@ -21,28 +21,7 @@ import { getInvitation } from "./invitations/get-invitation.ts";
 import { reissueInvitation } from "./invitations/reissue-invitation.ts";
 import { forgetMails } from "./mail/forget-mails.ts";
 import { sendMail } from "./mail/send-mail.ts";
-import { identity0001 } from "./migrations/0001-identity.ts";
-import { timeZone } from "./migrations/0002-time-zone.ts";
-import { mails } from "./migrations/0003-mails.ts";
-import { people } from "./migrations/0004-people.ts";
-import { peopleImports } from "./migrations/0005-people-imports.ts";
-import { signInSecurity } from "./migrations/0006-sign-in-security.ts";
-import { timeZonesOfPeople } from "./migrations/0006-time-zones-of-people.ts";
-import { resetsKeepTokens } from "./migrations/0007-resets-keep-tokens.ts";
-import { exportAndErasure } from "./migrations/0008-export-and-erasure.ts";
-import { personMerges } from "./migrations/0009-person-merges.ts";
-import { forgotten } from "./migrations/0010-forgotten.ts";
-import { erasedAccounts } from "./migrations/0011-erased-accounts.ts";
-import { erasureRemains } from "./migrations/0012-erasure-remains.ts";
-import { limitedTokens } from "./migrations/0013-limited-tokens.ts";
-import { storageLimits } from "./migrations/0014-storage-limits.ts";
-import { branding } from "./migrations/0015-branding.ts";
-import { externalIdentities } from "./migrations/0016-external-identities.ts";
-import { languages } from "./migrations/0017-languages.ts";
-import { missingDemoCourses } from "./migrations/0018-missing-demo-courses.ts";
-import { trustedCredentials } from "./migrations/0019-trusted-credentials.ts";
-import { networks } from "./migrations/0022-networks.ts";
-import { names } from "./migrations/0023-names.ts";
+import { migrations } from "./migrations.ts";
 import { authorizeCli } from "./oauth/authorize-cli.ts";
 import { oauthEndpoints } from "./oauth/endpoints.ts";
 import { issueClientToken } from "./oauth/issue-client-token.ts";
@@ -213,30 +192,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
         except: [exportPerson, getPersonExport],
       },
     ],
-    migrations: [
-      identity0001,
-      timeZone,
-      mails,
-      people,
-      peopleImports,
-      timeZonesOfPeople,
-      signInSecurity,
-      resetsKeepTokens,
-      exportAndErasure,
-      personMerges,
-      forgotten,
-      erasedAccounts,
-      erasureRemains,
-      limitedTokens,
-      storageLimits,
-      branding,
-      externalIdentities,
-      languages,
-      missingDemoCourses,
-      trustedCredentials,
-      networks,
-      names,
-    ],
+    migrations,
     withinSections: [{ reason: "Their own account." }],
     tables: identityTables,
     things: identityThings,

@@ -14,10 +14,7 @@ import { removeAdapter } from "./files/remove-adapter.ts";
 import { reportDownload } from "./files/report-download.ts";
 import { setAdapter } from "./files/set-adapter.ts";
 import { syncFiles } from "./files/sync-files.ts";
-import { models } from "./migrations/0001-models.ts";
-import { tests } from "./migrations/0002-tests.ts";
-import { files } from "./migrations/0003-files.ts";
-import { languageModelsPerson } from "./person-life.ts";
+import { migrations } from "./migrations.ts";
 import { getConsent } from "./rules/get-consent.ts";
 import { getCourseModel } from "./rules/get-course-model.ts";
 import { getSettings } from "./rules/get-settings.ts";
@@ -63,13 +60,12 @@ export const languageModelsSlice = {
     reportDownload,
   ],
   staysOpen: [{ reason: "Consent to hosted models, which applies to all courses." }],
-  migrations: [models, tests, files],
+  migrations,
   withinSections: [{ reason: "Settings and their own consent.", only: "all" }],
   tables: languageModelsTables,
   jobs: [testJob],
   schedules: [trimRecords, keepTested],
   nodeSchedules: [syncFiles],
   course: languageModelsLife,
-  person: languageModelsPerson,
   contributes: [consentPurpose(anyModels), consentPurpose(hostedModels)],
 } as const satisfies Slice;

@@ -72,48 +72,13 @@ async function dropFalseAbsences(
 }
 
 export const liveClassesPerson = personLifeFor<LiveClassesTables>()({
-  tables: {
-    live_classes: { key: ["id"], authored: ["updated_by"] },
-    attendance_marks: {
-      key: ["class_id", "person_id"],
-      theirs: ["person_id"],
-      authored: ["marked_by"],
-      shown: "Roll calls",
-      leaveOut: ["marked_by"],
-    },
-    attendance_columns: "nobody",
-    live_class_stages: "nobody",
-    live_class_polls: "nobody",
-    live_class_files: "nobody",
-    live_class_attendance: {
-      key: ["class_id", "person_id"],
-      theirs: ["person_id"],
-      shown: "Live classes attended",
-      leaveOut: ["ended_media_session"],
-      erase: eraseRow("live_class_attendance", "person_id"),
-    },
-    live_class_questions: {
-      key: ["class_id", "id"],
-      theirs: ["person_id"],
-      shown: "Questions in live classes",
-      erase: eraseRow("live_class_questions", "id"),
-    },
-    live_class_votes: {
-      key: ["class_id", "subject_id", "person_id"],
-      theirs: ["person_id"],
-      shown: "Votes in live classes",
-      erase: eraseVote,
-      disown: disownVote,
-      // Polls promise that no one sees who chose what.
-      isPrivate: true,
-    },
-    live_class_shapes: {
-      key: ["class_id", "id"],
-      theirs: ["person_id"],
-      shown: "Whiteboard drawings",
-      erase: eraseRow("live_class_shapes", "id"),
-    },
+  erase: {
+    live_class_attendance: eraseRow("live_class_attendance", "person_id"),
+    live_class_questions: eraseRow("live_class_questions", "id"),
+    live_class_votes: eraseVote,
+    live_class_shapes: eraseRow("live_class_shapes", "id"),
   },
+  disown: { live_class_votes: disownVote },
   /** One class at a time, so that its room can be told. If both accounts were in it, the longer time counts. */
   async merge({ tx }, { from, into }) {
     if (await dropFalseAbsences(tx, from, into)) return true;

@@ -16,7 +16,7 @@ import { listClasses } from "./class/list-classes.ts";
 import { startClass } from "./class/start-class.ts";
 import { updateClass } from "./class/update-class.ts";
 import { uploadClassFile } from "./class/upload-class-file.ts";
-import { liveClassesContributions, classThing } from "./contributions.ts";
+import { classThing, liveClassesContributions } from "./contributions.ts";
 import { liveClassesLife } from "./course-life.ts";
 import { getBoard } from "./live/get-board.ts";
 import { moderatedQuestions } from "./live/moderated.ts";
@@ -24,9 +24,7 @@ import { classRoom } from "./live/room.ts";
 import { joinMedia } from "./media/join-media.ts";
 import { muteStudents } from "./media/mute-students.ts";
 import { syncAllMedia, syncMediaJob } from "./media/sync-media.ts";
-import { classes } from "./migrations/0001-classes.ts";
-import { hiddenQuestions } from "./migrations/0002-hidden-questions.ts";
-import { rollCall } from "./migrations/0003-roll-call.ts";
+import { migrations } from "./migrations.ts";
 import { liveClassesPerson } from "./person-life.ts";
 import { checkIn } from "./roll-call/check-in.ts";
 import { attendanceColumn, attendanceParts, attendanceThing } from "./roll-call/column.ts";
@@ -109,7 +107,7 @@ export const liveClassesSlice = {
       ],
     },
   ],
-  migrations: [classes, hiddenQuestions, rollCall],
+  migrations,
   tables: liveClassesTables,
   course: liveClassesLife,
   person: liveClassesPerson,

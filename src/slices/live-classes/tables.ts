@@ -1,164 +1,214 @@
 /** The tables of the live-classes slice. */
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { AttendanceStatus, StageKind } from "./schema.ts";
 
-/** A class. Home pages watch these rows, so nothing that changes during a class belongs here. */
-export interface ClassRow extends Versioned {
-  id: string;
-  course_id: string;
-  title: string;
-  description: string;
-  /** A meeting in another program, which replaces the built-in video. Empty if there is none. */
-  meeting_url: string;
-  starts_at: number;
-  ends_at: number;
-  /** When it was last started. Null unless it's live. */
-  live_since: number | null;
-  /** Null unless it has ended. */
-  ended_at: number | null;
-  /** Its room in the chat slice. Null until it's first started. */
-  chat_room_id: string | null;
-  /** The materials that were made of it. They may have been removed since. */
-  notes_id: string | null;
-  recording_id: string | null;
-  /** 1 if it meets in a room. It's then live while students can check in. The last three columns are missing during an upgrade. */
-  in_room?: 0 | 1 | null | undefined;
-  /** What the codes of its latest check-in are made from. */
-  code_secret?: string | null | undefined;
-  /** 1 if that check-in only works on the school's networks. */
-  network_only?: 0 | 1 | null | undefined;
-}
-
-/** What a class shows, and what its students may do. It exists from the first start. */
-export interface StageRow {
-  class_id: string;
-  shows: StageKind;
-  /** From 1. */
-  slide: number;
-  /** From 1. */
-  board_page: number;
-  /** Counts the changes to the whiteboard. */
-  board_revision: number;
-  game_id: string | null;
-  game_code: string | null;
-  students_speak: 0 | 1;
-  students_draw: 0 | 1;
-  /** Part of the name of its room on the media server. Raising it makes all earlier tokens useless. */
-  media_round: number;
-}
-
-/** Someone who has joined a class. */
-export interface AttendanceRow {
-  class_id: string;
-  person_id: string;
-  is_host: 0 | 1;
-  joined_at: number;
-  /** Up to when `present_ms` has been counted. */
-  seen_at: number;
-  present_ms: number;
-  /** When they raised their hand. Null if it's down. */
-  hand_at: number | null;
-  /** Whether a host has invited them to speak. */
-  invited: 0 | 1;
-  /** Whether a host has removed them. */
-  removed: 0 | 1;
-  /** Their session on the media server that Lyceum has ended, or null. */
-  ended_media_session: string | null;
-}
-
-/** A question from a student. */
-export interface QuestionRow {
-  class_id: string;
-  id: string;
-  person_id: string;
-  text: string;
-  state: "open" | "answered" | "dismissed";
-  /** When a moderator hid it. The room never changes this. Missing during an upgrade. */
-  hidden_at?: number | null | undefined;
-}
-
-/** A poll. Only the latest one can be open. */
-export interface PollRow {
-  class_id: string;
-  id: string;
-  question: string;
-  /** JSON: a list of texts. */
-  options: string;
-  is_open: 0 | 1;
-}
-
-/** A vote for a question, or in a poll. Totals are counted from these rows, and never stored. */
-export interface VoteRow {
-  class_id: string;
-  /** The question or poll. */
-  subject_id: string;
-  person_id: string;
-  /** In a poll, the option, from 0. For a question, 1, or 0 if the vote was withdrawn. */
-  choice: number;
-}
-
-/** A line, figure or text on the whiteboard. */
-export interface ShapeRow {
-  class_id: string;
-  id: string;
-  person_id: string;
-  /** The board's revision when it last changed. Later shapes cover earlier ones. */
-  revision: number;
-  /** JSON: a `BoardShape`. */
-  shape: string;
-}
-
-/** The slides of a class as a PDF, or the picture of its whiteboard until that becomes a material. */
-export interface ClassFileRow extends FileColumns {
-  class_id: string;
-  kind: "slides" | "board";
-  course_id: string;
-}
-
-/** Attendance that doesn't follow from joining online. */
-export interface MarkRow {
-  class_id: string;
-  person_id: string;
-  status: AttendanceStatus;
-  /** A host, or the student with a code. Null for an absence that was recorded when the class ended. */
-  marked_by: string | null;
-}
-
-export interface LiveClassesTables {
-  attendance_marks: MarkRow;
-  /** A course's one column for attendance. With 0 points, the gradebook doesn't show it. */
-  attendance_columns: { id: string; course_id: string; title: string; points: number };
-  live_classes: ClassRow;
-  live_class_stages: StageRow;
-  live_class_attendance: AttendanceRow;
-  live_class_questions: QuestionRow;
-  live_class_polls: PollRow;
-  live_class_votes: VoteRow;
-  live_class_shapes: ShapeRow;
-  live_class_files: ClassFileRow;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const liveClassesTables: Readonly<Record<keyof LiveClassesTables, TableFacts>> = {
-  live_classes: { personal: ["updated_by"] },
-  attendance_marks: { personal: ["person_id", "status", "marked_by"], distributedBy: "class_id" },
-  attendance_columns: { personal: [] },
-  live_class_stages: { personal: [] },
-  live_class_attendance: {
-    personal: ["person_id", "joined_at", "seen_at", "present_ms", "removed"],
+export const liveClassesTables = {
+  /** Attendance that doesn't follow from joining online. */
+  attendance_marks: table({
+    columns: {
+      class_id: text,
+      person_id: text,
+      status: text.as<AttendanceStatus>(),
+      /** A host, or the student with a code. Null for an absence that was recorded when the class ended. */
+      marked_by: text.orNull,
+    },
+    key: ["class_id", "person_id"],
+    indexes: { attendance_marks_by_person: ["person_id"] },
     distributedBy: "class_id",
-  },
-  live_class_questions: { personal: ["person_id", "text"], distributedBy: "class_id" },
-  live_class_polls: { personal: [] },
-  live_class_votes: { personal: ["person_id", "choice"], distributedBy: "class_id" },
-  live_class_shapes: { personal: ["person_id", "shape"], distributedBy: "class_id" },
-  live_class_files: { personal: [] },
+    personal: ["person_id", "status", "marked_by"],
+    person: { theirs: ["person_id"], authored: ["marked_by"], shown: "Roll calls", leaveOut: ["marked_by"] },
+  }),
+
+  /** A course's one column for attendance. With 0 points, the gradebook doesn't show it. */
+  attendance_columns: table({
+    columns: { id: text, course_id: text, title: text, points: integer },
+    key: ["id"],
+    unique: { attendance_columns_by_course: ["course_id"] },
+    personal: [],
+  }),
+
+  /** A class. Home pages watch these rows, so nothing that changes during a class belongs here. */
+  live_classes: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      description: text,
+      /** A meeting in another program, which replaces the built-in video. Empty if there is none. */
+      meeting_url: text,
+      starts_at: integer,
+      ends_at: integer,
+      /** When it was last started. Null unless it's live. */
+      live_since: integer.orNull,
+      /** Null unless it has ended. */
+      ended_at: integer.orNull,
+      /** Its room in the chat slice. Null until it's first started. */
+      chat_room_id: text.orNull,
+      /** The materials that were made of it. They may have been removed since. */
+      notes_id: text.orNull,
+      recording_id: text.orNull,
+      ...versioned,
+      /** 1 if it meets in a room. It's then live while students can check in. */
+      in_room: integer.as<0 | 1>().orNull,
+      /** What the codes of its latest check-in are made from. */
+      code_secret: text.orNull,
+      /** 1 if that check-in only works on the school's networks. */
+      network_only: integer.as<0 | 1>().orNull,
+    },
+    key: ["id"],
+    indexes: {
+      live_classes_by_course: ["course_id", "starts_at"],
+      classes_live: ["live_since", "course_id"],
+    },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
+
+  /** What a class shows, and what its students may do. It exists from the first start. */
+  live_class_stages: table({
+    columns: {
+      class_id: text,
+      shows: text.as<StageKind>(),
+      /** From 1. */
+      slide: integer,
+      /** From 1. */
+      board_page: integer,
+      /** Counts the changes to the whiteboard. */
+      board_revision: integer,
+      game_id: text.orNull,
+      game_code: text.orNull,
+      students_speak: integer.as<0 | 1>(),
+      students_draw: integer.as<0 | 1>(),
+      /** Part of the name of its room on the media server. Raising it makes all earlier tokens useless. */
+      media_round: integer,
+    },
+    key: ["class_id"],
+    personal: [],
+  }),
+
+  /** Someone who has joined a class. */
+  live_class_attendance: table({
+    columns: {
+      class_id: text,
+      person_id: text,
+      is_host: integer.as<0 | 1>(),
+      joined_at: integer,
+      /** Up to when `present_ms` has been counted. */
+      seen_at: integer,
+      present_ms: integer,
+      /** When they raised their hand. Null if it's down. */
+      hand_at: integer.orNull,
+      /** Whether a host has invited them to speak. */
+      invited: integer.as<0 | 1>(),
+      /** Whether a host has removed them. */
+      removed: integer.as<0 | 1>(),
+      /** Their session on the media server that Lyceum has ended, or null. */
+      ended_media_session: text.orNull,
+    },
+    key: ["class_id", "person_id"],
+    indexes: { live_class_attendance_by_person: ["person_id"] },
+    distributedBy: "class_id",
+    personal: ["person_id", "joined_at", "seen_at", "present_ms", "removed"],
+    person: { theirs: ["person_id"], shown: "Live classes attended", leaveOut: ["ended_media_session"] },
+  }),
+
+  /** A question from a student. */
+  live_class_questions: table({
+    columns: {
+      class_id: text,
+      id: text,
+      person_id: text,
+      text: text,
+      state: text.as<"open" | "answered" | "dismissed">(),
+      /** When a moderator hid it. The room never changes this. */
+      hidden_at: integer.orNull,
+    },
+    key: ["class_id", "id"],
+    indexes: { live_class_questions_by_person: ["person_id"] },
+    distributedBy: "class_id",
+    personal: ["person_id", "text"],
+    person: { theirs: ["person_id"], shown: "Questions in live classes" },
+  }),
+
+  /** A poll. Only the latest one can be open. */
+  live_class_polls: table({
+    columns: {
+      class_id: text,
+      id: text,
+      question: text,
+      /** JSON: a list of texts. */
+      options: text,
+      is_open: integer.as<0 | 1>(),
+    },
+    key: ["class_id", "id"],
+    personal: [],
+  }),
+
+  /** A vote for a question, or in a poll. Totals are counted from these rows, and never stored. */
+  live_class_votes: table({
+    columns: {
+      class_id: text,
+      /** The question or poll. */
+      subject_id: text,
+      person_id: text,
+      /** In a poll, the option, from 0. For a question, 1, or 0 if the vote was withdrawn. */
+      choice: integer,
+    },
+    key: ["class_id", "subject_id", "person_id"],
+    indexes: { live_class_votes_by_person: ["person_id"] },
+    distributedBy: "class_id",
+    personal: ["person_id", "choice"],
+    person: {
+      theirs: ["person_id"],
+      shown: "Votes in live classes",
+      // Polls promise that no one sees who chose what.
+      isPrivate: true,
+    },
+  }),
+
+  /** A line, figure or text on the whiteboard. */
+  live_class_shapes: table({
+    columns: {
+      class_id: text,
+      id: text,
+      person_id: text,
+      /** The board's revision when it last changed. Later shapes cover earlier ones. */
+      revision: integer,
+      /** JSON: a `BoardShape`. */
+      shape: text,
+    },
+    key: ["class_id", "id"],
+    indexes: { live_class_shapes_by_person: ["person_id"] },
+    distributedBy: "class_id",
+    personal: ["person_id", "shape"],
+    person: { theirs: ["person_id"], shown: "Whiteboard drawings" },
+  }),
+
+  /** The slides of a class as a PDF, or the picture of its whiteboard until that becomes a material. */
+  live_class_files: table({
+    columns: { class_id: text, kind: text.as<"slides" | "board">(), course_id: text, ...fileColumns },
+    key: ["class_id", "kind"],
+    indexes: { live_class_files_by_course: ["course_id"] },
+    personal: [],
+  }),
 };
+
+export type LiveClassesTables = RowsOf<typeof liveClassesTables>;
+export type MarkRow = LiveClassesTables["attendance_marks"];
+export type ClassRow = LiveClassesTables["live_classes"];
+export type StageRow = LiveClassesTables["live_class_stages"];
+export type AttendanceRow = LiveClassesTables["live_class_attendance"];
+export type QuestionRow = LiveClassesTables["live_class_questions"];
+export type PollRow = LiveClassesTables["live_class_polls"];
+export type VoteRow = LiveClassesTables["live_class_votes"];
+export type ShapeRow = LiveClassesTables["live_class_shapes"];
+export type ClassFileRow = LiveClassesTables["live_class_files"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<LiveClassesTables>();

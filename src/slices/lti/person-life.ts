@@ -26,39 +26,7 @@ const scores = personSectionFor<LtiTables>()({
   },
 });
 
-const changedByStaff = { key: ["id"], authored: ["updated_by"] } as const;
-
 export const ltiPerson = personLifeFor<LtiTables>()({
-  tables: {
-    lti_keys: "nobody",
-    lti_tools: changedByStaff,
-    lti_links: changedByStaff,
-    lti_line_items: "nobody",
-    lti_scores: {
-      key: ["id"],
-      theirs: ["person_id"],
-      shown: { by: scores.name },
-      unique: [["course_id", "line_item_id", "person_id"]],
-    },
-    lti_platforms: changedByStaff,
-    lti_contexts: "nobody",
-    lti_passbacks: "nobody",
-    lti_passback_scores: {
-      key: ["id"],
-      theirs: ["person_id"],
-      shown: "Grades sent to another LMS",
-      unique: [["course_id", "passback_id", "person_id"]],
-    },
-    lti_launches: {
-      key: ["id"],
-      theirs: ["person_id"],
-      named: ["email"],
-      shown: "Launches of tools in the last 7 days",
-      leaveOut: ["return_key"],
-      whenMerged: "ended",
-    },
-    lti_nonces: "nobody",
-  },
   sections: [scores],
   /** If both accounts have a score, the later one counts, as it would if the tool had sent both for one. */
   async merge({ tx }, { from, into }) {

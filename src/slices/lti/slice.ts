@@ -19,7 +19,7 @@ import { beginDeepLinking, beginLaunch } from "./links/begin-launch.ts";
 import { listToolLinks } from "./links/list-tool-links.ts";
 import { updateToolLink } from "./links/update-tool-link.ts";
 import { listRegistrations } from "./list-registrations.ts";
-import { lti } from "./migrations/0001-lti.ts";
+import { migrations } from "./migrations.ts";
 import { ltiPerson } from "./person-life.ts";
 import {
   acceptPlatformRegistration,
@@ -109,7 +109,7 @@ export const ltiSlice = {
     { reason: "Arriving from another LMS, which may link to the exam." },
     { reason: "The list of tools, which only has titles.", only: [listToolLinks] },
   ],
-  migrations: [lti],
+  migrations,
   withinSections: [
     { reason: "Arriving from another LMS." },
     {

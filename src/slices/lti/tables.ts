@@ -1,201 +1,268 @@
 /** The tables of the lti slice. */
+
+import { integer, real, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
-/** An RSA key that signs the school's messages. The newest one is in use. */
-export interface LtiKeysTable {
-  id: string;
-  /** A JWK as JSON. */
-  public_key: string;
-  /** The same, sealed with the master key. */
-  private_key: string;
-  created_at: number;
-}
+export const ltiTables = {
+  /** An RSA key that signs the school's messages. The newest one is in use. */
+  lti_keys: table({
+    columns: {
+      id: text,
+      /** A JWK as JSON. */
+      public_key: text,
+      /** The same, sealed with the master key. */
+      private_key: text,
+      created_at: integer,
+    },
+    key: ["id"],
+    personal: [],
+  }),
 
-/** A tool that Lyceum launches. Its id is also its client id and its deployment id. */
-export interface LtiToolsTable extends Versioned {
-  id: string;
-  name: string;
-  login_url: string;
-  launch_url: string;
-  /** Null if it has no content to choose from. */
-  deep_link_url: string | null;
-  /** A JSON list. Tokens are only sent to these. */
-  redirect_urls: string;
-  jwks_url: string;
-  /** Custom parameters as a JSON object. */
-  custom: string;
-  /** Whether it learns names and email addresses. */
-  shares_identity: 0 | 1;
-  sends_grades: 0 | 1;
-  reads_members: 0 | 1;
-  enabled: 0 | 1;
-}
+  /** A tool that Lyceum launches. Its id is also its client id and its deployment id. */
+  lti_tools: table({
+    columns: {
+      id: text,
+      name: text,
+      login_url: text,
+      launch_url: text,
+      /** Null if it has no content to choose from. */
+      deep_link_url: text.orNull,
+      /** A JSON list. Tokens are only sent to these. */
+      redirect_urls: text,
+      jwks_url: text,
+      /** Custom parameters as a JSON object. */
+      custom: text,
+      /** Whether it learns names and email addresses. */
+      shares_identity: integer.as<0 | 1>(),
+      sends_grades: integer.as<0 | 1>(),
+      reads_members: integer.as<0 | 1>(),
+      enabled: integer.as<0 | 1>(),
+      ...versioned,
+    },
+    key: ["id"],
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A resource link: something of a tool in a course. */
-export interface LtiLinksTable extends Versioned {
-  id: string;
-  course_id: string;
-  tool_id: string;
-  title: string;
-  /** Null for the tool's launch URL. */
-  url: string | null;
-  custom: string;
-  published: 0 | 1;
-  /** The link that it was copied from, so that the tool can copy its content too. */
-  source_id: string | null;
-  removed_at: number | null;
-}
+  /** A resource link: something of a tool in a course. */
+  lti_links: table({
+    columns: {
+      id: text,
+      course_id: text,
+      tool_id: text,
+      title: text,
+      /** Null for the tool's launch URL. */
+      url: text.orNull,
+      custom: text,
+      published: integer.as<0 | 1>(),
+      /** The link that it was copied from, so that the tool can copy its content too. */
+      source_id: text.orNull,
+      removed_at: integer.orNull,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: { lti_links_by_course: ["course_id"], lti_links_by_tool: ["tool_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A tool's column in the gradebook. */
-export interface LtiLineItemsTable {
-  id: string;
-  course_id: string;
-  tool_id: string;
-  link_id: string | null;
-  label: string;
-  hundredths_max: number;
-  /** The tool's own names for it. */
-  resource_id: string | null;
-  tag: string | null;
-  due_at: number | null;
-  /** Set if the tool deleted it while it had scores. */
-  removed_at: number | null;
-}
+  /** A tool's column in the gradebook. */
+  lti_line_items: table({
+    columns: {
+      id: text,
+      course_id: text,
+      tool_id: text,
+      link_id: text.orNull,
+      label: text,
+      hundredths_max: integer,
+      /** The tool's own names for it. */
+      resource_id: text.orNull,
+      tag: text.orNull,
+      due_at: integer.orNull,
+      /** Set if the tool deleted it while it had scores. */
+      removed_at: integer.orNull,
+    },
+    key: ["id"],
+    indexes: { lti_line_items_by_course: ["course_id"] },
+    personal: [],
+  }),
 
-/** The latest score that a tool has sent for a student. */
-export interface LtiScoresTable {
-  id: string;
-  course_id: string;
-  line_item_id: string;
-  person_id: string;
-  /** Of the maximum, so that it follows if that changes. Null while there is no grade. */
-  fraction: number | null;
-  comment: string | null;
-  submitted_at: number | null;
-  /** The tool's timestamp. */
-  scored_at: number;
-}
+  /** The latest score that a tool has sent for a student. */
+  lti_scores: table({
+    columns: {
+      id: text,
+      course_id: text,
+      line_item_id: text,
+      person_id: text,
+      /** Of the maximum, so that it follows if that changes. Null while there is no grade. */
+      fraction: real.orNull,
+      comment: text.orNull,
+      submitted_at: integer.orNull,
+      /** The tool's timestamp. */
+      scored_at: integer,
+    },
+    key: ["id"],
+    unique: { lti_scores_unique: ["course_id", "line_item_id", "person_id"] },
+    indexes: { lti_scores_by_person: ["person_id"] },
+    distributedBy: "course_id",
+    personal: ["person_id", "fraction", "comment"],
+    person: { theirs: ["person_id"], shown: { by: "tool-grades" } },
+  }),
 
-/** An LMS that launches Lyceum. */
-export interface LtiPlatformsTable extends Versioned {
-  id: string;
-  name: string;
-  issuer: string;
-  client_id: string;
-  /** A JSON list. Empty for all deployments of the client. */
-  deployment_ids: string;
-  auth_url: string;
-  token_url: string;
-  /** The `aud` of our assertions, if it isn't the token URL. */
-  token_audience: string | null;
-  jwks_url: string;
-  /** Whether new accounts get the email address from the launch. */
-  trusts_email: 0 | 1;
-  enabled: 0 | 1;
-}
+  /** An LMS that launches Lyceum. */
+  lti_platforms: table({
+    columns: {
+      id: text,
+      name: text,
+      issuer: text,
+      client_id: text,
+      /** A JSON list. Empty for all deployments of the client. */
+      deployment_ids: text,
+      auth_url: text,
+      token_url: text,
+      /** The `aud` of our assertions, if it isn't the token URL. */
+      token_audience: text.orNull,
+      jwks_url: text,
+      /** Whether new accounts get the email address from the launch. */
+      trusts_email: integer.as<0 | 1>(),
+      enabled: integer.as<0 | 1>(),
+      ...versioned,
+    },
+    key: ["id"],
+    unique: { lti_platforms_unique: ["issuer", "client_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** Connects a course on a platform to one here. */
-export interface LtiContextsTable {
-  id: string;
-  course_id: string;
-  platform_id: string;
-  /** The platform's id and title of its course. */
-  context_id: string;
-  title: string;
-}
+  /** Connects a course on a platform to one here. */
+  lti_contexts: table({
+    columns: {
+      id: text,
+      course_id: text,
+      platform_id: text,
+      /** The platform's id and title of its course. */
+      context_id: text,
+      title: text,
+    },
+    key: ["id"],
+    unique: { lti_contexts_unique: ["platform_id", "context_id"] },
+    indexes: { lti_contexts_by_course: ["course_id"] },
+    personal: [],
+  }),
 
-/** A column in a platform's gradebook that gets the grades of an activity. */
-export interface LtiPassbacksTable {
-  id: string;
-  course_id: string;
-  /** The id of the row in `lti_contexts`. */
-  connection_id: string;
-  activity_id: string;
-  line_item_url: string;
-  launched_at: number;
-  /** When to compare the grades next, even if nothing seems to have changed. */
-  check_at: number;
-  /** No node sends before this time: one is sending, or the platform has just failed. */
-  waits_until: number;
-  /** 1 if a grade may have changed since the last comparison began. */
-  is_stale: 0 | 1;
-  problem: string | null;
-}
+  /** A column in a platform's gradebook that gets the grades of an activity. */
+  lti_passbacks: table({
+    columns: {
+      id: text,
+      course_id: text,
+      /** The id of the row in `lti_contexts`. */
+      connection_id: text,
+      activity_id: text,
+      line_item_url: text,
+      launched_at: integer,
+      /** When to compare the grades next, even if nothing seems to have changed. */
+      check_at: integer,
+      /** No node sends before this time: one is sending, or the platform has just failed. */
+      waits_until: integer,
+      /** 1 if a grade may have changed since the last comparison began. */
+      is_stale: integer.as<0 | 1>(),
+      problem: text.orNull,
+    },
+    key: ["id"],
+    unique: { lti_passbacks_unique: ["connection_id", "line_item_url"] },
+    indexes: {
+      lti_passbacks_by_course: ["course_id"],
+      lti_passbacks_by_time: ["check_at"],
+      lti_passbacks_by_stale: ["is_stale"],
+    },
+    personal: [],
+  }),
 
-/** A student who has launched such an activity, and what the platform has for them. */
-export interface LtiPassbackScoresTable {
-  id: string;
-  course_id: string;
-  passback_id: string;
-  person_id: string;
-  /** The platform's id of the student. */
-  subject: string;
-  /** `given/maximum` in hundredths. Null if the platform has no grade from us. */
-  sent: string | null;
-}
+  /** A student who has launched such an activity, and what the platform has for them. */
+  lti_passback_scores: table({
+    columns: {
+      id: text,
+      course_id: text,
+      passback_id: text,
+      person_id: text,
+      /** The platform's id of the student. */
+      subject: text,
+      /** `given/maximum` in hundredths. Null if the platform has no grade from us. */
+      sent: text.orNull,
+    },
+    key: ["id"],
+    unique: { lti_passback_scores_unique: ["course_id", "passback_id", "person_id"] },
+    indexes: { lti_passback_scores_by_person: ["person_id"] },
+    distributedBy: "course_id",
+    personal: ["person_id", "subject", "sent"],
+    person: { theirs: ["person_id"], shown: "Grades sent to another LMS" },
+  }),
 
-/**
- * A launch in either direction: its state while it's under way, and then a record for the debugger.
- * Outgoing: started → sent → (returned, for deep linking). Incoming: verified → opened → (returned).
- */
-export interface LtiLaunchesTable {
-  id: string;
-  direction: "outgoing" | "incoming";
-  /** The tool or platform. */
-  registration_id: string;
-  message_type: string;
-  state: "started" | "sent" | "verified" | "opened" | "returned" | "failed";
-  problem: string | null;
-  course_id: string | null;
-  link_id: string | null;
-  person_id: string | null;
-  /** The address in an incoming launch, so that an erasure finds it before it has a person. */
-  email: string | null;
-  /** The claims of the ID token, and of the deep linking response, as JSON. */
-  claims: string | null;
-  response: string | null;
-  /** For incoming deep linking: the secret with which the platform's page gets the response. */
-  return_key: string | null;
-  created_at: number;
-}
+  /**
+   * A launch in either direction: its state while it's under way, and then a record for the debugger.
+   * Outgoing: started → sent → (returned, for deep linking). Incoming: verified → opened → (returned).
+   */
+  lti_launches: table({
+    columns: {
+      id: text,
+      direction: text.as<"outgoing" | "incoming">(),
+      /** The tool or platform. */
+      registration_id: text,
+      message_type: text,
+      state: text.as<"started" | "sent" | "verified" | "opened" | "returned" | "failed">(),
+      problem: text.orNull,
+      course_id: text.orNull,
+      link_id: text.orNull,
+      person_id: text.orNull,
+      /** The address in an incoming launch, so that an erasure finds it before it has a person. */
+      email: text.orNull,
+      /** The claims of the ID token, and of the deep linking response, as JSON. */
+      claims: text.orNull,
+      response: text.orNull,
+      /** For incoming deep linking: the secret with which the platform's page gets the response. */
+      return_key: text.orNull,
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: {
+      lti_launches_by_time: ["created_at"],
+      lti_launches_by_course: ["course_id"],
+      lti_launches_by_person: ["person_id"],
+      lti_launches_by_return_key: ["return_key"],
+    },
+    distributedBy: "id",
+    personal: ["person_id", "email", "claims"],
+    person: {
+      theirs: ["person_id"],
+      named: ["email"],
+      shown: "Launches of tools in the last 7 days",
+      leaveOut: ["return_key"],
+      whenMerged: "ended",
+    },
+  }),
 
-/** The hash of something that works once, until it has expired anyway. */
-export interface LtiNoncesTable {
-  id: string;
-  expires_at: number;
-}
-
-export interface LtiTables {
-  lti_keys: LtiKeysTable;
-  lti_tools: LtiToolsTable;
-  lti_links: LtiLinksTable;
-  lti_line_items: LtiLineItemsTable;
-  lti_scores: LtiScoresTable;
-  lti_platforms: LtiPlatformsTable;
-  lti_contexts: LtiContextsTable;
-  lti_passbacks: LtiPassbacksTable;
-  lti_passback_scores: LtiPassbackScoresTable;
-  lti_launches: LtiLaunchesTable;
-  lti_nonces: LtiNoncesTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const ltiTables: Readonly<Record<keyof LtiTables, TableFacts>> = {
-  lti_keys: { personal: [] },
-  lti_tools: { personal: ["updated_by"] },
-  lti_links: { personal: ["updated_by"] },
-  lti_line_items: { personal: [] },
-  lti_scores: { personal: ["person_id", "fraction", "comment"], distributedBy: "course_id" },
-  lti_platforms: { personal: ["updated_by"] },
-  lti_contexts: { personal: [] },
-  lti_passbacks: { personal: [] },
-  lti_passback_scores: { personal: ["person_id", "subject", "sent"], distributedBy: "course_id" },
-  lti_launches: { personal: ["person_id", "email", "claims"], distributedBy: "id" },
-  lti_nonces: { personal: [], distributedBy: "id" },
+  /** The hash of something that works once, until it has expired anyway. */
+  lti_nonces: table({
+    columns: { id: text, expires_at: integer },
+    key: ["id"],
+    indexes: { lti_nonces_by_time: ["expires_at"] },
+    distributedBy: "id",
+    personal: [],
+  }),
 };
+
+export type LtiTables = RowsOf<typeof ltiTables>;
+export type LtiKeysTable = LtiTables["lti_keys"];
+export type LtiToolsTable = LtiTables["lti_tools"];
+export type LtiLinksTable = LtiTables["lti_links"];
+export type LtiLineItemsTable = LtiTables["lti_line_items"];
+export type LtiScoresTable = LtiTables["lti_scores"];
+export type LtiPlatformsTable = LtiTables["lti_platforms"];
+export type LtiPassbacksTable = LtiTables["lti_passbacks"];
+export type LtiPassbackScoresTable = LtiTables["lti_passback_scores"];
+export type LtiLaunchesTable = LtiTables["lti_launches"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<LtiTables>();

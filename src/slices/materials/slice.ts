@@ -34,12 +34,7 @@ import { getCourseMaterial } from "./material/get-course-material.ts";
 import { getMaterial } from "./material/get-material.ts";
 import { restoreMaterial } from "./material/restore-material.ts";
 import { updateMaterial } from "./material/update-material.ts";
-import { materials } from "./migrations/0001-materials.ts";
-import { contents } from "./migrations/0002-contents.ts";
-import { documents } from "./migrations/0003-documents.ts";
-import { shownRevisions } from "./migrations/0004-shown-revisions.ts";
-import { hiddenNames } from "./migrations/0005-hidden-names.ts";
-import { transcripts } from "./migrations/0006-transcripts.ts";
+import { migrations } from "./migrations.ts";
 import { materialsNotifications } from "./notifications.ts";
 import { addPageImage } from "./pages/add-page-image.ts";
 import { createPage } from "./pages/create-page.ts";
@@ -141,7 +136,7 @@ export const materialsSlice = {
       ],
     },
   ],
-  migrations: [materials, contents, documents, shownRevisions, hiddenNames, transcripts],
+  migrations,
   withinSections: [
     { reason: "Content. The lists of readers are filtered by `visibleStudents`.", only: "all" },
   ],

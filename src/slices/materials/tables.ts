@@ -1,10 +1,11 @@
 /** The tables of the materials slice. */
 import type { DocumentFormat } from "#engines/documents/port.ts";
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, type RowOf, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { TranscriptProblem, TranscriptState } from "./transcripts/schema.ts";
 
 export type MaterialKindName = "file" | "link" | "page";
@@ -18,192 +19,253 @@ export const wasShown = { no: 0, maybe: 1, yes: 2 } as const;
 export type WasShown = (typeof wasShown)[keyof typeof wasShown];
 
 /** The content of a revision. Columns that its kind doesn't use are empty or 0. */
-export interface RevisionColumns extends FileColumns {
-  url: string;
-  pages: number | null;
-}
+const revisionColumns = { ...fileColumns, url: text, pages: integer.orNull };
+export type RevisionColumns = RowOf<typeof revisionColumns>;
 
-export interface MaterialsTable extends RevisionColumns {
-  id: string;
-  course_id: string;
-  kind: MaterialKindName;
-  title: string;
-  description: string;
-  published: 0 | 1;
-  /** Its module. Empty for the general contents. */
-  module_id: string;
-  /** Ascending within the module. If two are equal, the id decides. */
-  place: number;
-  /** The revision in the content columns above. Earlier ones are in `material_revisions`. */
-  revision: number;
-  revision_note: string;
-  /** Who made this revision, and when. Null for the first one of files older than revisions. */
-  revised_by: string | null;
-  revised_at: number | null;
-  /** Whether students could open this revision before the material was last changed. */
-  revision_shown: WasShown;
-  /** When a draft publishes itself. */
-  publish_at: number | null;
-  available_from: number | null;
-  available_until: number | null;
-  /** When the schedule has to look at it next. Null for never. */
-  release_due_at: number | null;
-  /** When `material.released` was sent. Null if it isn't released. */
-  released_at: number | null;
-  version: number;
-  created_by: string;
-  created_at: number;
-  updated_by: string;
-  updated_at: number;
-  removed_at: number | null;
-}
+export const materialsTables = {
+  materials: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      description: text,
+      published: integer.as<0 | 1>(),
+      /** Ascending within the module. If two are equal, the id decides. */
+      place: integer,
+      ...revisionColumns,
+      version: integer,
+      created_by: text,
+      created_at: integer,
+      updated_by: text,
+      updated_at: integer,
+      removed_at: integer.orNull,
+      kind: text.as<MaterialKindName>().withDefault("file"),
+      url: text.withDefault(""),
+      /** Its module. Empty for the general contents. */
+      module_id: text.withDefault(""),
+      /** The revision in the content columns above. Earlier ones are in `material_revisions`. */
+      revision: integer.withDefault(1),
+      revision_note: text.withDefault(""),
+      /** Who made this revision, and when. Null for the first one of files older than revisions. */
+      revised_by: text.orNull,
+      revised_at: integer.orNull,
+      /** When a draft publishes itself. */
+      publish_at: integer.orNull,
+      available_from: integer.orNull,
+      available_until: integer.orNull,
+      /** When the schedule has to look at it next. Null for never. */
+      release_due_at: integer.orNull,
+      /** When `material.released` was sent. Null if it isn't released. */
+      released_at: integer.orNull,
+      /** Whether students could open this revision before the material was last changed. */
+      revision_shown: integer.as<WasShown>().withDefault(0),
+    },
+    key: ["id"],
+    indexes: {
+      materials_by_module: ["course_id", "module_id", "place", "id"],
+      materials_by_release_due: ["release_due_at", "id"],
+      materials_by_content: ["sha256"],
+    },
+    personal: ["created_by", "updated_by", "revised_by"],
+    person: { authored: ["created_by", "updated_by", "revised_by"] },
+  }),
 
-export interface MaterialRevisionsTable extends RevisionColumns {
-  material_id: string;
-  revision: number;
-  note: string;
-  made_by: string;
-  made_at: number;
-  shown: WasShown;
-  /** Whether it was withdrawn since, by an instructor or because the material opened to more students. */
-  withdrawn: 0 | 1;
-}
+  material_revisions: table({
+    columns: {
+      material_id: text,
+      revision: integer,
+      ...revisionColumns,
+      note: text,
+      made_by: text,
+      made_at: integer,
+      shown: integer.as<WasShown>().withDefault(0),
+      /** Whether it was withdrawn since, by an instructor or because the material opened to more students. */
+      withdrawn: integer.as<0 | 1>().withDefault(0),
+    },
+    key: ["material_id", "revision"],
+    indexes: { material_revisions_by_content: ["sha256"] },
+    personal: ["made_by"],
+    person: { authored: ["made_by"] },
+  }),
 
-export interface PageImagesTable extends FileColumns {
-  id: string;
-  material_id: string;
-  created_by: string;
-  created_at: number;
-}
-
-export interface CaptionsTable {
-  id: string;
-  material_id: string;
-  language: string;
-  label: string;
-  file_name: string;
-  bytes: number;
-  sha256: string;
-  created_by: string;
-  created_at: number;
-}
-
-/** What a transcription server heard in a recording, with the instructor's corrections. One for each material. */
-export interface TranscriptsTable {
-  material_id: string;
-  /** New each time it's transcribed. */
-  id: string;
-  /** The recording. Once the material has another file, the transcript no longer counts. */
-  recording_sha256: string;
-  state: TranscriptState;
-  problem: TranscriptProblem | null;
-  /** A code such as `en`. Empty until it's known. */
-  language: string;
-  /** What the instructor asked to listen for. */
-  terms: string;
-  /** A JSON list of `Cue`. */
-  cues: string;
-  /** How much of the recording is done. */
-  done_ms: number;
-  /** The captions that it was last published as. */
-  caption_id: string | null;
-  created_by: string;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
-
-/** A converted office document, by the content of its file. */
-export interface MaterialDocumentsTable {
-  sha256: string;
-  state: "waiting" | "ready" | "failed";
-  format: DocumentFormat;
-  /** Why the conversion failed, or empty. */
-  problem: string;
-  /** The file with the HTML. Empty and 0 until it is first ready. It stays while a newer reader is `waiting`. */
-  html_sha256: string;
-  html_bytes: number;
-  /** Whether the HTML is incomplete. */
-  is_cut: 0 | 1;
-  reader_version: number;
-  asked_at: number;
-}
-
-export interface CourseAssignmentsTable {
-  assignment_id: string;
-  course_id: string;
-  published: 0 | 1;
-  /** Whether it appears in the course's contents. */
-  placed: 0 | 1;
-  module_id: string;
-  place: number;
-}
-
-export interface MaterialReadingsTable {
-  material_id: string;
-  person_id: string;
-  course_id: string;
-  /** The revision that was last opened. */
-  revision: number;
-  /** Where the reader was: a page, or a second of a recording. */
-  place: number | null;
-  opened_at: number;
-  read_at: number | null;
-}
-
-export interface MaterialsTables {
-  materials: MaterialsTable;
-  material_revisions: MaterialRevisionsTable;
   /** The Markdown of all revisions of a page. */
-  material_page_texts: { material_id: string; revision: number; text: string };
-  /** Drafts: saved while typing, and only visible to the author. `revision` is the one they started from. */
-  material_page_drafts: {
-    material_id: string;
-    person_id: string;
-    revision: number;
-    text: string;
-    saved_at: number;
-  };
-  material_page_images: PageImagesTable;
-  material_captions: CaptionsTable;
-  material_transcripts: TranscriptsTable;
-  material_documents: MaterialDocumentsTable;
-  material_prerequisites: {
-    material_id: string;
-    kind: PrerequisiteKindName;
-    required_id: string;
-    course_id: string;
-  };
-  material_groups: { material_id: string; group_id: string; course_id: string };
-  /** Assignments known from the event log, so that they can be placed and required. */
-  course_assignments: CourseAssignmentsTable;
-  /** Who has submitted what, as known from the event log. */
-  assignments_submitted: {
-    person_id: string;
-    course_id: string;
-    assignment_id: string;
-    /** 1 while the assignment is graded anonymously, so that graders can't find out that this person submitted it. */
-    names_hidden: number;
-  };
-  material_readings: MaterialReadingsTable;
-}
+  material_page_texts: table({
+    columns: { material_id: text, revision: integer, text: text },
+    key: ["material_id", "revision"],
+    personal: [],
+  }),
 
-/** All tables, with the columns that contain personal data. */
-export const materialsTables: Readonly<Record<keyof MaterialsTables, TableFacts>> = {
-  materials: { personal: ["created_by", "updated_by", "revised_by"] },
-  material_revisions: { personal: ["made_by"] },
-  material_page_texts: { personal: [] },
-  material_page_drafts: { personal: ["person_id", "text"] },
-  material_page_images: { personal: ["created_by"] },
-  material_captions: { personal: ["created_by"] },
-  material_transcripts: { personal: ["created_by", "updated_by"] },
-  material_documents: { personal: [] },
-  material_prerequisites: { personal: [] },
-  material_groups: { personal: [] },
-  course_assignments: { personal: [] },
-  assignments_submitted: { personal: ["person_id"] },
-  material_readings: { personal: ["person_id", "place", "opened_at", "read_at"] },
+  /** Drafts: saved while typing, and only visible to the author. `revision` is the one they started from. */
+  material_page_drafts: table({
+    columns: {
+      material_id: text,
+      person_id: text,
+      revision: integer,
+      text: text,
+      saved_at: integer,
+    },
+    key: ["material_id", "person_id"],
+    personal: ["person_id", "text"],
+    person: { theirs: ["person_id"], shown: "Drafts of pages" },
+  }),
+
+  material_page_images: table({
+    columns: {
+      id: text,
+      material_id: text,
+      ...fileColumns,
+      created_by: text,
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: { material_page_images_by_material: ["material_id", "id"] },
+    personal: ["created_by"],
+    person: { authored: ["created_by"] },
+  }),
+
+  material_captions: table({
+    columns: {
+      id: text,
+      material_id: text,
+      language: text,
+      label: text,
+      file_name: text,
+      bytes: integer,
+      sha256: text,
+      created_by: text,
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: { material_captions_by_material: ["material_id", "id"] },
+    personal: ["created_by"],
+    person: { authored: ["created_by"] },
+  }),
+
+  /** What a transcription server heard in a recording, with the instructor's corrections. One for each material. */
+  material_transcripts: table({
+    columns: {
+      material_id: text,
+      /** New each time it's transcribed. */
+      id: text,
+      /** The recording. Once the material has another file, the transcript no longer counts. */
+      recording_sha256: text,
+      state: text.as<TranscriptState>(),
+      problem: text.as<TranscriptProblem>().orNull,
+      /** A code such as `en`. Empty until it's known. */
+      language: text,
+      /** What the instructor asked to listen for. */
+      terms: text,
+      /** A JSON list of `Cue`. */
+      cues: text,
+      /** How much of the recording is done. */
+      done_ms: integer,
+      /** The captions that it was last published as. */
+      caption_id: text.orNull,
+      created_by: text,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["material_id"],
+    personal: ["created_by", "updated_by"],
+    person: { authored: ["created_by", "updated_by"] },
+  }),
+
+  /** A converted office document, by the content of its file. */
+  material_documents: table({
+    columns: {
+      sha256: text,
+      state: text.as<"waiting" | "ready" | "failed">(),
+      format: text.as<DocumentFormat>(),
+      /** Why the conversion failed, or empty. */
+      problem: text,
+      /** The file with the HTML. Empty and 0 until it is first ready. It stays while a newer reader is `waiting`. */
+      html_sha256: text,
+      html_bytes: integer,
+      /** Whether the HTML is incomplete. */
+      is_cut: integer.as<0 | 1>(),
+      reader_version: integer,
+      asked_at: integer,
+    },
+    key: ["sha256"],
+    personal: [],
+  }),
+
+  material_prerequisites: table({
+    columns: { material_id: text, kind: text.as<PrerequisiteKindName>(), required_id: text, course_id: text },
+    key: ["material_id", "kind", "required_id"],
+    indexes: { material_prerequisites_by_course: ["course_id", "material_id"] },
+    personal: [],
+  }),
+
+  material_groups: table({
+    columns: { material_id: text, group_id: text, course_id: text },
+    key: ["material_id", "group_id"],
+    indexes: { material_groups_by_course: ["course_id", "material_id"] },
+    personal: [],
+  }),
+
+  /** Assignments known from the event log, so that they can be placed and required. */
+  course_assignments: table({
+    columns: {
+      assignment_id: text,
+      course_id: text,
+      published: integer.as<0 | 1>(),
+      /** Whether it appears in the course's contents. */
+      placed: integer.as<0 | 1>(),
+      module_id: text,
+      place: integer,
+    },
+    key: ["assignment_id"],
+    indexes: { course_assignments_by_module: ["course_id", "module_id", "place", "assignment_id"] },
+    personal: [],
+  }),
+
+  /** Who has submitted what, as known from the event log. */
+  assignments_submitted: table({
+    columns: {
+      person_id: text,
+      course_id: text,
+      assignment_id: text,
+      /** 1 while the assignment is graded anonymously, so that graders can't find out that this person submitted it. */
+      names_hidden: integer.withDefault(0),
+    },
+    key: ["person_id", "course_id", "assignment_id"],
+    indexes: { assignments_submitted_by_assignment: ["course_id", "assignment_id"] },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: { never: "included in more detail in the submissions" } },
+  }),
+
+  material_readings: table({
+    columns: {
+      material_id: text,
+      person_id: text,
+      course_id: text,
+      /** The revision that was last opened. */
+      revision: integer,
+      /** Where the reader was: a page, or a second of a recording. */
+      place: integer.orNull,
+      opened_at: integer,
+      read_at: integer.orNull,
+    },
+    key: ["material_id", "person_id"],
+    indexes: {
+      material_readings_by_person: ["person_id", "course_id", "opened_at"],
+      material_readings_by_course: ["course_id", "person_id"],
+    },
+    personal: ["person_id", "place", "opened_at", "read_at"],
+    person: { theirs: ["person_id"], shown: "Materials read" },
+  }),
 };
+
+export type MaterialsTables = RowsOf<typeof materialsTables>;
+export type MaterialsTable = MaterialsTables["materials"];
+export type MaterialRevisionsTable = MaterialsTables["material_revisions"];
+export type PageImagesTable = MaterialsTables["material_page_images"];
+export type CaptionsTable = MaterialsTables["material_captions"];
+export type TranscriptsTable = MaterialsTables["material_transcripts"];
+export type MaterialDocumentsTable = MaterialsTables["material_documents"];
+export type MaterialReadingsTable = MaterialsTables["material_readings"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<MaterialsTables>();

@@ -60,27 +60,6 @@ const disownCase = rowErasureFor<ModerationTables>()(async ({ tx }, [id = ""]) =
 /** Both are private, because they can say that someone was in distress. */
 export const moderationPerson = personLifeFor<ModerationTables>()({
   sections: [moderatedPosts],
-  tables: {
-    moderation_cases: {
-      key: ["id"],
-      theirs: ["author_id"],
-      authored: ["decided_by"],
-      shown: { by: moderatedPosts.name },
-      erase: eraseCase,
-      disown: disownCase,
-      isPrivate: true,
-    },
-    moderation_reports: {
-      key: ["id"],
-      theirs: ["reporter_id"],
-      shown: "Reports",
-      isPrivate: true,
-    },
-    moderation_backlog: {
-      key: ["id"],
-      theirs: ["author_id"],
-      shown: { never: "only a place in a queue" },
-    },
-    moderation_contacts: { key: ["id"], theirs: ["person_id"], shown: "Courses as support contact" },
-  },
+  erase: { moderation_cases: eraseCase },
+  disown: { moderation_cases: disownCase },
 });

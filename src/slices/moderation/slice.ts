@@ -8,8 +8,7 @@ import { decideCase } from "./decide-case.ts";
 import { getCase } from "./get-case.ts";
 import { hideContent } from "./hide-content.ts";
 import { listCases } from "./list-cases.ts";
-import { moderation } from "./migrations/0001-moderation.ts";
-import { backlogAuthors } from "./migrations/0002-backlog-authors.ts";
+import { migrations } from "./migrations.ts";
 import { caseNames, moderationNotifications } from "./notifications.ts";
 import { moderationPerson } from "./person-life.ts";
 import { reportContent } from "./report-content.ts";
@@ -23,7 +22,7 @@ export const moderationSlice = {
   summary: "Reports, flagged posts and what moderators decide about them.",
   operations: [reportContent, listCases, getCase, decideCase, hideContent, summarizeQueue, setSupportContact],
   staysOpen: [{ reason: "Reporting abuse, which can't wait.", only: [reportContent] }],
-  migrations: [moderation, backlogAuthors],
+  migrations,
   subscribers: [noteNewContent],
   schedules: [classifyBacklog],
   withinSections: [

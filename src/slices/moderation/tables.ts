@@ -1,79 +1,90 @@
 /** The tables of the moderation slice. */
 
 import type { Kysely } from "kysely";
+import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
 import type { CaseState, Concern, ReportReason } from "./schema.ts";
 
-/** One concern about one post or message. */
-export interface CasesTable {
-  id: string;
-  course_id: string;
-  kind: string;
-  content_id: string;
-  concern: Concern;
-  state: CaseState;
-  author_id: string;
-  /** A copy of the text, so that editing or deleting it doesn't remove the evidence. */
-  body: string;
-  /** The passage that the classifier flagged. Null if it didn't. */
-  flagged_text: string | null;
-  /** Whether a decision teaches the classifier. Hidden spam says nothing about abuse. */
-  is_example: 0 | 1;
-  opened_at: number;
-  decided_by: string | null;
-  version: number;
-}
-
-export interface ReportsTable {
-  id: string;
-  course_id: string;
-  case_id: string;
-  reporter_id: string;
-  reason: ReportReason;
-  note: string;
-  created_at: number;
-}
-
-/** Content that waits for the classifier. */
-export interface BacklogTable {
-  id: string;
-  course_id: string;
-  kind: string;
-  content_id: string;
-  /** Null in rows from before authors took turns. */
-  author_id: string | null;
-}
-
-/** The support contact that an instructor chose. `id` is the course's. */
-export interface ContactsTable {
-  id: string;
-  course_id: string;
-  person_id: string;
-}
-
-export interface ModerationTables {
-  moderation_cases: CasesTable;
-  moderation_reports: ReportsTable;
-  moderation_backlog: BacklogTable;
-  moderation_contacts: ContactsTable;
-}
-
-export type Db = Kysely<ModerationTables>;
-
-/** All tables, with the columns that contain personal data. */
-export const moderationTables: Readonly<Record<keyof ModerationTables, TableFacts>> = {
-  moderation_cases: {
+export const moderationTables = {
+  /** One concern about one post or message. */
+  moderation_cases: table({
+    columns: {
+      id: text,
+      course_id: text,
+      kind: text,
+      content_id: text,
+      concern: text.as<Concern>(),
+      state: text.as<CaseState>(),
+      author_id: text,
+      /** A copy of the text, so that editing or deleting it doesn't remove the evidence. */
+      body: text,
+      /** The passage that the classifier flagged. Null if it didn't. */
+      flagged_text: text.orNull,
+      /** Whether a decision teaches the classifier. Hidden spam says nothing about abuse. */
+      is_example: integer.as<0 | 1>(),
+      opened_at: integer,
+      decided_by: text.orNull,
+      version: integer,
+    },
+    key: ["id"],
+    unique: { moderation_cases_by_content: ["course_id", "content_id", "kind", "concern"] },
+    indexes: { moderation_cases_by_state: ["course_id", "concern", "state", "id"] },
+    distributedBy: "course_id",
     personal: ["author_id", "body", "flagged_text", "decided_by"],
     // They can be copies of direct messages.
     encrypted: ["body", "flagged_text"],
+    person: { theirs: ["author_id"], authored: ["decided_by"], shown: { by: "cases" }, isPrivate: true },
+  }),
+
+  moderation_reports: table({
+    columns: {
+      id: text,
+      course_id: text,
+      case_id: text,
+      reporter_id: text,
+      reason: text.as<ReportReason>(),
+      note: text,
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: { moderation_reports_by_case: ["course_id", "case_id"] },
     distributedBy: "course_id",
-  },
-  moderation_reports: { personal: ["reporter_id", "note"], distributedBy: "course_id" },
-  moderation_backlog: { personal: ["author_id"] },
-  moderation_contacts: { personal: ["person_id"] },
+    personal: ["reporter_id", "note"],
+    person: { theirs: ["reporter_id"], shown: "Reports", isPrivate: true },
+  }),
+
+  /** Content that waits for the classifier. */
+  moderation_backlog: table({
+    columns: {
+      id: text,
+      course_id: text,
+      kind: text,
+      content_id: text,
+      /** Null in rows from before authors took turns. */
+      author_id: text.orNull,
+    },
+    key: ["id"],
+    indexes: { moderation_backlog_by_course: ["course_id", "id"] },
+    personal: ["author_id"],
+    person: { theirs: ["author_id"], shown: { never: "only a place in a queue" } },
+  }),
+
+  /** The support contact that an instructor chose. `id` is the course's. */
+  moderation_contacts: table({
+    columns: { id: text, course_id: text, person_id: text },
+    key: ["id"],
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Courses as support contact" },
+  }),
 };
+
+export type ModerationTables = RowsOf<typeof moderationTables>;
+export type CasesTable = ModerationTables["moderation_cases"];
+export type BacklogTable = ModerationTables["moderation_backlog"];
+
+export type Db = Kysely<ModerationTables>;
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ModerationTables>();

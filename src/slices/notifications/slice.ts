@@ -5,8 +5,7 @@ import { notificationsLife } from "./course-life.ts";
 import { getNotificationPreferences } from "./get-notification-preferences.ts";
 import { listNotifications } from "./list-notifications.ts";
 import { markNotificationsRead } from "./mark-notifications-read.ts";
-import { notifications } from "./migrations/0001-notifications.ts";
-import { push } from "./migrations/0002-push.ts";
+import { migrations } from "./migrations.ts";
 import { notificationsPerson } from "./person-life.ts";
 import { beginPushSubscription } from "./push/begin-push-subscription.ts";
 import { pushNotifications } from "./push/push-notifications.ts";
@@ -42,7 +41,7 @@ export const notificationsSlice = {
   jobs: [spreadNotification, notifyPeople, remindStudents, sendNotifications, sendPushJob, trimNotifications],
   schedules: [mailNotifications, pushNotifications, remindOfDueDates],
   staysOpen: [{ reason: "Notifications, without titles that a classmate could have written." }],
-  migrations: [notifications, push],
+  migrations,
   withinSections: [{ reason: "Each subject decides who sees it." }],
   tables: notificationsTables,
   course: notificationsLife,

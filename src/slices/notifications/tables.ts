@@ -1,111 +1,159 @@
 /** The tables of the notifications slice. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { MailMode, NotificationKind } from "./schema.ts";
 
-/** A notification for one person. It has no text. That is written from its subject when it is shown. */
-export interface NotificationsTable {
-  id: string;
-  person_id: string;
-  /** Identifies the event, so that it causes only one notification. Unique per person. */
-  event_key: string;
-  kind: NotificationKind;
-  course_id: string;
-  /** What it is about. The kind says which slice owns that. */
-  subject_id: string;
-  created_at: number;
-  read_at: number | null;
-  /** When to email it. Null for never, or if an email already contains it. */
-  mail_at: number | null;
-  /** In which email: one of its own, or the digest. */
-  mail_as: "at_once" | "digest" | null;
-  /** The email that contains it. */
-  mail_id: string | null;
-}
+export const notificationsTables = {
+  /** A notification for one person. It has no text. That is written from its subject when it is shown. */
+  notifications: table({
+    columns: {
+      id: text,
+      person_id: text,
+      /** Identifies the event, so that it causes only one notification. Unique per person. */
+      event_key: text,
+      kind: text.as<NotificationKind>(),
+      course_id: text,
+      /** What it is about. The kind says which slice owns that. */
+      subject_id: text,
+      created_at: integer,
+      read_at: integer.orNull,
+      /** When to email it. Null for never, or if an email already contains it. */
+      mail_at: integer.orNull,
+      /** In which email: one of its own, or the digest. */
+      mail_as: text.as<"at_once" | "digest">().orNull,
+      /** The email that contains it. */
+      mail_id: text.orNull,
+    },
+    key: ["id"],
+    unique: { notifications_by_event: ["person_id", "event_key"] },
+    indexes: {
+      notifications_by_person: ["person_id", "id"],
+      notifications_unread: ["person_id", "read_at"],
+      notifications_by_mail_time: ["mail_at", "person_id"],
+      notifications_by_mail: ["mail_id"],
+      notifications_by_course: ["course_id"],
+      notifications_by_age: ["created_at"],
+    },
+    distributedBy: "person_id",
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], isPartlyPrivate: true, shown: { by: "notifications" } },
+  }),
 
-/** An email about some notifications, which refer to it. */
-export interface NotificationMailsTable {
-  id: string;
-  person_id: string;
-  is_digest: 0 | 1;
-  made_at: number;
-  /** When the mail server accepted it, or when there was nothing left to say. */
-  ended_at: number | null;
-}
+  /** An email about some notifications, which refer to it. */
+  notification_mails: table({
+    columns: {
+      id: text,
+      person_id: text,
+      is_digest: integer.as<0 | 1>(),
+      made_at: integer,
+      /** When the mail server accepted it, or when there was nothing left to say. */
+      ended_at: integer.orNull,
+    },
+    key: ["id"],
+    indexes: {
+      notification_mails_by_person: ["person_id", "made_at"],
+      notification_mails_by_age: ["made_at"],
+    },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], isPartlyPrivate: true, shown: "Notification emails" },
+  }),
 
-export interface NotificationPreferencesTable {
-  person_id: string;
-  kind: NotificationKind;
-  mail: MailMode;
-}
+  notification_preferences: table({
+    columns: { person_id: text, kind: text.as<NotificationKind>(), mail: text.as<MailMode>() },
+    key: ["person_id", "kind"],
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Notifications sent by email", whenMerged: "ended" },
+  }),
 
-export interface NotificationSettingsTable {
-  person_id: string;
-  digest_minute: number;
-  quiet_from: number | null;
-  quiet_to: number | null;
-  version: number;
-}
+  notification_settings: table({
+    columns: {
+      person_id: text,
+      digest_minute: integer,
+      quiet_from: integer.orNull,
+      quiet_to: integer.orNull,
+      version: integer,
+    },
+    key: ["person_id"],
+    personal: ["person_id", "digest_minute", "quiet_from", "quiet_to"],
+    person: { theirs: ["person_id"], shown: "Times for notification emails", whenMerged: "ended" },
+  }),
 
-/** A due date with reminders sent. */
-export interface RemindersTable {
-  /** The id of any kind of work. */
-  assignment_id: string;
-  due_at: number;
-  reminded_at: number;
-}
+  /** A due date with reminders sent. */
+  reminders: table({
+    columns: {
+      /** The id of any kind of work. */
+      assignment_id: text,
+      due_at: integer,
+      reminded_at: integer,
+    },
+    key: ["assignment_id", "due_at"],
+    personal: [],
+  }),
 
-/** A browser that gets push notifications while its session lasts. */
-export interface PushSubscriptionsTable {
-  id: string;
-  person_id: string;
-  session_id: string;
-  /** The address at the browser's push service, and the browser's keys in base64url. */
-  endpoint: string;
-  p256dh: string;
-  auth: string;
-  created_at: number;
-}
+  /** A browser that gets push notifications while its session lasts. */
+  push_subscriptions: table({
+    columns: {
+      id: text,
+      person_id: text,
+      session_id: text,
+      /** The address at the browser's push service, and the browser's keys in base64url. */
+      endpoint: text,
+      p256dh: text,
+      auth: text,
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: { push_subscriptions_by_person: ["person_id"] },
+    personal: ["person_id", "session_id", "endpoint", "p256dh", "auth"],
+    person: {
+      theirs: ["person_id"],
+      shown: "Devices with push notifications",
+      leaveOut: ["session_id", "endpoint", "p256dh", "auth"],
+      whenMerged: "ended",
+    },
+  }),
 
-/** A notification that may be pushed at `due_at`. */
-export interface WaitingPushesTable {
-  person_id: string;
-  notification_id: string;
-  due_at: number;
-}
+  /** A notification that may be pushed at `due_at`. */
+  waiting_pushes: table({
+    columns: { person_id: text, notification_id: text, due_at: integer },
+    key: ["person_id", "notification_id"],
+    indexes: { waiting_pushes_by_time: ["due_at"] },
+    personal: ["person_id"],
+    person: {
+      theirs: ["person_id"],
+      isPartlyPrivate: true,
+      shown: { never: "only says that a notification is about to be pushed" },
+      whenMerged: "ended",
+    },
+  }),
 
-/** A push message to all of a person's devices. It's kept for their daily budget. */
-export interface NotificationPushesTable {
-  id: string;
-  person_id: string;
-  is_urgent: 0 | 1;
-  made_at: number;
-}
-
-export interface NotificationsTables {
-  notifications: NotificationsTable;
-  notification_mails: NotificationMailsTable;
-  notification_preferences: NotificationPreferencesTable;
-  notification_settings: NotificationSettingsTable;
-  reminders: RemindersTable;
-  push_subscriptions: PushSubscriptionsTable;
-  waiting_pushes: WaitingPushesTable;
-  notification_pushes: NotificationPushesTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const notificationsTables: Readonly<Record<keyof NotificationsTables, TableFacts>> = {
-  notifications: { personal: ["person_id"], distributedBy: "person_id" },
-  notification_mails: { personal: ["person_id"] },
-  notification_preferences: { personal: ["person_id"] },
-  notification_settings: { personal: ["person_id", "digest_minute", "quiet_from", "quiet_to"] },
-  reminders: { personal: [] },
-  push_subscriptions: { personal: ["person_id", "session_id", "endpoint", "p256dh", "auth"] },
-  waiting_pushes: { personal: ["person_id"] },
-  notification_pushes: { personal: ["person_id"], distributedBy: "person_id" },
+  /** A push message to all of a person's devices. It's kept for their daily budget. */
+  notification_pushes: table({
+    columns: { id: text, person_id: text, is_urgent: integer.as<0 | 1>(), made_at: integer },
+    key: ["id"],
+    indexes: {
+      notification_pushes_by_person: ["person_id", "made_at"],
+      notification_pushes_by_age: ["made_at"],
+    },
+    distributedBy: "person_id",
+    personal: ["person_id"],
+    person: {
+      theirs: ["person_id"],
+      isPartlyPrivate: true,
+      shown: "Push notifications",
+      whenMerged: "ended",
+    },
+  }),
 };
+
+export type NotificationsTables = RowsOf<typeof notificationsTables>;
+export type NotificationsTable = NotificationsTables["notifications"];
+export type NotificationSettingsTable = NotificationsTables["notification_settings"];
+export type PushSubscriptionsTable = NotificationsTables["push_subscriptions"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<NotificationsTables>();

@@ -26,22 +26,6 @@ const linksSection = personSectionFor<ObserversTables>()({
 });
 
 export const observersPerson = personLifeFor<ObserversTables>()({
-  tables: {
-    observer_links: {
-      key: ["id"],
-      theirs: ["observer_id", "student_id"],
-      authored: ["made_by"],
-      shown: { by: linksSection.name },
-      unique: [["observer_id", "student_id"]],
-    },
-    pairing_codes: {
-      key: ["id"],
-      theirs: ["student_id"],
-      shown: "Unused pairing codes",
-      leaveOut: ["secret_id", "code_hash"],
-      whenMerged: "ended",
-    },
-  },
   sections: [linksSection],
   /** If one account observes the other, the link ends, because no one can observe themselves. */
   async merge({ tx }, { from, into }) {

@@ -5,7 +5,7 @@ import { endLink } from "./end-link.ts";
 import { getObservers } from "./get-observers.ts";
 import { linkObserver } from "./link-observer.ts";
 import { listObserved } from "./list-observed.ts";
-import { observers } from "./migrations/0001-observers.ts";
+import { migrations } from "./migrations.ts";
 import { observersPerson } from "./person-life.ts";
 import { redeemPairingCode } from "./redeem-pairing-code.ts";
 import { revokePairingCode } from "./revoke-pairing-code.ts";
@@ -25,7 +25,7 @@ export const observersSlice = {
     listObserved,
   ],
   staysOpen: [{ reason: "Choosing their observers, which belongs to the account." }],
-  migrations: [observers],
+  migrations,
   withinSections: [{ reason: "Their own family." }],
   tables: observersTables,
   person: observersPerson,

@@ -16,15 +16,13 @@ import { getGuideReview } from "./guide/get-guide-review.ts";
 import { indexedTerms } from "./guide/indexed.ts";
 import { reportProblem } from "./guide/report-problem.ts";
 import { saveTerm } from "./guide/save-term.ts";
-import { practice } from "./migrations/0001-practice.ts";
-import { studyGuide } from "./migrations/0002-study-guide.ts";
+import { migrations } from "./migrations.ts";
 import { listMistakes } from "./mistakes/list-mistakes.ts";
 import { listMostMissed } from "./mistakes/list-most-missed.ts";
 import { getNextStep } from "./path/get-next-step.ts";
 import { getProfile } from "./path/get-profile.ts";
 import { recordSuggestion } from "./path/record-suggestion.ts";
 import { setProfile } from "./path/set-profile.ts";
-import { practicePerson } from "./person-life.ts";
 import { answerQuestion } from "./rounds/answer-question.ts";
 import { findPassage } from "./rounds/find-passage.ts";
 import { getRound } from "./rounds/get-round.ts";
@@ -67,13 +65,12 @@ export const practiceSlice = {
       only: [getNextStep, getProfile, setProfile],
     },
   ],
-  migrations: [practice, studyGuide],
+  migrations,
   withinSections: [
     { reason: "Content and their own practice. The most missed questions are filtered.", only: "all" },
   ],
   tables: practiceTables,
   course: practiceLife,
-  person: practicePerson,
   jobs: [readMaterials],
   subscribers: [onSkillsDerived],
   contributes: [

@@ -1,164 +1,209 @@
 /** The tables of the practice slice. Those that grow with activity have keys that start with the course. */
+
+import { integer, real, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { StepOutcome, StepReason } from "./path/next-steps.ts";
 import type { QuestionReason } from "./rounds/plan-round.ts";
 import type { Goal, RoundKind, Rule, RuleKind, TermStatus } from "./schema.ts";
 
-/** What an instructor has pinned, allowed or excluded. */
-export interface PracticeRulesTable {
-  course_id: string;
-  subject_id: string;
-  kind: RuleKind;
-  rule: Rule;
-}
+export const practiceTables = {
+  /** What an instructor has pinned, allowed or excluded. */
+  practice_rules: table({
+    columns: { course_id: text, subject_id: text, kind: text.as<RuleKind>(), rule: text.as<Rule>() },
+    key: ["course_id", "subject_id"],
+    personal: [],
+  }),
 
-/** A material that questions and flashcards were made from. */
-export interface PracticeSourcesTable {
-  course_id: string;
-  material_id: string;
-  /** Extracts are only shown while the material is at this revision. */
-  revision: number;
-  reading_minutes: number;
-  /** A hash of all that its extracts depend on: the course's materials, and what instructors have decided. */
-  edition: string;
-}
+  /** A material that questions and flashcards were made from. */
+  practice_sources: table({
+    columns: {
+      course_id: text,
+      material_id: text,
+      /** Extracts are only shown while the material is at this revision. */
+      revision: integer,
+      reading_minutes: integer,
+      /** A hash of all that its extracts depend on: the course's materials, and what instructors have decided. */
+      edition: text.withDefault(""),
+    },
+    key: ["course_id", "material_id"],
+    personal: [],
+  }),
 
-/** A question or flashcard that was made from a material. */
-export interface PracticeExtractsTable {
-  course_id: string;
-  material_id: string;
-  /** A hash of what it asks. So its history and rules outlive a new revision, and a copy of the course. */
-  id: string;
-  kind: "question" | "card";
-  /** The id of the card of its key term. Empty in rows from before the study guide, which are never shown. */
-  term_id: string;
-  status: TermStatus;
-  /** The topic that an instructor added it to. If empty, `heading` decides. */
-  skill_id: string;
-  /** In the material, from 0. */
-  position: number;
-  /** The term of a card, or the start of a question. */
-  prompt: string;
-  /** The meaning of the term in Markdown, or a `TermQuestion` as JSON, whose rivals are ids of cards. */
-  content: string;
-  /** The sentence that it was made from, and where that is. */
-  quote: string;
-  heading: string;
-  place: string;
-}
+  /** A question or flashcard that was made from a material. */
+  practice_extracts: table({
+    columns: {
+      course_id: text,
+      material_id: text,
+      /** A hash of what it asks. So its history and rules outlive a new revision, and a copy of the course. */
+      id: text,
+      kind: text.as<"question" | "card">(),
+      /** In the material, from 0. */
+      position: integer,
+      /** The term of a card, or the start of a question. */
+      prompt: text,
+      /** The meaning of the term in Markdown, or a `TermQuestion` as JSON, whose rivals are ids of cards. */
+      content: text,
+      /** The sentence that it was made from, and where that is. */
+      quote: text,
+      heading: text,
+      place: text,
+      /** The id of the card of its key term. Empty in rows from before the study guide, which are never shown. */
+      term_id: text.withDefault(""),
+      /** The topic that an instructor added it to. If empty, `heading` decides. */
+      skill_id: text.withDefault(""),
+      status: text.as<TermStatus>().withDefault("suggested"),
+    },
+    key: ["course_id", "id", "material_id"],
+    personal: [],
+  }),
 
-/** A key term as an instructor has approved or written it. It outlives the extracts. */
-export interface PracticeTermsTable
-  extends Pick<PracticeExtractsTable, "course_id" | "id" | "material_id" | "heading" | "skill_id"> {
-  /** An approval only holds while the material has this definition. A written one replaces the material's. */
-  decision: "approved" | "written";
-  term: string;
-  definition: string;
-}
+  /** A key term as an instructor has approved or written it. It outlives the extracts. */
+  practice_terms: table({
+    columns: {
+      course_id: text,
+      id: text,
+      /** An approval only holds while the material has this definition. A written one replaces the material's. */
+      decision: text.as<"approved" | "written">(),
+      term: text,
+      definition: text,
+      material_id: text,
+      heading: text,
+      skill_id: text,
+    },
+    key: ["course_id", "id"],
+    personal: [],
+  }),
 
-/** A student has said that something is wrong with a card or question. */
-export interface PracticeReportsTable {
-  course_id: string;
-  /** Of an extract or an item. */
-  subject_id: string;
-  /** So that each person counts once. Instructors never see it. */
-  person_id: string;
-}
+  /** A student has said that something is wrong with a card or question. */
+  practice_reports: table({
+    columns: {
+      course_id: text,
+      /** Of an extract or an item. */
+      subject_id: text,
+      /** So that each person counts once. Instructors never see it. */
+      person_id: text,
+    },
+    key: ["course_id", "subject_id", "person_id"],
+    indexes: { practice_reports_by_person: ["person_id"] },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Reported flashcards and questions" },
+  }),
 
-export interface PracticeRoundsTable {
-  course_id: string;
-  id: string;
-  person_id: string;
-  kind: RoundKind;
-  /** The skill that the student chose, or null. */
-  skill_id: string | null;
-  started_at: number;
-}
+  practice_rounds: table({
+    columns: {
+      course_id: text,
+      id: text,
+      person_id: text,
+      kind: text.as<RoundKind>(),
+      /** The skill that the student chose, or null. */
+      skill_id: text.orNull,
+      started_at: integer,
+    },
+    key: ["course_id", "id"],
+    indexes: { practice_rounds_by_person: ["person_id", "course_id", "started_at"] },
+    distributedBy: "course_id",
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Practice rounds" },
+  }),
 
-/** A question of a round, with the reason why it was chosen. */
-export interface PracticeAnswersTable {
-  course_id: string;
-  round_id: string;
-  position: number;
-  person_id: string;
-  /** Of an item or an extract. */
-  question_id: string;
-  /** An item has its version here. An extract has none, so its content is copied. */
-  item_version: number | null;
-  content: string | null;
-  /** Decides the variant. Students never see it. */
-  seed: number;
-  /** Empty if it belongs to no skill. */
-  skill_id: string;
-  reason: QuestionReason;
-  /** JSON: an `ItemResponse`. Null if the student didn't know. */
-  response: string | null;
-  /** From 0 to 1. Null until it's answered, like `answered_at`. */
-  credit: number | null;
-  answered_at: number | null;
-  duration_ms: number;
-}
+  /** A question of a round, with the reason why it was chosen. */
+  practice_answers: table({
+    columns: {
+      course_id: text,
+      round_id: text,
+      position: integer,
+      person_id: text,
+      /** Of an item or an extract. */
+      question_id: text,
+      /** An item has its version here. An extract has none, so its content is copied. */
+      item_version: integer.orNull,
+      content: text.orNull,
+      /** Decides the variant. Students never see it. */
+      seed: integer,
+      /** Empty if it belongs to no skill. */
+      skill_id: text,
+      reason: text.as<QuestionReason>(),
+      /** JSON: an `ItemResponse`. Null if the student didn't know. */
+      response: text.orNull,
+      /** From 0 to 1. Null until it's answered, like `answered_at`. */
+      credit: real.orNull,
+      answered_at: integer.orNull,
+      duration_ms: integer,
+    },
+    key: ["course_id", "round_id", "position"],
+    indexes: { practice_answers_by_person: ["person_id", "course_id", "answered_at"] },
+    distributedBy: "course_id",
+    personal: ["person_id", "response", "credit"],
+    person: {
+      theirs: ["person_id"],
+      shown: "Practice answers",
+      // They would give away the key of a question that isn't answered yet.
+      leaveOut: ["content", "seed"],
+    },
+  }),
 
-/** A flashcard that a person has reviewed. */
-export interface PracticeCardsTable {
-  course_id: string;
-  person_id: string;
-  card_id: string;
-  /** JSON: a list of `CardReview`, oldest first. The card's state is a fold over it. */
-  reviews: string;
-  reviewed_at: number;
-  due_at: number;
-}
+  /** A flashcard that a person has reviewed. */
+  practice_cards: table({
+    columns: {
+      course_id: text,
+      person_id: text,
+      card_id: text,
+      /** JSON: a list of `CardReview`, oldest first. The card's state is a fold over it. */
+      reviews: text,
+      reviewed_at: integer,
+      due_at: integer,
+    },
+    key: ["course_id", "person_id", "card_id"],
+    indexes: { practice_cards_by_person: ["person_id", "reviewed_at"] },
+    distributedBy: "course_id",
+    personal: ["person_id", "reviews"],
+    person: { theirs: ["person_id"], shown: "Flashcard reviews", isPrivate: true },
+  }),
 
-/** A next step that was suggested to a student on one day, why, and what they did. */
-export interface PracticeSuggestionsTable {
-  course_id: string;
-  person_id: string;
-  /** Days since 1970, UTC. */
-  day: number;
-  step_id: string;
-  reason: StepReason;
-  outcome: StepOutcome;
-  updated_at: number;
-}
+  /** A next step that was suggested to a student on one day, why, and what they did. */
+  practice_suggestions: table({
+    columns: {
+      course_id: text,
+      person_id: text,
+      /** Days since 1970, UTC. */
+      day: integer,
+      step_id: text,
+      reason: text.as<StepReason>(),
+      outcome: text.as<StepOutcome>(),
+      updated_at: integer,
+    },
+    key: ["course_id", "person_id", "day", "step_id"],
+    indexes: { practice_suggestions_by_person: ["person_id"] },
+    distributedBy: "course_id",
+    personal: ["person_id", "reason", "outcome"],
+    person: { theirs: ["person_id"], shown: "Suggested next steps", isPrivate: true },
+  }),
 
-/** What a person said in the onboarding. Someone who skipped it has an empty row. */
-export interface LearnerProfilesTable {
-  person_id: string;
-  goal: Goal | null;
-  /** JSON: a list of texts. */
-  interests: string;
-  minutes_per_week: number | null;
-}
-
-export interface PracticeTables {
-  practice_rules: PracticeRulesTable;
-  practice_sources: PracticeSourcesTable;
-  practice_extracts: PracticeExtractsTable;
-  practice_terms: PracticeTermsTable;
-  practice_reports: PracticeReportsTable;
-  practice_rounds: PracticeRoundsTable;
-  practice_answers: PracticeAnswersTable;
-  practice_cards: PracticeCardsTable;
-  practice_suggestions: PracticeSuggestionsTable;
-  learner_profiles: LearnerProfilesTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const practiceTables: Readonly<Record<keyof PracticeTables, TableFacts>> = {
-  practice_rules: { personal: [] },
-  practice_sources: { personal: [] },
-  practice_extracts: { personal: [] },
-  practice_terms: { personal: [] },
-  practice_reports: { personal: ["person_id"] },
-  practice_rounds: { personal: ["person_id"], distributedBy: "course_id" },
-  practice_answers: { personal: ["person_id", "response", "credit"], distributedBy: "course_id" },
-  practice_cards: { personal: ["person_id", "reviews"], distributedBy: "course_id" },
-  practice_suggestions: { personal: ["person_id", "reason", "outcome"], distributedBy: "course_id" },
-  learner_profiles: { personal: ["person_id", "goal", "interests", "minutes_per_week"] },
+  /** What a person said in the onboarding. Someone who skipped it has an empty row. */
+  learner_profiles: table({
+    columns: {
+      person_id: text,
+      goal: text.as<Goal>().orNull,
+      /** JSON: a list of texts. */
+      interests: text,
+      minutes_per_week: integer.orNull,
+    },
+    key: ["person_id"],
+    personal: ["person_id", "goal", "interests", "minutes_per_week"],
+    person: { theirs: ["person_id"], shown: "Learning goals and interests", isPrivate: true },
+  }),
 };
+
+export type PracticeTables = RowsOf<typeof practiceTables>;
+export type PracticeRulesTable = PracticeTables["practice_rules"];
+export type PracticeSourcesTable = PracticeTables["practice_sources"];
+export type PracticeExtractsTable = PracticeTables["practice_extracts"];
+export type PracticeTermsTable = PracticeTables["practice_terms"];
+export type PracticeRoundsTable = PracticeTables["practice_rounds"];
+export type PracticeAnswersTable = PracticeTables["practice_answers"];
+export type PracticeCardsTable = PracticeTables["practice_cards"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<PracticeTables>();

@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import { seededRandom } from "#base/random.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { dotProduct, fitLogisticRegression, sigmoid } from "./statistics/logistic-regression.ts";
 import { type Example, type TrainableModel, trainableModel, trainingOptOuts } from "./trainable-model.ts";
@@ -51,7 +50,6 @@ export function buildPassingModel() {
     operations: [],
     migrations: [],
     tables: {},
-    person: holdsNobody,
     contributes: [
       trainableModel(model),
       trainingOptOuts(async (_db, ids) => ids.filter((id) => optedOut.has(id))),

@@ -13,8 +13,7 @@ import { exportJob } from "./exports/export-job.ts";
 import { getResearchConsent } from "./exports/get-research-consent.ts";
 import { listFeatureExports } from "./exports/list-feature-exports.ts";
 import { setResearchConsent } from "./exports/set-research-consent.ts";
-import { predictions } from "./migrations/0001-predictions.ts";
-import { predictionsPerson } from "./person-life.ts";
+import { migrations } from "./migrations.ts";
 import { approveVersion } from "./registry/approve-version.ts";
 import { listPredictionModels } from "./registry/list-prediction-models.ts";
 import { rejectVersion } from "./registry/reject-version.ts";
@@ -41,12 +40,11 @@ export const predictionsSlice = {
     downloadFeatures,
   ],
   staysOpen: [{ reason: "Consent to research, which applies to all courses." }],
-  migrations: [predictions],
+  migrations,
   withinSections: [{ reason: "Their own consent." }],
   tables: predictionsTables,
   jobs: [checkJob, exportJob],
   schedules: [checkDaily, streamEvents, trackRuns, cleanUp],
   subscribers: [onAccountEnded],
-  person: predictionsPerson,
   contributes: [consentPurpose(research)],
 } as const satisfies Slice;

@@ -36,15 +36,6 @@ const eraseContact = rowErasureFor<ProgressTables>()(
 );
 
 export const progressPerson = personLifeFor<ProgressTables>()({
-  tables: {
-    today_visits: { key: ["person_id"], theirs: ["person_id"], shown: "Visits to the home page" },
-    interventions: { key: ["id"], authored: ["created_by"] },
-    intervention_students: {
-      key: ["intervention_id", "student_id"],
-      theirs: ["student_id"],
-      shown: { by: contacts.name },
-      erase: eraseContact,
-    },
-  },
+  erase: { intervention_students: eraseContact },
   sections: [contacts],
 });

@@ -17,8 +17,7 @@ import { recordIntervention } from "./interventions/record-intervention.ts";
 import { removeIntervention } from "./interventions/remove-intervention.ts";
 import { listObservedStudents } from "./list-observed-students.ts";
 import { listStudentProgress } from "./list-student-progress.ts";
-import { progress } from "./migrations/0001-progress.ts";
-import { interventions } from "./migrations/0002-interventions.ts";
+import { migrations } from "./migrations.ts";
 import { progressPerson } from "./person-life.ts";
 import { recordVisit } from "./record-visit.ts";
 import { progressTables } from "./tables.ts";
@@ -45,7 +44,7 @@ export const progressSlice = {
     getMessage,
   ],
   staysOpen: [{ reason: "The home page, which leads to the work." }],
-  migrations: [progress, interventions],
+  migrations,
   things: [messageThings],
   course: progressLife,
   withinSections: [

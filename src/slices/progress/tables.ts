@@ -1,45 +1,59 @@
 /** The tables of the progress slice. Everything else is calculated from other slices. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { DecisionTopic } from "./dashboard/schema.ts";
 import type { InterventionAction } from "./interventions/schema.ts";
 
-/** When someone visited their home page. What came after the previous visit is new to them. */
-export interface TodayVisitsTable {
-  person_id: string;
-  /** The end of the previous visit, or null. */
-  since_at: number | null;
-  seen_at: number;
-}
+export const progressTables = {
+  /** When someone visited their home page. What came after the previous visit is new to them. */
+  today_visits: table({
+    columns: {
+      person_id: text,
+      /** The end of the previous visit, or null. */
+      since_at: integer.orNull,
+      seen_at: integer,
+    },
+    key: ["person_id"],
+    personal: ["person_id", "since_at", "seen_at"],
+    person: { theirs: ["person_id"], shown: "Visits to the home page" },
+  }),
 
-/** Something that an instructor did to help. Its outcome is calculated, never stored. */
-export interface InterventionsTable {
-  id: string;
-  course_id: string;
-  action: InterventionAction;
-  topic: DecisionTopic;
-  /** The work, module or skill that the topic is about, or empty. */
-  subject_id: string;
-  /** Both are empty unless it's a message. */
-  title: string;
-  body: string;
-  created_by: string;
-  created_at: number;
-}
+  /** Something that an instructor did to help. Its outcome is calculated, never stored. */
+  interventions: table({
+    columns: {
+      id: text,
+      course_id: text,
+      action: text.as<InterventionAction>(),
+      topic: text.as<DecisionTopic>(),
+      /** The work, module or skill that the topic is about, or empty. */
+      subject_id: text,
+      /** Both are empty unless it's a message. */
+      title: text,
+      body: text,
+      created_by: text,
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: { interventions_by_course: ["course_id", "id"] },
+    personal: ["title", "body", "created_by"],
+    person: { authored: ["created_by"] },
+  }),
 
-export interface ProgressTables {
-  today_visits: TodayVisitsTable;
-  interventions: InterventionsTable;
   /** Who was contacted. Pinned practice is for the whole class, and has no rows here. */
-  intervention_students: { intervention_id: string; student_id: string };
-}
-
-/** All tables, with the columns that contain personal data. */
-export const progressTables: Readonly<Record<keyof ProgressTables, TableFacts>> = {
-  today_visits: { personal: ["person_id", "since_at", "seen_at"] },
-  interventions: { personal: ["title", "body", "created_by"] },
-  intervention_students: { personal: ["student_id"] },
+  intervention_students: table({
+    columns: { intervention_id: text, student_id: text },
+    key: ["intervention_id", "student_id"],
+    indexes: { intervention_students_by_student: ["student_id"] },
+    personal: ["student_id"],
+    person: { theirs: ["student_id"], shown: { by: "contacts" } },
+  }),
 };
+
+export type ProgressTables = RowsOf<typeof progressTables>;
+export type TodayVisitsTable = ProgressTables["today_visits"];
+export type InterventionsTable = ProgressTables["interventions"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ProgressTables>();

@@ -39,10 +39,7 @@ import { itemImporter } from "./imports/importer.ts";
 import { listItemImportLines } from "./imports/list-item-import-lines.ts";
 import { listItemImports } from "./imports/list-item-imports.ts";
 import { uploadItemImport } from "./imports/upload-item-import.ts";
-import { bank } from "./migrations/0001-bank.ts";
-import { imports } from "./migrations/0002-imports.ts";
-import { generation } from "./migrations/0003-generation.ts";
-import { questionBankPerson } from "./person-life.ts";
+import { migrations } from "./migrations.ts";
 import { questionBankTables } from "./tables.ts";
 
 export const questionBankSlice = {
@@ -80,13 +77,12 @@ export const questionBankSlice = {
     exportItems,
     exportItemPackage,
   ],
-  migrations: [bank, imports, generation],
+  migrations,
   withinSections: [{ reason: "Questions, without answers from students.", only: "all" }],
   tables: questionBankTables,
   jobs: [...itemImporter.jobs, writeDrafts],
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: questionBankLife,
-  person: questionBankPerson,
   contributes: [
     copyChoice({ name: "question_bank", isDefault: true }),
     draftsReady,

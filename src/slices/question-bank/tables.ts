@@ -1,78 +1,91 @@
 /** The tables of the question-bank slice. */
 
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { ItemDraftsTable, ItemGenerationsTable } from "./generation/tables.ts";
-import type { ItemImportLinesTable, ItemImportsTable } from "./imports/tables.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { generationTables } from "./generation/tables.ts";
+import { itemImportTables } from "./imports/tables.ts";
 import type { ItemType } from "./item/content.ts";
 import type { Difficulty } from "./schema.ts";
 
-/** A question in a course's bank: where it's filed, and what lists need from its newest version. */
-export interface ItemsTable {
-  id: string;
-  course_id: string;
-  type: ItemType;
-  /** If empty, the excerpt is shown. */
-  title: string;
-  excerpt: string;
-  /** The path, with a line break before and after each name. */
-  category: string;
-  /** In lower case, joined like the category. */
-  tags: string;
-  difficulty: Difficulty;
-  hundredths: number;
-  /** The folded title, text and answers. */
-  search_key: string;
-  fingerprint: string;
-  archived_at: number | null;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+export const questionBankTables = {
+  /** A question in a course's bank: where it's filed, and what lists need from its newest version. */
+  items: table({
+    columns: {
+      id: text,
+      course_id: text,
+      type: text.as<ItemType>(),
+      /** If empty, the excerpt is shown. */
+      title: text,
+      excerpt: text,
+      /** The path, with a line break before and after each name. */
+      category: text,
+      /** In lower case, joined like the category. */
+      tags: text,
+      difficulty: text.as<Difficulty>(),
+      hundredths: integer,
+      fingerprint: text,
+      archived_at: integer.orNull,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+      /** The folded title, text and answers. */
+      search_key: text,
+    },
+    key: ["id"],
+    indexes: {
+      items_by_course: ["course_id", "id"],
+      // Only the start of the category, because PostgreSQL limits the size of a key.
+      items_by_category: { expression: "course_id, substr(category, 1, 200)" },
+      items_by_fingerprint: ["course_id", "fingerprint"],
+    },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** The content of an item at one time. It never changes, and is only deleted with its course. */
-export interface ItemVersionsTable {
-  /** The item's id, a slash and the version. */
-  id: string;
-  course_id: string;
-  item_id: string;
-  version: number;
-  /** `ItemContent` as JSON. */
-  content: string;
-  created_by: string;
-  created_at: number;
-}
+  /** The content of an item at one time. It never changes, and is only deleted with its course. */
+  item_versions: table({
+    columns: {
+      /** The item's id, a slash and the version. */
+      id: text,
+      course_id: text,
+      item_id: text,
+      version: integer,
+      created_by: text,
+      created_at: integer,
+      /** `ItemContent` as JSON. */
+      content: text,
+    },
+    key: ["id"],
+    indexes: { item_versions_by_item: ["item_id", "version"], item_versions_by_course: ["course_id"] },
+    personal: ["created_by"],
+    person: { authored: ["created_by"] },
+  }),
 
-/** An image that the items of a course can show. */
-export interface ItemImagesTable extends FileColumns {
-  course_id: string;
-  image_id: string;
-  /** Null once a version shows it. */
-  expires_at: number | null;
-}
+  /** An image that the items of a course can show. */
+  item_images: table({
+    columns: {
+      course_id: text,
+      image_id: text,
+      ...fileColumns,
+      /** Null once a version shows it. */
+      expires_at: integer.orNull,
+    },
+    key: ["course_id", "image_id"],
+    indexes: { item_images_by_expiry: ["expires_at"] },
+    personal: [],
+  }),
 
-export interface QuestionBankTables {
-  items: ItemsTable;
-  item_versions: ItemVersionsTable;
-  item_images: ItemImagesTable;
-  item_generations: ItemGenerationsTable;
-  item_drafts: ItemDraftsTable;
-  item_imports: ItemImportsTable;
-  item_import_lines: ItemImportLinesTable;
-}
+  ...generationTables,
 
-/** All tables, with the columns that contain personal data. */
-export const questionBankTables: Readonly<Record<keyof QuestionBankTables, TableFacts>> = {
-  items: { personal: ["updated_by"] },
-  item_versions: { personal: ["created_by"] },
-  item_images: { personal: [] },
-  item_generations: { personal: [] },
-  item_drafts: { personal: [] },
-  item_imports: { personal: ["made_by", "applied_by"] },
-  item_import_lines: { personal: [] },
+  ...itemImportTables,
 };
+
+export type QuestionBankTables = RowsOf<typeof questionBankTables>;
+export type ItemsTable = QuestionBankTables["items"];
+export type ItemImagesTable = QuestionBankTables["item_images"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<QuestionBankTables>();

@@ -11,27 +11,9 @@ const eraseFile = rowErasureFor<QuizzesTables>()(async (step, [id = ""]) => {
   return false;
 });
 
-const ofStudent = { key: ["id"], theirs: ["student_id"], shown: { by: exportedAttempts.name } } as const;
-
 export const quizzesPerson = personLifeFor<QuizzesTables>()({
   sections: [exportedAttempts],
   merge: submitDoubleAttempt,
   mergeConflicts: attemptConflicts,
-  tables: {
-    quizzes: { key: ["id"], authored: ["updated_by"] },
-    quiz_accommodations: {
-      ...ofStudent,
-      authored: ["updated_by"],
-      unique: [["student_id", "scope_id"]],
-      shown: "Quiz accommodations",
-    },
-    quiz_attempts: ofStudent,
-    quiz_answers: { ...ofStudent, authored: ["graded_by"] },
-    quiz_answer_files: { ...ofStudent, erase: eraseFile },
-    quiz_grade_history: {
-      ...ofStudent,
-      authored: ["graded_by"],
-      shown: { never: "Earlier grades are the graders' drafts." },
-    },
-  },
+  erase: { quiz_answer_files: eraseFile },
 });

@@ -34,11 +34,7 @@ import { examEndpoints, getExamConfig } from "./exams/endpoints.ts";
 import { monitorExam } from "./exams/monitor-exam.ts";
 import { presenceRoom } from "./exams/presence.ts";
 import { examBrowserGuard } from "./exams/requirements.ts";
-import { quizzes } from "./migrations/0001-quizzes.ts";
-import { keyVersions } from "./migrations/0002-key-versions.ts";
-import { roomForAnswers } from "./migrations/0003-room-for-answers.ts";
-import { parts } from "./migrations/0004-parts.ts";
-import { exams } from "./migrations/0005-exams.ts";
+import { migrations } from "./migrations.ts";
 import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
 import { deleteQuiz } from "./quiz/delete-quiz.ts";
@@ -102,7 +98,7 @@ export const quizzesSlice = {
       when: ({ row, parent = row }: Record<string, QuizzesTable>) => parent?.graded === 1,
     },
   ],
-  migrations: [quizzes, keyVersions, roomForAnswers, parts, exams],
+  migrations,
   withinSections: [
     { reason: "The quiz itself.", only: [getQuizParts, previewQuiz, checkPreview] },
     {

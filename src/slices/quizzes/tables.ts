@@ -1,100 +1,24 @@
 /** The tables of the quizzes slice. Points are whole hundredths. */
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, type RowOf, real, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { QuizSettings, ReviewTime } from "./quiz/settings-schema.ts";
 
-/** A quiz. `QuizSettings` explains the columns of its settings. */
-export interface QuizzesTable extends Versioned {
-  id: string;
-  course_id: string;
-  title: string;
-  instructions: string;
-  graded: 0 | 1;
-  opens_at: number | null;
-  closes_at: number | null;
-  time_limit_minutes: number | null;
-  attempts_max: number | null;
-  grade_method: QuizSettings["gradeMethod"];
-  /** Not hashed, because instructors read it out in the room, like a join code. */
-  password: string | null;
-  requires_exam_browser: 0 | 1;
-  requires_school_network: 0 | 1;
-  /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
-  quit_password: string | null;
-  shuffle_options: 0 | 1;
-  feedback_mode: QuizSettings["feedback"];
-  tries_max: number;
-  try_penalty_percent: number;
-  asks_certainty: 0 | 1;
-  review_grade: ReviewTime;
-  review_answers: ReviewTime;
-  review_solutions: ReviewTime;
-  /** JSON: a list of `QuizPart`. */
-  parts: string;
-  /** The totals of `parts`, so that lists needn't read those. */
-  item_count: number;
-  points_max_hundredths: number;
-  /** JSON: a `Correction` for each item that has one, by the item's id. */
-  corrections: string;
-  published: 0 | 1;
-  /** When an instructor released the results, or null. */
-  released_at: number | null;
-}
-
-/** More time or attempts for one student. The reason isn't stored, because it's often medical. */
-export interface QuizAccommodationsTable {
-  id: string;
-  course_id: string;
-  /** The id of the quiz, or of the course if it applies to all its quizzes. */
-  scope_id: string;
-  student_id: string;
-  /** 150 is time and a half. Null if this row doesn't set it. */
-  time_percent: number | null;
-  extra_minutes: number;
-  extra_attempts: number;
-  opens_at: number | null;
-  closes_at: number | null;
-  updated_by: string;
-  updated_at: number;
-}
-
-/** A student's attempt. Its deadline isn't stored, so that extra time applies immediately. */
-export interface QuizAttemptsTable {
-  id: string;
-  course_id: string;
-  quiz_id: string;
-  student_id: string;
-  /** From 1. Not unique, because merged accounts keep all attempts. */
-  number: number;
-  started_at: number;
-  /** Null while it's open. */
-  submitted_at: number | null;
-  submitted_by: "student" | "deadline" | null;
-  /** The page that may save answers. */
-  holder: string | null;
-  /** JSON: how answers are scored, as set when it started. */
-  scoring: string;
-  /** The sum so far. Null while it's open. */
-  points_hundredths: number | null;
-  points_max_hundredths: number;
-  /** The answers that a person still has to grade. */
-  ungraded: number;
-}
-
 /** The grade that a person gave an answer. It counts instead of the key. */
-export interface ManualGradeColumns {
-  manual_hundredths: number | null;
-  comment: string;
+const manualGradeColumns = {
+  manual_hundredths: integer.orNull,
+  comment: text,
   /** JSON: the chosen levels of the rubric, or null. */
-  levels: string | null;
-  graded_by: string | null;
-  graded_at: number | null;
+  levels: text.orNull,
+  graded_by: text.orNull,
+  graded_at: integer.orNull,
   /** How often it was graded. Two graders can't overwrite each other. */
-  grade_version: number;
-}
+  grade_version: integer,
+};
+export type ManualGradeColumns = RowOf<typeof manualGradeColumns>;
 
 /** An answer that no person has graded. */
 export const ungradedColumns: ManualGradeColumns = {
@@ -106,82 +30,212 @@ export const ungradedColumns: ManualGradeColumns = {
   grade_version: 0,
 };
 
-/** One item of an attempt. All are created when it starts. */
-export interface QuizAnswersTable extends ManualGradeColumns {
-  id: string;
-  course_id: string;
-  quiz_id: string;
-  attempt_id: string;
-  student_id: string;
-  /** From 0. */
-  position: number;
-  part_id: string;
-  slot_id: string;
-  item_id: string;
-  /** The version that the student saw. It never changes, because it gives the response its meaning. */
-  item_version: number;
-  /** The newer version whose key scores the answer since a regrade, or null. */
-  key_version: number | null;
-  /** Decides the variant and the order of options. Students never see it. */
-  seed: number;
-  points_max_hundredths: number;
-  /** JSON: an `ItemResponse`, or null. */
-  response: string | null;
-  certainty: 1 | 2 | 3 | null;
-  flagged: 0 | 1;
-  sequence: number;
-  saved_at: number | null;
-  /** JSON: the responses that were checked. */
-  tries: string;
-  /** JSON: `KeyScores`. Null until something is saved. */
-  key_scores: string | null;
-  /** From 0 to 1, by the key. Null while the attempt is open, or if it needs a person. */
-  fraction: number | null;
-  /** What counts. */
-  points_hundredths: number | null;
-}
+export const quizzesTables = {
+  /** A quiz. `QuizSettings` explains the columns of its settings. */
+  quizzes: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      instructions: text,
+      graded: integer.as<0 | 1>(),
+      opens_at: integer.orNull,
+      closes_at: integer.orNull,
+      time_limit_minutes: integer.orNull,
+      attempts_max: integer.orNull,
+      grade_method: text.as<QuizSettings["gradeMethod"]>(),
+      /** Not hashed, because instructors read it out in the room, like a join code. */
+      password: text.orNull,
+      shuffle_options: integer.as<0 | 1>(),
+      feedback_mode: text.as<QuizSettings["feedback"]>(),
+      tries_max: integer,
+      try_penalty_percent: integer,
+      asks_certainty: integer.as<0 | 1>(),
+      review_grade: text.as<ReviewTime>(),
+      review_answers: text.as<ReviewTime>(),
+      review_solutions: text.as<ReviewTime>(),
+      /** The totals of `parts`, so that lists needn't read those. */
+      item_count: integer,
+      points_max_hundredths: integer,
+      published: integer.as<0 | 1>(),
+      /** When an instructor released the results, or null. */
+      released_at: integer.orNull,
+      ...versioned,
+      /** JSON: a `Correction` for each item that has one, by the item's id. */
+      corrections: text,
+      /** JSON: a list of `QuizPart`. */
+      parts: text,
+      requires_exam_browser: integer.as<0 | 1>().withDefault(0),
+      requires_school_network: integer.as<0 | 1>().withDefault(0),
+      /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
+      quit_password: text.orNull,
+    },
+    key: ["id"],
+    indexes: { quizzes_by_course: ["course_id"], quizzes_by_closing: ["closes_at"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A file that a student uploaded as an answer. */
-export interface QuizAnswerFilesTable extends FileColumns {
-  id: string;
-  course_id: string;
-  attempt_id: string;
-  answer_id: string;
-  student_id: string;
-  added_at: number;
-}
+  /** More time or attempts for one student. The reason isn't stored, because it's often medical. */
+  quiz_accommodations: table({
+    columns: {
+      id: text,
+      course_id: text,
+      /** The id of the quiz, or of the course if it applies to all its quizzes. */
+      scope_id: text,
+      student_id: text,
+      /** 150 is time and a half. Null if this row doesn't set it. */
+      time_percent: integer.orNull,
+      extra_minutes: integer,
+      extra_attempts: integer,
+      opens_at: integer.orNull,
+      closes_at: integer.orNull,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["id"],
+    unique: { quiz_accommodations_by_student: ["student_id", "scope_id"] },
+    indexes: { quiz_accommodations_by_course: ["course_id"] },
+    personal: ["student_id", "time_percent", "extra_minutes", "updated_by"],
+    person: { theirs: ["student_id"], shown: "Quiz accommodations", authored: ["updated_by"] },
+  }),
 
-/** The grades that people gave an answer, including the current one. */
-export interface QuizGradeHistoryTable extends ManualGradeColumns {
-  id: string;
-  course_id: string;
-  answer_id: string;
-  student_id: string;
-}
+  /** A student's attempt. Its deadline isn't stored, so that extra time applies immediately. */
+  quiz_attempts: table({
+    columns: {
+      id: text,
+      course_id: text,
+      quiz_id: text,
+      student_id: text,
+      /** From 1. Not unique, because merged accounts keep all attempts. */
+      number: integer,
+      started_at: integer,
+      /** Null while it's open. */
+      submitted_at: integer.orNull,
+      submitted_by: text.as<"student" | "deadline">().orNull,
+      /** The page that may save answers. */
+      holder: text.orNull,
+      /** JSON: how answers are scored, as set when it started. */
+      scoring: text,
+      /** The sum so far. Null while it's open. */
+      points_hundredths: integer.orNull,
+      points_max_hundredths: integer,
+      /** The answers that a person still has to grade. */
+      ungraded: integer,
+    },
+    key: ["id"],
+    indexes: {
+      quiz_attempts_by_course: ["course_id", "student_id"],
+      quiz_attempts_by_quiz: ["quiz_id", "student_id"],
+      quiz_attempts_by_student: ["student_id"],
+      quiz_attempts_by_submission: ["submitted_at"],
+    },
+    personal: ["student_id", "points_hundredths"],
+    person: { theirs: ["student_id"], shown: { by: "attempts" } },
+  }),
 
-export interface QuizzesTables {
-  quizzes: QuizzesTable;
-  quiz_accommodations: QuizAccommodationsTable;
-  quiz_attempts: QuizAttemptsTable;
-  quiz_answers: QuizAnswersTable;
-  quiz_answer_files: QuizAnswerFilesTable;
-  quiz_grade_history: QuizGradeHistoryTable;
-}
-
-const ofGrade = ["student_id", "manual_hundredths", "comment", "levels", "graded_by"];
-
-/** All tables, with the columns that contain personal data. */
-export const quizzesTables: Readonly<Record<keyof QuizzesTables, TableFacts>> = {
-  quizzes: { personal: ["updated_by"] },
-  quiz_accommodations: { personal: ["student_id", "time_percent", "extra_minutes", "updated_by"] },
-  quiz_attempts: { personal: ["student_id", "points_hundredths"] },
-  quiz_answers: {
-    personal: [...ofGrade, "response", "tries", "key_scores", "points_hundredths"],
+  /** One item of an attempt. All are created when it starts. */
+  quiz_answers: table({
+    columns: {
+      id: text,
+      course_id: text,
+      quiz_id: text,
+      attempt_id: text,
+      student_id: text,
+      /** From 0. */
+      position: integer,
+      part_id: text,
+      slot_id: text,
+      item_id: text,
+      /** The version that the student saw. It never changes, because it gives the response its meaning. */
+      item_version: integer,
+      /** Decides the variant and the order of options. Students never see it. */
+      seed: integer,
+      points_max_hundredths: integer,
+      /** JSON: an `ItemResponse`, or null. */
+      response: text.orNull,
+      certainty: integer.as<1 | 2 | 3>().orNull,
+      flagged: integer.as<0 | 1>(),
+      sequence: integer,
+      saved_at: integer.orNull,
+      /** JSON: the responses that were checked. */
+      tries: text,
+      /** JSON: `KeyScores`. Null until something is saved. */
+      key_scores: text.orNull,
+      /** From 0 to 1, by the key. Null while the attempt is open, or if it needs a person. */
+      fraction: real.orNull,
+      /** What counts. */
+      points_hundredths: integer.orNull,
+      ...manualGradeColumns,
+      /** The newer version whose key scores the answer since a regrade, or null. */
+      key_version: integer.orNull,
+    },
+    key: ["id"],
+    unique: { quiz_answers_by_attempt: ["attempt_id", "position"] },
+    indexes: {
+      quiz_answers_by_course: ["course_id"],
+      quiz_answers_by_item: ["quiz_id", "item_id"],
+      quiz_answers_by_student: ["student_id"],
+    },
     distributedBy: "attempt_id",
-  },
-  quiz_answer_files: { personal: ["student_id", "file_name"] },
-  quiz_grade_history: { personal: ofGrade },
+    leavesRoom: true,
+    personal: [
+      "student_id",
+      "manual_hundredths",
+      "comment",
+      "levels",
+      "graded_by",
+      "response",
+      "tries",
+      "key_scores",
+      "points_hundredths",
+    ],
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, authored: ["graded_by"] },
+  }),
+
+  /** A file that a student uploaded as an answer. */
+  quiz_answer_files: table({
+    columns: {
+      id: text,
+      course_id: text,
+      attempt_id: text,
+      answer_id: text,
+      student_id: text,
+      added_at: integer,
+      ...fileColumns,
+    },
+    key: ["id"],
+    indexes: { quiz_answer_files_by_course: ["course_id"], quiz_answer_files_by_attempt: ["attempt_id"] },
+    personal: ["student_id", "file_name"],
+    person: { theirs: ["student_id"], shown: { by: "attempts" } },
+  }),
+
+  /** The grades that people gave an answer, including the current one. */
+  quiz_grade_history: table({
+    columns: {
+      id: text,
+      course_id: text,
+      answer_id: text,
+      student_id: text,
+      ...manualGradeColumns,
+    },
+    key: ["id"],
+    indexes: { quiz_grade_history_by_course: ["course_id"], quiz_grade_history_by_answer: ["answer_id"] },
+    personal: ["student_id", "manual_hundredths", "comment", "levels", "graded_by"],
+    person: {
+      theirs: ["student_id"],
+      shown: { never: "Earlier grades are the graders' drafts." },
+      authored: ["graded_by"],
+    },
+  }),
 };
+
+export type QuizzesTables = RowsOf<typeof quizzesTables>;
+export type QuizzesTable = QuizzesTables["quizzes"];
+export type QuizAccommodationsTable = QuizzesTables["quiz_accommodations"];
+export type QuizAttemptsTable = QuizzesTables["quiz_attempts"];
+export type QuizAnswersTable = QuizzesTables["quiz_answers"];
+export type QuizAnswerFilesTable = QuizzesTables["quiz_answer_files"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<QuizzesTables>();

@@ -1,6 +1,5 @@
 /** Everything that belongs to the recommendations slice. */
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
-import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { joinCatalogCourse } from "./catalog/join-catalog-course.ts";
 import { listCatalog } from "./catalog/list-catalog.ts";
@@ -10,7 +9,7 @@ import { getCatalogSettings, setCatalogSettings } from "./catalog/settings.ts";
 import { countItemUse } from "./count-item-use.ts";
 import { rowsAtOnce } from "./item-use.ts";
 import { listRecommendations } from "./list-recommendations.ts";
-import { recommendations } from "./migrations/0001-recommendations.ts";
+import { migrations } from "./migrations.ts";
 import { type RecommendationsTables, recommendationsTables } from "./tables.ts";
 
 /** Nothing is copied: a copy has other students, and must not be open to everyone before its instructors say so. */
@@ -47,12 +46,9 @@ export const recommendationsSlice = {
     setCatalogSettings,
   ],
   staysOpen: [{ reason: "The catalog, which only describes courses." }],
-  migrations: [recommendations],
+  migrations,
   withinSections: [{ reason: "The catalog.", only: "all" }],
   tables: recommendationsTables,
   jobs: [countItemUse],
   course,
-  person: personLifeFor<RecommendationsTables>()({
-    tables: { item_use: "nobody", catalog_listings: "nobody", catalog_settings: "nobody" },
-  }),
 } as const satisfies Slice;

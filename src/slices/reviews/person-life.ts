@@ -43,12 +43,6 @@ const reviewsSection = personSectionFor<ReviewsTables>()({
 });
 
 export const reviewsPerson = personLifeFor<ReviewsTables>()({
-  tables: {
-    review_rounds: { key: ["id"], authored: ["updated_by"] },
-    review_checks: "nobody",
-    peer_reviews: { key: ["id"], theirs: ["reviewer_id"], shown: { by: reviewsSection.name } },
-    review_files: "nobody",
-  },
   sections: [reviewsSection],
 });
 

@@ -9,7 +9,7 @@ import { dueReviews, reviewColumns, reviewDates, reviewParts } from "./contribut
 import { reviewsLife } from "./course-life.ts";
 import { downloadReviewedFile } from "./files/download-reviewed-file.ts";
 import { copyFile } from "./files/files.ts";
-import { createReviews } from "./migrations/0001-reviews.ts";
+import { migrations } from "./migrations.ts";
 import { followSubmissions, reviewsPerson } from "./person-life.ts";
 import { getReview } from "./review/get-review.ts";
 import { hideReview } from "./review/hide-review.ts";
@@ -55,7 +55,7 @@ export const reviewsSlice = {
         (await loadAttempt(database, row.submission_id, row.attempt))?.authorIds ?? [],
     },
   ],
-  migrations: [createReviews],
+  migrations,
   tables: reviewsTables,
   things: [roundNames],
   subscribers: [noteChanges, followSubmissions],

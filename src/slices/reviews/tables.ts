@@ -1,76 +1,101 @@
 /** The tables of the reviews slice. */
 import type { Kysely } from "kysely";
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
-/** The peer review of one assignment. */
-export interface RoundsTable extends Versioned {
-  id: string;
-  course_id: string;
-  assignment_id: string;
-  title: string;
-  enabled: 0 | 1;
-  reviews_each: number;
-  /** How long students have for their reviews. */
-  days: number;
-  anonymous: 0 | 1;
-  /** For writing all reviews. 0 for no column in the gradebook. */
-  points_hundredths: number;
-}
+export const reviewsTables = {
+  /** The peer review of one assignment. */
+  review_rounds: table({
+    columns: {
+      id: text,
+      course_id: text,
+      assignment_id: text,
+      title: text,
+      enabled: integer.as<0 | 1>(),
+      reviews_each: integer,
+      /** How long students have for their reviews. */
+      days: integer,
+      anonymous: integer.as<0 | 1>(),
+      /** For writing all reviews. 0 for no column in the gradebook. */
+      points_hundredths: integer,
+      ...versioned,
+    },
+    key: ["id"],
+    unique: { review_rounds_by_assignment: ["assignment_id"] },
+    indexes: { review_rounds_by_course: ["course_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** One student's review of one submission. */
-export interface ReviewsTable {
-  id: string;
-  course_id: string;
-  round_id: string;
-  reviewer_id: string;
-  /** Empty once the work is erased. */
-  submission_id: string;
-  /** The attempt that was the latest when the reviewer started. Until then it's null, and the submission can change. */
-  attempt: number | null;
-  /** An optional review of work that would otherwise get none. */
-  is_extra: 0 | 1;
-  /** The round's days count from here. */
-  assigned_at: number;
-  submitted_at: number | null;
-  hidden_at: number | null;
-  comment: string;
-  /** JSON: the chosen levels, as the rubric was then. */
-  levels: string;
-  /** JSON: only their points by criterion, so that a whole class is cheap to compare. */
-  scores: string;
-  /** JSON: the annotations. */
-  notes: string;
-}
-
-/** A submitted file as anonymous reviewers get it. `sha256` is empty unless it's ready. */
-export interface FilesTable extends FileColumns {
-  id: string;
-  course_id: string;
-  submission_id: string;
-  attempt: number;
-  state: "waiting" | "ready" | "withheld";
-}
-
-export interface ReviewsTables {
-  review_rounds: RoundsTable;
   /** When a round is next allocated, by its id. It's a table of its own because home pages watch the rounds. */
-  review_checks: { id: string; course_id: string; check_at: number };
-  peer_reviews: ReviewsTable;
-  review_files: FilesTable;
-}
+  review_checks: table({
+    columns: { id: text, course_id: text, check_at: integer },
+    key: ["id"],
+    indexes: { review_checks_by_time: ["check_at"] },
+    personal: [],
+  }),
+
+  /** One student's review of one submission. */
+  peer_reviews: table({
+    columns: {
+      id: text,
+      course_id: text,
+      round_id: text,
+      reviewer_id: text,
+      /** Empty once the work is erased. */
+      submission_id: text,
+      /** The attempt that was the latest when the reviewer started. Until then it's null, and the submission can change. */
+      attempt: integer.orNull,
+      /** An optional review of work that would otherwise get none. */
+      is_extra: integer.as<0 | 1>(),
+      /** The round's days count from here. */
+      assigned_at: integer,
+      submitted_at: integer.orNull,
+      hidden_at: integer.orNull,
+      comment: text,
+      /** JSON: the chosen levels, as the rubric was then. */
+      levels: text,
+      /** JSON: only their points by criterion, so that a whole class is cheap to compare. */
+      scores: text,
+      /** JSON: the annotations. */
+      notes: text,
+    },
+    key: ["id"],
+    indexes: {
+      peer_reviews_by_course: ["course_id"],
+      peer_reviews_by_round: ["round_id"],
+      peer_reviews_by_reviewer: ["reviewer_id", "round_id"],
+      peer_reviews_by_submission: ["submission_id"],
+      peer_reviews_by_time: ["submitted_at", "assigned_at"],
+    },
+    personal: ["reviewer_id", "comment", "levels", "scores", "notes"],
+    person: { theirs: ["reviewer_id"], shown: { by: "peer-reviews" } },
+  }),
+
+  /** A submitted file as anonymous reviewers get it. `sha256` is empty unless it's ready. */
+  review_files: table({
+    columns: {
+      id: text,
+      course_id: text,
+      submission_id: text,
+      attempt: integer,
+      state: text.as<"waiting" | "ready" | "withheld">(),
+      ...fileColumns,
+    },
+    key: ["id"],
+    indexes: { review_files_by_course: ["course_id"], review_files_by_attempt: ["submission_id", "attempt"] },
+    personal: [],
+  }),
+};
+
+export type ReviewsTables = RowsOf<typeof reviewsTables>;
+export type RoundsTable = ReviewsTables["review_rounds"];
+export type ReviewsTable = ReviewsTables["peer_reviews"];
+export type FilesTable = ReviewsTables["review_files"];
 
 export type Db = Kysely<ReviewsTables>;
-
-/** All tables, with the columns that contain personal data. */
-export const reviewsTables: Readonly<Record<keyof ReviewsTables, TableFacts>> = {
-  review_rounds: { personal: ["updated_by"] },
-  review_checks: { personal: [] },
-  peer_reviews: { personal: ["reviewer_id", "comment", "levels", "scores", "notes"] },
-  review_files: { personal: [] },
-};
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ReviewsTables>();

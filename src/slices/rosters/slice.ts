@@ -6,8 +6,7 @@ import { erasedLineReason } from "#slices/identity/api.ts";
 import { rosterImporter } from "./imports/importer.ts";
 import { rosterOperations } from "./imports/operations.ts";
 import { listExternalIds } from "./list-external-ids.ts";
-import { rosters } from "./migrations/0001-rosters.ts";
-import { combinedClasses } from "./migrations/0002-combined-classes.ts";
+import { migrations } from "./migrations.ts";
 import { setExternalId } from "./set-external-id.ts";
 import { type RostersTables, rostersTables } from "./tables.ts";
 
@@ -36,7 +35,7 @@ export const rostersSlice = {
   grpcService: "RostersService",
   summary: "Keeps people, terms, courses and enrollments in step with the school's information system.",
   operations: [setExternalId, listExternalIds, ...rosterOperations],
-  migrations: [rosters, combinedClasses],
+  migrations,
   tables: rostersTables,
   jobs: rosterImporter.jobs,
   schedules: [rosterImporter.forget],
@@ -52,16 +51,6 @@ export const rostersSlice = {
     },
   }),
   person: personLifeFor<RostersTables>()({
-    tables: {
-      external_ids: { key: ["id"], theirs: ["person_id"], shown: "Ids in the school's information system" },
-      roster_syncs: { key: ["id"], authored: ["made_by", "applied_by"] },
-      roster_sync_lines: {
-        key: ["import_id", "position"],
-        theirs: ["person_id"],
-        named: ["name", "email"],
-        shown: { never: "the same as the account and its external ids" },
-        erase: eraseLine,
-      },
-    },
+    erase: { roster_sync_lines: eraseLine },
   }),
 } as const satisfies Slice;

@@ -1,72 +1,99 @@
 /** The tables of the rosters slice. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { Kind, Outcome } from "./schema.ts";
 
-/** The id that something has in the school's information system. After a merge, a person can have several. */
-export interface ExternalIdsTable {
-  id: string;
-  kind: Kind;
-  external_id: string;
-  /** The id of the term, course or enrollment. Null for a person. */
-  record_id: string | null;
-  /** Of a person or an enrollment. */
-  person_id: string | null;
-  /** Of a course or an enrollment. */
-  course_id: string | null;
-  /** Its fields in the last roster that had it, as JSON. Null if none had, and then no roster removes it. */
-  synced: string | null;
-}
+export const rostersTables = {
+  /** The id that something has in the school's information system. After a merge, a person can have several. */
+  external_ids: table({
+    columns: {
+      id: text,
+      kind: text.as<Kind>(),
+      external_id: text,
+      /** The id of the term, course or enrollment. Null for a person. */
+      record_id: text.orNull,
+      /** Of a person or an enrollment. */
+      person_id: text.orNull,
+      /** Of a course or an enrollment. */
+      course_id: text.orNull,
+      /** Its fields in the last roster that had it, as JSON. Null if none had, and then no roster removes it. */
+      synced: text.orNull,
+    },
+    key: ["id"],
+    unique: { external_ids_unique: ["kind", "external_id"] },
+    indexes: {
+      external_ids_by_record: ["record_id"],
+      external_ids_by_person: ["person_id"],
+      external_ids_by_course: ["course_id"],
+    },
+    personal: ["person_id", "external_id", "synced"],
+    person: { theirs: ["person_id"], shown: "Ids in the school's information system" },
+  }),
 
-/** A OneRoster file, and what it changes. */
-export interface RosterSyncsTable extends ImportColumns {
-  rows_read: number;
-  rows_applied: number;
-  adds: number;
-  changes: number;
-  kept: number;
-  removals: number;
-  invalid: number;
-  /** Records that need nothing. They have no line, because most are like that. */
-  unchanged: number;
-  /** Those among the removals that are people, and how many people and enrollments earlier rosters have left active. */
-  people_removed: number;
-  people_before: number;
-  enrollments_before: number;
-  by_mail: 0 | 1;
-  /** 1 if new classes of one course become its sections. Missing during the upgrade that adds it. */
-  combines_classes?: 1 | null;
-}
+  /** A OneRoster file, and what it changes. */
+  roster_syncs: table({
+    columns: {
+      ...importColumns,
+      rows_read: integer,
+      rows_applied: integer,
+      adds: integer,
+      changes: integer,
+      kept: integer,
+      removals: integer,
+      invalid: integer,
+      /** Records that need nothing. They have no line, because most are like that. */
+      unchanged: integer,
+      /** Those among the removals that are people, and how many people and enrollments earlier rosters have left active. */
+      people_removed: integer,
+      people_before: integer,
+      enrollments_before: integer,
+      by_mail: integer.as<0 | 1>(),
+      /** 1 if new classes of one course become its sections. */
+      combines_classes: integer.as<1>().orNull,
+    },
+    key: ["id"],
+    personal: ["made_by", "applied_by"],
+    person: { authored: ["made_by", "applied_by"] },
+  }),
 
-export interface RosterSyncLinesTable extends ImportLineColumns {
-  outcome: Outcome;
-  kind: Kind;
-  /** Null if it's missing from the file. */
-  line: number | null;
-  external_id: string;
-  /** What people call it, and for a person their address. An enrollment has its person's. */
-  name: string;
-  email: string;
-  person_id: string | null;
-  /** What changes, or why nothing does. */
-  reason: string | null;
-  /** A `Plan` as JSON. Null if there is nothing to apply. */
-  plan: string | null;
-}
-
-export interface RostersTables {
-  external_ids: ExternalIdsTable;
-  roster_syncs: RosterSyncsTable;
-  roster_sync_lines: RosterSyncLinesTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const rostersTables: Readonly<Record<keyof RostersTables, TableFacts>> = {
-  external_ids: { personal: ["person_id", "external_id", "synced"] },
-  roster_syncs: { personal: ["made_by", "applied_by"] },
-  roster_sync_lines: { personal: ["person_id", "external_id", "name", "email", "reason", "plan"] },
+  roster_sync_lines: table({
+    columns: {
+      ...importLineColumns,
+      outcome: text.as<Outcome>(),
+      kind: text.as<Kind>(),
+      /** Null if it's missing from the file. */
+      line: integer.orNull,
+      external_id: text,
+      /** What people call it, and for a person their address. An enrollment has its person's. */
+      name: text,
+      email: text,
+      person_id: text.orNull,
+      /** What changes, or why nothing does. */
+      reason: text.orNull,
+      /** A `Plan` as JSON. Null if there is nothing to apply. */
+      plan: text.orNull,
+    },
+    key: ["import_id", "position"],
+    indexes: {
+      roster_sync_lines_by_outcome: ["import_id", "outcome", "position"],
+      roster_sync_lines_by_person: ["person_id"],
+    },
+    personal: ["person_id", "external_id", "name", "email", "reason", "plan"],
+    person: {
+      theirs: ["person_id"],
+      named: ["name", "email"],
+      shown: { never: "the same as the account and its external ids" },
+    },
+  }),
 };
+
+export type RostersTables = RowsOf<typeof rostersTables>;
+export type ExternalIdsTable = RostersTables["external_ids"];
+export type RosterSyncsTable = RostersTables["roster_syncs"];
+export type RosterSyncLinesTable = RostersTables["roster_sync_lines"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<RostersTables>();

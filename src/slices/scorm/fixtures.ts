@@ -52,6 +52,7 @@ export async function addSamplePackage(
         title: sample.title,
         description: "",
         standard: "scorm_12",
+        is_graded: 1,
         parts: JSON.stringify(sample.parts ?? [samplePart]),
         points_max_hundredths: 1_000,
         published: sample.isPublished ? 1 : 0,

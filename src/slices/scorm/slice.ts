@@ -6,8 +6,7 @@ import { mergeAttempts } from "./attempts/merge-attempts.ts";
 import { saveScormAttempt } from "./attempts/save-scorm-attempt.ts";
 import { packageActs, packageColumns, packagesInContents, packageThing } from "./contributions.ts";
 import { scormLife } from "./course-life.ts";
-import { packages } from "./migrations/0001-packages.ts";
-import { grading } from "./migrations/0002-grading.ts";
+import { migrations } from "./migrations.ts";
 import { deleteScormPackage } from "./package/delete-scorm-package.ts";
 import { getScormPackage } from "./package/get-scorm-package.ts";
 import { openScormPackage } from "./package/open-scorm-package.ts";
@@ -28,7 +27,7 @@ export const scormSlice = {
     getScormAttempt,
     saveScormAttempt,
   ],
-  migrations: [packages, grading],
+  migrations,
   withinSections: [
     {
       reason: "Packages, and their own attempt.",
@@ -40,15 +39,6 @@ export const scormSlice = {
   course: scormLife,
   person: personLifeFor<ScormTables>()({
     merge: mergeAttempts,
-    tables: {
-      scorm_packages: { key: ["id"], authored: ["updated_by"] },
-      scorm_attempts: {
-        key: ["id"],
-        theirs: ["student_id"],
-        unique: [["student_id", "course_id", "package_id", "part"]],
-        shown: "Progress in SCORM packages",
-      },
-    },
   }),
   contributes: [packageActs, packagesInContents, packageColumns, portablePackages],
 } as const satisfies Slice;

@@ -1,57 +1,68 @@
 /** The tables of the scorm slice. */
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { Standard, Status } from "./schema.ts";
 
-/** A package. Its file is the ZIP archive as it was uploaded. */
-export interface ScormPackagesTable extends FileColumns, Versioned {
-  id: string;
-  course_id: string;
-  title: string;
-  description: string;
-  standard: Standard;
-  /** JSON: a list of `Part`. */
-  parts: string;
-  points_max_hundredths: number;
-  /** Whether the instructor lets its points count. Absent during the upgrade. */
-  is_graded?: 0 | 1 | undefined;
-  published: 0 | 1;
-  /** A second file, with the `PackageIndex` of the archive. */
-  index_sha256: string;
-  index_bytes: number;
-}
+export const scormTables = {
+  /** A package. Its file is the ZIP archive as it was uploaded. */
+  scorm_packages: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      description: text,
+      standard: text.as<Standard>(),
+      /** JSON: a list of `Part`. */
+      parts: text,
+      points_max_hundredths: integer,
+      published: integer.as<0 | 1>(),
+      ...fileColumns,
+      /** A second file, with the `PackageIndex` of the archive. */
+      index_sha256: text,
+      index_bytes: integer,
+      ...versioned,
+      /** Whether the instructor lets its points count. */
+      is_graded: integer.as<0 | 1>().withDefault(1),
+    },
+    key: ["id"],
+    indexes: { scorm_packages_by_course: ["course_id", "id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** How far a student is in one part of a package. */
-export interface ScormAttemptsTable {
-  id: string;
-  course_id: string;
-  package_id: string;
-  student_id: string;
-  part: number;
-  /** JSON: the `ScormValue`s that the part has set, so that it can resume. */
-  data: string;
-  /** The best so far. Starting over doesn't lower it. */
-  status: Status;
-  /** The best so far, from 0 to 10,000. Null if the part has reported none. */
-  score: number | null;
-  /** Set if an earlier try earned full points without a score. Absent during the upgrade. */
-  is_final?: 0 | 1 | undefined;
-  finished_at: number | null;
-  updated_at: number;
-}
-
-export interface ScormTables {
-  scorm_packages: ScormPackagesTable;
-  scorm_attempts: ScormAttemptsTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const scormTables: Readonly<Record<keyof ScormTables, TableFacts>> = {
-  scorm_packages: { personal: ["updated_by"] },
-  scorm_attempts: { personal: ["student_id", "data", "status", "score"], distributedBy: "course_id" },
+  /** How far a student is in one part of a package. */
+  scorm_attempts: table({
+    columns: {
+      id: text,
+      course_id: text,
+      package_id: text,
+      student_id: text,
+      part: integer,
+      /** JSON: the `ScormValue`s that the part has set, so that it can resume. */
+      data: text,
+      /** The best so far. Starting over doesn't lower it. */
+      status: text.as<Status>(),
+      /** The best so far, from 0 to 10,000. Null if the part has reported none. */
+      score: integer.orNull,
+      finished_at: integer.orNull,
+      updated_at: integer,
+      /** Set if an earlier try earned full points without a score. */
+      is_final: integer.as<0 | 1>().withDefault(0),
+    },
+    key: ["id"],
+    unique: { scorm_attempts_by_student: ["course_id", "student_id", "package_id", "part"] },
+    indexes: { scorm_attempts_by_package: ["course_id", "package_id"] },
+    distributedBy: "course_id",
+    personal: ["student_id", "data", "status", "score"],
+    person: { theirs: ["student_id"], shown: "Progress in SCORM packages" },
+  }),
 };
+
+export type ScormTables = RowsOf<typeof scormTables>;
+export type ScormPackagesTable = ScormTables["scorm_packages"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ScormTables>();

@@ -1,5 +1,4 @@
 /** Everything that belongs to the search slice. */
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { embedPassages } from "./embed-passages.ts";
 import { findSimilar } from "./find-similar.ts";
@@ -22,5 +21,4 @@ export const searchSlice = {
   tables: {},
   subscribers: [indexEvents],
   nodeSchedules: [readFiles, readScans, embedPassages],
-  person: holdsNobody,
 } as const satisfies Slice;

@@ -29,26 +29,4 @@ const mastery = personSectionFor<SkillsTables>()({
 
 export const skillsPerson = personLifeFor<SkillsTables>()({
   sections: [mastery],
-  tables: {
-    skills: { key: ["id"], authored: ["updated_by"] },
-    skill_matches: "nobody",
-    skill_courses: "nobody",
-    student_mastery: {
-      key: ["course_id", "person_id"],
-      theirs: ["person_id"],
-      shown: { by: mastery.name },
-      whenMerged: "ended",
-    },
-    skill_updates: {
-      key: ["course_id", "kind", "person_id"],
-      theirs: ["person_id"],
-      shown: { never: "It only says that a calculation is waiting." },
-      whenMerged: "ended",
-    },
-    personalization_opt_outs: {
-      key: ["person_id"],
-      theirs: ["person_id"],
-      shown: "Personalization turned off",
-    },
-  },
 });

@@ -16,8 +16,7 @@ import { updateSkill } from "./map/update-skill.ts";
 import { explainMastery } from "./mastery/explain-mastery.ts";
 import { getMastery } from "./mastery/get-mastery.ts";
 import { recomputeClass } from "./mastery/recompute.ts";
-import { skills } from "./migrations/0001-skills.ts";
-import { topics } from "./migrations/0002-topics.ts";
+import { migrations } from "./migrations.ts";
 import { tracingModel } from "./model/tracing-model.ts";
 import { skillsPerson } from "./person-life.ts";
 import { getPersonalization } from "./personalization/get-personalization.ts";
@@ -47,7 +46,7 @@ export const skillsSlice = {
     setPersonalization,
   ],
   staysOpen: [{ reason: "The choice of personalization, which applies to all courses." }],
-  migrations: [skills, topics],
+  migrations,
   withinSections: [
     { reason: "Their own choices." },
     {

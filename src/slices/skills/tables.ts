@@ -1,99 +1,126 @@
 /** The tables of the skills slice. Evidence isn't among them: it stays with the slices that own it. */
-import type { Generated } from "kysely";
+
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
-/** Something that a course teaches. */
-export interface SkillsTable extends Versioned {
-  id: string;
-  course_id: string;
-  /** The module, material or heading that it was derived from. Empty if an instructor added it. */
-  origin: string;
-  /** Empty for the general contents. */
-  module_id: string;
-  /** Ascending within the module. */
-  position: number;
-  title: string;
-  /** JSON: a list of `SkillSource`. */
-  sources: string;
-  /** JSON: the ids of the skills that come first. */
-  prerequisites: string;
-  /** JSON: the `EditableField`s that an instructor has set. Deriving leaves them alone. */
-  edited: string;
-  /** The row stays, so that the skill isn't derived again. */
-  removed_at: number | null;
-  /** For a removed skill, the one that has taken over its sections and answers. Missing during an upgrade. */
-  merged_into?: string | null | undefined;
-  /** JSON: a `SkillOutline`. Null if an instructor added the skill. Missing during an upgrade. */
-  outline?: string | null | undefined;
-}
+export const skillsTables = {
+  /** Something that a course teaches. */
+  skills: table({
+    columns: {
+      id: text,
+      course_id: text,
+      /** The module, material or heading that it was derived from. Empty if an instructor added it. */
+      origin: text,
+      /** Empty for the general contents. */
+      module_id: text,
+      /** Ascending within the module. */
+      position: integer,
+      title: text,
+      /** JSON: a list of `SkillSource`. */
+      sources: text,
+      /** JSON: the ids of the skills that come first. */
+      prerequisites: text,
+      /** JSON: the `EditableField`s that an instructor has set. Deriving leaves them alone. */
+      edited: text,
+      /** The row stays, so that the skill isn't derived again. */
+      removed_at: integer.orNull,
+      ...versioned,
+      /** For a removed skill, the one that has taken over its sections and answers. */
+      merged_into: text.orNull,
+      /** JSON: a `SkillOutline`. Null if an instructor added the skill. */
+      outline: text.orNull,
+    },
+    key: ["id"],
+    indexes: { skills_by_course: ["course_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** The skill that a question or a criterion of a rubric tests. */
-export interface SkillMatchesTable {
-  course_id: string;
-  task_id: string;
-  kind: "question" | "criterion";
-  /** Null if it fits none. */
-  skill_id: string | null;
-  /** Whether an instructor chose it. */
-  is_manual: 0 | 1;
-  /** A hash of the task and the skills that it was compared with, so that it's only matched again if they change. */
-  fingerprint: string;
-}
+  /** The skill that a question or a criterion of a rubric tests. */
+  skill_matches: table({
+    columns: {
+      course_id: text,
+      task_id: text,
+      kind: text.as<"question" | "criterion">(),
+      /** Null if it fits none. */
+      skill_id: text.orNull,
+      /** Whether an instructor chose it. */
+      is_manual: integer.as<0 | 1>(),
+      /** A hash of the task and the skills that it was compared with, so that it's only matched again if they change. */
+      fingerprint: text,
+    },
+    key: ["course_id", "task_id"],
+    personal: [],
+  }),
 
-/** A course whose skills have been derived. */
-export interface SkillCoursesTable {
-  course_id: string;
-  /** JSON: the class's `AnswerCounts` at the last recomputation, by the skill's id. */
-  counts: string;
-  /** The `guideVersion` that its skills were derived with. */
-  guide_version: Generated<number>;
-}
+  /** A course whose skills have been derived. */
+  skill_courses: table({
+    columns: {
+      course_id: text,
+      /** JSON: the class's `AnswerCounts` at the last recomputation, by the skill's id. */
+      counts: text,
+      /** The `guideVersion` that its skills were derived with. */
+      guide_version: integer.withDefault(0),
+    },
+    key: ["course_id"],
+    personal: [],
+  }),
 
-/** A stored result of the fold, for pages about the whole class. A student's own pages never read it. */
-export interface StudentMasteryTable {
-  course_id: string;
-  person_id: string;
-  /** JSON: see `mastery/stored-mastery.ts`. */
-  skills: string;
-  days: string;
-  calculated_at: number;
-}
+  /** A stored result of the fold, for pages about the whole class. A student's own pages never read it. */
+  student_mastery: table({
+    columns: {
+      course_id: text,
+      person_id: text,
+      /** JSON: see `mastery/stored-mastery.ts`. */
+      skills: text,
+      days: text,
+      calculated_at: integer,
+    },
+    key: ["course_id", "person_id"],
+    indexes: { student_mastery_by_person: ["person_id"] },
+    personal: ["person_id", "skills", "days"],
+    person: { theirs: ["person_id"], shown: { by: "student-mastery" }, whenMerged: "ended" },
+  }),
 
-/** What is out of date, and when to update it. */
-export interface SkillUpdatesTable {
-  course_id: string;
-  /** The course's skills, or the mastery of one student, of the class, or of all classes. That has an empty course. */
-  kind: "skills" | "student" | "class" | "school";
-  /** Empty unless it's for a student. */
-  person_id: string;
-  due_at: number;
-  /** Increases with each request, so that one made during an update isn't lost. */
-  requests: number;
-}
+  /** What is out of date, and when to update it. */
+  skill_updates: table({
+    columns: {
+      course_id: text,
+      /** The course's skills, or the mastery of one student, of the class, or of all classes. That has an empty course. */
+      kind: text.as<"skills" | "student" | "class" | "school">(),
+      /** Empty unless it's for a student. */
+      person_id: text,
+      due_at: integer,
+      /** Increases with each request, so that one made during an update isn't lost. */
+      requests: integer,
+    },
+    key: ["course_id", "kind", "person_id"],
+    indexes: { skill_updates_by_time: ["due_at"] },
+    personal: ["person_id"],
+    person: {
+      theirs: ["person_id"],
+      shown: { never: "It only says that a calculation is waiting." },
+      whenMerged: "ended",
+    },
+  }),
 
-export interface SkillsTables {
-  skills: SkillsTable;
-  skill_matches: SkillMatchesTable;
-  skill_courses: SkillCoursesTable;
-  student_mastery: StudentMasteryTable;
-  skill_updates: SkillUpdatesTable;
   /** From before the consent slice. Nothing adds to it anymore. */
-  personalization_opt_outs: { person_id: string; since_at: number };
-}
-
-/** All tables, with the columns that contain personal data. */
-export const skillsTables: Readonly<Record<keyof SkillsTables, TableFacts>> = {
-  skills: { personal: ["updated_by"] },
-  skill_matches: { personal: [] },
-  skill_courses: { personal: [] },
-  student_mastery: { personal: ["person_id", "skills", "days"] },
-  skill_updates: { personal: ["person_id"] },
-  personalization_opt_outs: { personal: ["person_id"] },
+  personalization_opt_outs: table({
+    columns: { person_id: text, since_at: integer },
+    key: ["person_id"],
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Personalization turned off" },
+  }),
 };
+
+export type SkillsTables = RowsOf<typeof skillsTables>;
+export type SkillsTable = SkillsTables["skills"];
+export type SkillMatchesTable = SkillsTables["skill_matches"];
+export type StudentMasteryTable = SkillsTables["student_mastery"];
+export type SkillUpdatesTable = SkillsTables["skill_updates"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<SkillsTables>();

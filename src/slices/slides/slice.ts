@@ -16,8 +16,7 @@ import { exportJob } from "./exports/export-job.ts";
 import { getDeckExport } from "./exports/get-deck-export.ts";
 import { addDeckImage } from "./images/add-deck-image.ts";
 import { downloadDeckImage } from "./images/download-deck-image.ts";
-import { decks } from "./migrations/0001-decks.ts";
-import { slidesPerson } from "./person-life.ts";
+import { migrations } from "./migrations.ts";
 import { addSlide } from "./slides/add-slide.ts";
 import { drawSlides } from "./slides/draw-slides.ts";
 import { lockSlide } from "./slides/lock-slide.ts";
@@ -53,12 +52,11 @@ export const slidesSlice = {
     getDeckExport,
     downloadDeck,
   ],
-  migrations: [decks],
+  migrations,
   withinSections: [{ reason: "Slides.", only: "all" }],
   tables: slidesTables,
   jobs: [outlineJob, slidesJob, exportJob, purgeJob],
   things: slidesThings,
   course: slidesLife,
-  person: slidesPerson,
   contributes: [...slidesContributions, slidesTrial],
 } as const satisfies Slice;

@@ -1,84 +1,102 @@
 /** The tables of the slides slice. */
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
+
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ThemeName } from "./content/themes.ts";
 
-/** A slide deck. It's an outline at first, and then has slides. */
-export interface DeckRow extends Versioned {
-  id: string;
-  course_id: string;
-  title: string;
-  theme: ThemeName;
-  prompt: string;
-  /** JSON: the materials that it's written from. */
-  material_ids: string;
-  /** JSON. Null once the entries have become slides. */
-  outline: string | null;
-  /** JSON: what was repaired in the outline. */
-  repairs: string;
-  /** The job that writes the outline or slides, until it's done or stopped. */
-  job_id: string | null;
-  /** A job deletes it soon after. */
-  removed_at: number | null;
-}
+const ofDeckColumns = { id: text, course_id: text, deck_id: text };
 
-interface OfDeck {
-  id: string;
-  course_id: string;
-  deck_id: string;
-}
+export const slidesTables = {
+  /** A slide deck. It's an outline at first, and then has slides. */
+  slide_decks: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      theme: text.as<ThemeName>(),
+      prompt: text,
+      /** JSON: the materials that it's written from. */
+      material_ids: text,
+      /** JSON. Null once the entries have become slides. */
+      outline: text.orNull,
+      /** JSON: what was repaired in the outline. */
+      repairs: text,
+      /** The job that writes the outline or slides, until it's done or stopped. */
+      job_id: text.orNull,
+      /** A job deletes it soon after. */
+      removed_at: integer.orNull,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: { slide_decks_by_course: ["course_id", "id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A slide. Only changes to what it says count as a version. */
-export interface SlideRow extends OfDeck, Versioned {
-  /** From 0, without gaps. */
-  position: number;
-  title: string;
-  /** JSON: the entry of the outline that it's written from. */
-  entry: string;
-  /** JSON. Null until it's written. */
-  content: string | null;
-  /** JSON: the content before the last change, to undo it. */
-  previous: string | null;
-  /** JSON: what was repaired when it was written. */
-  repairs: string;
-  locked: 0 | 1;
-  /** What the instructor wants changed, which can be empty. Null unless the slide waits to be written. */
-  wish: string | null;
-}
+  /** A slide. Only changes to what it says count as a version. */
+  slides: table({
+    columns: {
+      ...ofDeckColumns,
+      /** From 0, without gaps. */
+      position: integer,
+      title: text,
+      /** JSON: the entry of the outline that it's written from. */
+      entry: text,
+      /** JSON. Null until it's written. */
+      content: text.orNull,
+      /** JSON: the content before the last change, to undo it. */
+      previous: text.orNull,
+      /** JSON: what was repaired when it was written. */
+      repairs: text,
+      locked: integer.as<0 | 1>(),
+      /** What the instructor wants changed, which can be empty. Null unless the slide waits to be written. */
+      wish: text.orNull,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: { deck_slides_by_course: ["course_id", "id"], deck_slides_by_deck: ["deck_id", "position"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** An image for a deck's figures, with its size in pixels. */
-export interface ImageRow extends OfDeck, FileColumns {
-  width: number;
-  height: number;
-  added_at: number;
-}
+  /** An image for a deck's figures, with its size in pixels. */
+  slide_images: table({
+    columns: {
+      ...ofDeckColumns,
+      ...fileColumns,
+      width: integer,
+      height: integer,
+      added_at: integer,
+    },
+    key: ["id"],
+    indexes: { deck_images_by_course: ["course_id", "id"], deck_images_by_deck: ["deck_id", "id"] },
+    personal: [],
+  }),
 
-/** One of the latest files that were made of a deck. */
-export interface ExportRow extends OfDeck {
-  job_id: string;
-  /** JSON: a `FileReference`. Null until it's ready. */
-  file: string | null;
-  /** JSON: sentences about what the file leaves out. */
-  warnings: string;
-}
-
-export interface SlidesTables {
-  slide_decks: DeckRow;
-  slides: SlideRow;
-  slide_images: ImageRow;
-  slide_exports: ExportRow;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const slidesTables: Readonly<Record<keyof SlidesTables, TableFacts>> = {
-  slide_decks: { personal: ["updated_by"] },
-  slides: { personal: ["updated_by"] },
-  slide_images: { personal: [] },
-  slide_exports: { personal: [] },
+  /** One of the latest files that were made of a deck. */
+  slide_exports: table({
+    columns: {
+      ...ofDeckColumns,
+      job_id: text,
+      /** JSON: a `FileReference`. Null until it's ready. */
+      file: text.orNull,
+      /** JSON: sentences about what the file leaves out. */
+      warnings: text,
+    },
+    key: ["id"],
+    indexes: { deck_exports_by_deck: ["deck_id", "id"] },
+    personal: [],
+  }),
 };
+
+export type SlidesTables = RowsOf<typeof slidesTables>;
+export type DeckRow = SlidesTables["slide_decks"];
+export type SlideRow = SlidesTables["slides"];
+export type ImageRow = SlidesTables["slide_images"];
+export type ExportRow = SlidesTables["slide_exports"];
 
 export const operation = operationFor<SlidesTables>();
 export const job = jobFor<SlidesTables>();

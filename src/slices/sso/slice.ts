@@ -8,8 +8,7 @@ import { getTestResult } from "./attempts/get-test-result.ts";
 import { linkAccount } from "./attempts/link-account.ts";
 import { mailLinkCode, sendLinkCode } from "./attempts/send-link-code.ts";
 import { ssoEndpoints } from "./endpoints.ts";
-import { sso } from "./migrations/0001-sso.ts";
-import { ssoPerson } from "./person-life.ts";
+import { migrations } from "./migrations.ts";
 import { addProvider } from "./providers/add-provider.ts";
 import { getSamlCertificate } from "./providers/get-saml-certificate.ts";
 import { listProviders } from "./providers/list-providers.ts";
@@ -41,11 +40,10 @@ export const ssoSlice = {
   ],
   endpoints: ssoEndpoints,
   staysOpen: [{ reason: "Single sign-on, to get back into an exam." }],
-  migrations: [sso],
+  migrations,
   withinSections: [{ reason: "Signing in." }],
   tables: ssoTables,
   jobs: [mailLinkCode],
   schedules: [forgetAttempts],
-  person: ssoPerson,
   contributes: [requiredByDomain],
 } as const satisfies Slice;

@@ -1,61 +1,74 @@
 /** The tables of single sign-on: the providers, and the attempts that are under way. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { Preset } from "./schema.ts";
 
-export interface IdentityProvidersTable {
-  id: string;
-  name: string;
-  preset: Preset;
-  is_enabled: number;
-  /** What people's links are bound to. Null until the connection is saved. */
-  issuer: string | null;
-  /** JSON: `Connection`. */
-  connection: string;
-  /** The client secret, the bind password, or our SAML key (`providers/providers.ts`). */
-  sealed_secret: string | null;
-  /** SAML only. JSON: `IdpMetadata`. */
-  idp_metadata: string | null;
-  /** SAML only. Ours, in PEM. */
-  certificate: string | null;
-  /** JSON: `Rules`. */
-  rules: string;
-  tested_at: number | null;
-  version: number;
-}
+/** Linked accounts belong to the identity slice. Here, people only appear in attempts, for minutes. */
+export const ssoTables = {
+  identity_providers: table({
+    columns: {
+      id: text,
+      name: text,
+      preset: text.as<Preset>(),
+      is_enabled: integer,
+      /** What people's links are bound to. Null until the connection is saved. */
+      issuer: text.orNull,
+      /** JSON: `Connection`. */
+      connection: text,
+      /** The client secret, the bind password, or our SAML key (`providers/providers.ts`). */
+      sealed_secret: text.orNull,
+      /** SAML only. JSON: `IdpMetadata`. */
+      idp_metadata: text.orNull,
+      /** SAML only. Ours, in PEM. */
+      certificate: text.orNull,
+      /** JSON: `Rules`. */
+      rules: text,
+      tested_at: integer.orNull,
+      version: integer,
+    },
+    key: ["id"],
+    personal: [],
+  }),
 
-/** One visit to a provider. It's a row, so that any node can continue it, and only once. */
-export interface SignInAttemptsTable {
-  /** Random, because it's also the `state` and the RelayState. */
-  id: string;
-  provider_id: string;
-  /** The provider's at the start. If it changes, the attempt is void. */
-  issuer: string;
-  purpose: "sign_in" | "link" | "test";
-  /** Who links or tests. */
-  person_id: string | null;
-  /** JSON: `SignedProfile`. Null until the provider has vouched for someone. */
-  profile: string | null;
-  /** The profile's, so that an erasure finds the row. */
-  email: string | null;
-  /** What went wrong instead, and the details for admins. */
-  failure: "unreachable" | "denied" | "invalid" | null;
-  failure_detail: string | null;
-  expires_at: number;
-}
-
-export interface SsoTables {
-  identity_providers: IdentityProvidersTable;
-  sign_in_attempts: SignInAttemptsTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const ssoTables: Readonly<Record<keyof SsoTables, TableFacts>> = {
-  identity_providers: { personal: [] },
-  sign_in_attempts: { personal: ["profile", "email"] },
+  /** One visit to a provider. It's a row, so that any node can continue it, and only once. */
+  sign_in_attempts: table({
+    columns: {
+      /** Random, because it's also the `state` and the RelayState. */
+      id: text,
+      provider_id: text,
+      /** The provider's at the start. If it changes, the attempt is void. */
+      issuer: text,
+      purpose: text.as<"sign_in" | "link" | "test">(),
+      /** Who links or tests. */
+      person_id: text.orNull,
+      /** JSON: `SignedProfile`. Null until the provider has vouched for someone. */
+      profile: text.orNull,
+      /** The profile's, so that an erasure finds the row. */
+      email: text.orNull,
+      /** What went wrong instead, and the details for admins. */
+      failure: text.as<"unreachable" | "denied" | "invalid">().orNull,
+      failure_detail: text.orNull,
+      expires_at: integer,
+    },
+    key: ["id"],
+    indexes: { sign_in_attempts_by_end: ["expires_at"], sign_in_attempts_by_person: ["person_id"] },
+    personal: ["profile", "email"],
+    person: {
+      theirs: ["person_id"],
+      named: ["email"],
+      shown: { never: "a sign-in that is under way, deleted within an hour" },
+      whenMerged: "ended",
+    },
+  }),
 };
+
+export type SsoTables = RowsOf<typeof ssoTables>;
+export type IdentityProvidersTable = SsoTables["identity_providers"];
+export type SignInAttemptsTable = SsoTables["sign_in_attempts"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<SsoTables>();

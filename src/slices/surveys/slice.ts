@@ -1,5 +1,4 @@
 /** Surveys: questions without right answers, with names or anonymous. */
-import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { answerSurvey } from "./answer-survey.ts";
 import { surveysContributions, surveyThing } from "./contributions.ts";
@@ -9,8 +8,8 @@ import { deleteSurvey, dropResponsesJob } from "./delete-survey.ts";
 import { getSurvey } from "./get-survey.ts";
 import { getSurveyResults } from "./get-survey-results.ts";
 import { listSurveys } from "./list-surveys.ts";
-import { surveys } from "./migrations/0001-surveys.ts";
-import { type SurveysTables, surveysTables } from "./tables.ts";
+import { migrations } from "./migrations.ts";
+import { surveysTables } from "./tables.ts";
 import { updateSurvey } from "./update-survey.ts";
 
 export const surveysSlice = {
@@ -27,20 +26,9 @@ export const surveysSlice = {
     getSurveyResults,
   ],
   withinSections: [{ reason: "Questions and dates, without responses.", only: [listSurveys, getSurvey] }],
-  migrations: [surveys],
+  migrations,
   tables: surveysTables,
   course: surveysLife,
-  person: personLifeFor<SurveysTables>()({
-    tables: {
-      surveys: { key: ["id"], authored: ["updated_by"] },
-      survey_participants: {
-        key: ["survey_id", "student_id"],
-        theirs: ["student_id"],
-        shown: "Surveys answered",
-      },
-      survey_ballots: "nobody",
-    },
-  }),
   things: [surveyThing],
   jobs: [dropResponsesJob],
   contributes: surveysContributions,

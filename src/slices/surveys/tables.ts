@@ -1,41 +1,57 @@
 /** The tables of the surveys slice. Those with responses have no time and no generated id, which would contain one. */
+
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { Versioned } from "#slices/courses/api.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
-/** A survey. Answering never changes this row. */
-export interface SurveyRow extends Versioned {
-  id: string;
-  course_id: string;
-  title: string;
-  description: string;
-  /** JSON: a list of `SurveyQuestion`. */
-  questions: string;
-  /** Never changes. */
-  anonymous: 0 | 1;
-  /** For taking part. */
-  points_hundredths: number;
-  published: 0 | 1;
-  /** When staff ended it, whatever anyone's dates say. */
-  ended_at: number | null;
-  opens_at: number | null;
-  closes_at: number | null;
-}
+export const surveysTables = {
+  /** A survey. Answering never changes this row. */
+  surveys: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      description: text,
+      /** JSON: a list of `SurveyQuestion`. */
+      questions: text,
+      /** Never changes. */
+      anonymous: integer.as<0 | 1>(),
+      /** For taking part. */
+      points_hundredths: integer,
+      published: integer.as<0 | 1>(),
+      /** When staff ended it, whatever anyone's dates say. */
+      ended_at: integer.orNull,
+      opens_at: integer.orNull,
+      closes_at: integer.orNull,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: { surveys_by_course: ["course_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-export interface SurveysTables {
-  surveys: SurveyRow;
   /** Who has taken part. `answers` is JSON, with the values for each question. It's null in an anonymous survey. */
-  survey_participants: { survey_id: string; student_id: string; answers: string | null };
-  /** The responses to an anonymous survey, in random order. Positions count from 0, without gaps. */
-  survey_ballots: { survey_id: string; position: number; answers: string };
-}
+  survey_participants: table({
+    columns: { survey_id: text, student_id: text, answers: text.orNull },
+    key: ["survey_id", "student_id"],
+    indexes: { survey_participants_by_student: ["student_id"] },
+    distributedBy: "survey_id",
+    personal: ["student_id", "answers"],
+    person: { theirs: ["student_id"], shown: "Surveys answered" },
+  }),
 
-/** All tables, with the columns that contain personal data. */
-export const surveysTables: Readonly<Record<keyof SurveysTables, TableFacts>> = {
-  surveys: { personal: ["updated_by"] },
-  survey_participants: { personal: ["student_id", "answers"], distributedBy: "survey_id" },
-  survey_ballots: { personal: [], distributedBy: "survey_id" },
+  /** The responses to an anonymous survey, in random order. Positions count from 0, without gaps. */
+  survey_ballots: table({
+    columns: { survey_id: text, position: integer, answers: text },
+    key: ["survey_id", "position"],
+    distributedBy: "survey_id",
+    personal: [],
+  }),
 };
+
+export type SurveysTables = RowsOf<typeof surveysTables>;
+export type SurveyRow = SurveysTables["surveys"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<SurveysTables>();

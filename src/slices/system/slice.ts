@@ -1,6 +1,5 @@
 /** Everything that belongs to the system slice. */
 
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { activateMasterKey } from "./activate-master-key.ts";
 import { cancelJob } from "./cancel-job.ts";
@@ -31,5 +30,4 @@ export const systemSlice = {
   ],
   migrations: [],
   tables: {},
-  person: holdsNobody,
 } as const satisfies Slice;

@@ -11,7 +11,6 @@ import { keyIdOf } from "#engines/encryption/keys.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { activations } from "#kernel/encryption/tables.ts";
@@ -66,7 +65,6 @@ function printingSlice(fails: () => boolean): Slice {
       }),
     ],
     migrations: [],
-    person: holdsNobody,
     tables: {},
     things: [
       {

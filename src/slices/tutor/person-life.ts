@@ -11,17 +11,7 @@ const eraseFile = rowErasureFor<TutorTables>()(async (step, [id = ""]) => {
   return false;
 });
 
-const secret = { shown: { by: exportedTurns.name }, isPrivate: true } as const;
-
 export const tutorPerson = personLifeFor<TutorTables>()({
   sections: [exportedTurns],
-  tables: {
-    tutor_school_rules: { key: ["id"], authored: ["updated_by"] },
-    tutor_course_rules: { key: ["course_id"], authored: ["updated_by"] },
-    tutor_work_modes: "nobody",
-    course_answers: { key: ["id"], authored: ["updated_by"] },
-    tutor_conversations: { key: ["id"], theirs: ["person_id"], ...secret },
-    tutor_turns: { key: ["id"], theirs: ["person_id"], ...secret },
-    tutor_attachments: { key: ["id"], theirs: ["added_by"], ...secret, erase: eraseFile },
-  },
+  erase: { tutor_attachments: eraseFile },
 });

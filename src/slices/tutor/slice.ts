@@ -27,8 +27,7 @@ import { getInsights } from "./insights/get-insights.ts";
 import { listAskedQuestions } from "./insights/list-asked-questions.ts";
 import { listTopics } from "./insights/list-topics.ts";
 import { launchableTutor } from "./launchable.ts";
-import { conversations } from "./migrations/0001-conversations.ts";
-import { teaching } from "./migrations/0002-teaching.ts";
+import { migrations } from "./migrations.ts";
 import { tutorPerson } from "./person-life.ts";
 import { getCourseRules } from "./rules/get-course-rules.ts";
 import { getSchoolRules } from "./rules/get-school-rules.ts";
@@ -86,7 +85,7 @@ export const tutorSlice = {
       only: [askLlm, stopAnswer, getTutorStatus, listWorkModes],
     },
   ],
-  migrations: [conversations, teaching],
+  migrations,
   withinSections: [{ reason: "Their own conversations, and insights that name no one.", only: "all" }],
   tables: tutorTables,
   schedules: [forgetConversations],

@@ -1,123 +1,167 @@
 /** The tables of the tutor slice. */
 
-import type { TextAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
+import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
+import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
-import type { Versioned } from "#slices/courses/api.ts";
 import type { WorkMode } from "./rules/schema.ts";
 
-/** One person's conversation with the tutor of a course. Only they can read it. */
-export interface TutorConversationsTable {
-  id: string;
-  course_id: string;
-  person_id: string;
-  title: string;
-  /** When the last question was asked. */
-  asked_at: number;
-}
+export const tutorTables = {
+  /** The school's rules: one row, once an admin has changed something. */
+  tutor_school_rules: table({
+    columns: {
+      id: text,
+      enabled: integer,
+      /** The stages that differ from the defaults, as JSON: `{"hyde":false}`. */
+      stages: text,
+      courses_choose_stages: integer,
+      /** Instructors see who asked the questions after this time. Null for no names at all. */
+      names_shown_at: integer.orNull,
+      support_contact: text,
+      ...versioned,
+    },
+    key: ["id"],
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A question and its answer. */
-export interface TutorTurnsTable {
-  id: string;
-  conversation_id: string;
-  course_id: string;
-  person_id: string;
-  /** 0 if an instructor or admin tried the tutor. */
-  by_student: number;
-  question: string;
-  /** The text that the question was about, or empty. */
-  selection: string;
-  /** The chunks of the answer, as JSON. Can contain material that has since been withdrawn. */
-  chunks: string;
-  /** The sources that were looked at, with their versions, as JSON. */
-  sources: string;
-  /** The kind of the verdict, or `stopped` if the answer has none. */
-  verdict: string;
-  /** The first passage of the course that the answer cites. All null if there is none. */
-  source_kind: string | null;
-  source_id: string | null;
-  source_place: string | null;
-  source_heading: string | null;
-  /** The graded work that the answer gave a hint for, and the hint's level. */
-  work_id: string | null;
-  hint_level: number | null;
-  rating: "helpful" | "unhelpful" | null;
-  rating_comment: string;
-  duration_ms: number;
-  asked_at: number;
-}
+  /** A course's rules, once an instructor has changed something. */
+  tutor_course_rules: table({
+    columns: {
+      course_id: text,
+      enabled: integer,
+      /** The stages that differ from the school's, as JSON. */
+      stages: text,
+      ...versioned,
+    },
+    key: ["course_id"],
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A file or photo that someone asked about. */
-export interface TutorAttachmentsTable extends TextAttachmentColumns {
-  /** All null until the question is asked. */
-  conversation_id: string | null;
-  turn_id: string | null;
-  text: string | null;
-}
+  /** How the tutor helps with an assignment or other graded work, if an instructor has chosen. */
+  tutor_work_modes: table({
+    columns: {
+      /** The id of the work, such as an assignment. */
+      id: text,
+      course_id: text,
+      mode: text.as<WorkMode>(),
+    },
+    key: ["id"],
+    indexes: { tutor_work_modes_by_course: ["course_id", "mode"] },
+    personal: [],
+  }),
 
-/** The school's rules: one row, once an admin has changed something. */
-export interface TutorSchoolRulesTable extends Versioned {
-  id: string;
-  enabled: number;
-  /** The stages that differ from the defaults, as JSON: `{"hyde":false}`. */
-  stages: string;
-  courses_choose_stages: number;
-  /** Instructors see who asked the questions after this time. Null for no names at all. */
-  names_shown_at: number | null;
-  support_contact: string;
-}
+  /** An answer that instructors published for the tutor to cite. */
+  course_answers: table({
+    columns: {
+      id: text,
+      course_id: text,
+      question: text,
+      answer: text,
+      /** A hash of the students' question that it was written for, or null. */
+      question_key: text.orNull,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: { course_answers_by_course: ["course_id", "id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
 
-/** A course's rules, once an instructor has changed something. */
-export interface TutorCourseRulesTable extends Versioned {
-  course_id: string;
-  enabled: number;
-  /** The stages that differ from the school's, as JSON. */
-  stages: string;
-}
+  /** One person's conversation with the tutor of a course. Only they can read it. */
+  tutor_conversations: table({
+    columns: {
+      id: text,
+      course_id: text,
+      person_id: text,
+      title: text,
+      /** When the last question was asked. */
+      asked_at: integer,
+    },
+    key: ["id"],
+    indexes: {
+      tutor_conversations_by_person: ["person_id", "course_id", "asked_at"],
+      tutor_conversations_by_course: ["course_id"],
+      tutor_conversations_by_time: ["asked_at"],
+    },
+    personal: ["person_id", "title"],
+    encrypted: ["title"],
+    person: { theirs: ["person_id"], shown: { by: "conversations" }, isPrivate: true },
+  }),
 
-/** How the tutor helps with an assignment or other graded work, if an instructor has chosen. */
-export interface TutorWorkModesTable {
-  /** The id of the work, such as an assignment. */
-  id: string;
-  course_id: string;
-  mode: WorkMode;
-}
-
-/** An answer that instructors published for the tutor to cite. */
-export interface CourseAnswersTable extends Versioned {
-  id: string;
-  course_id: string;
-  question: string;
-  answer: string;
-  /** A hash of the students' question that it was written for, or null. */
-  question_key: string | null;
-}
-
-export interface TutorTables {
-  tutor_school_rules: TutorSchoolRulesTable;
-  tutor_course_rules: TutorCourseRulesTable;
-  tutor_work_modes: TutorWorkModesTable;
-  course_answers: CourseAnswersTable;
-  tutor_conversations: TutorConversationsTable;
-  tutor_turns: TutorTurnsTable;
-  tutor_attachments: TutorAttachmentsTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const tutorTables: Readonly<Record<keyof TutorTables, TableFacts>> = {
-  tutor_school_rules: { personal: ["updated_by"] },
-  tutor_course_rules: { personal: ["updated_by"] },
-  tutor_work_modes: { personal: [] },
-  course_answers: { personal: ["updated_by"] },
-  tutor_conversations: { personal: ["person_id", "title"], encrypted: ["title"] },
-  tutor_turns: {
+  /** A question and its answer. */
+  tutor_turns: table({
+    columns: {
+      id: text,
+      conversation_id: text,
+      course_id: text,
+      person_id: text,
+      /** 0 if an instructor or admin tried the tutor. */
+      by_student: integer,
+      question: text,
+      /** The text that the question was about, or empty. */
+      selection: text,
+      /** The chunks of the answer, as JSON. Can contain material that has since been withdrawn. */
+      chunks: text,
+      /** The sources that were looked at, with their versions, as JSON. */
+      sources: text,
+      /** The kind of the verdict, or `stopped` if the answer has none. */
+      verdict: text,
+      /** The first passage of the course that the answer cites. All null if there is none. */
+      source_kind: text.orNull,
+      source_id: text.orNull,
+      source_place: text.orNull,
+      source_heading: text.orNull,
+      /** The graded work that the answer gave a hint for, and the hint's level. */
+      work_id: text.orNull,
+      hint_level: integer.orNull,
+      rating: text.as<"helpful" | "unhelpful">().orNull,
+      rating_comment: text,
+      duration_ms: integer,
+      asked_at: integer,
+    },
+    key: ["id"],
+    indexes: {
+      tutor_turns_by_conversation: ["conversation_id", "id"],
+      tutor_turns_by_course: ["course_id", "asked_at"],
+      tutor_turns_by_verdict: ["course_id", "verdict", "conversation_id", "id"],
+      tutor_turns_by_person: ["person_id", "work_id"],
+    },
     distributedBy: "conversation_id",
     personal: ["person_id", "question", "selection", "chunks", "source_place", "rating", "rating_comment"],
     encrypted: ["question", "selection", "chunks", "rating_comment"],
-  },
-  tutor_attachments: { personal: ["added_by", "file_name", "text"], encrypted: ["text"] },
+    person: { theirs: ["person_id"], shown: { by: "conversations" }, isPrivate: true },
+  }),
+
+  /** A file or photo that someone asked about. */
+  tutor_attachments: table({
+    columns: {
+      ...textAttachmentColumns,
+      /** All null until the question is asked. */
+      conversation_id: text.orNull,
+      turn_id: text.orNull,
+      text: text.orNull,
+    },
+    key: ["id"],
+    indexes: {
+      tutor_attachments_by_conversation: ["conversation_id", "added_at"],
+      tutor_attachments_by_course: ["course_id", "added_by"],
+    },
+    personal: ["added_by", "file_name", "text"],
+    encrypted: ["text"],
+    person: { theirs: ["added_by"], shown: { by: "conversations" }, isPrivate: true },
+  }),
 };
+
+export type TutorTables = RowsOf<typeof tutorTables>;
+export type TutorSchoolRulesTable = TutorTables["tutor_school_rules"];
+export type TutorCourseRulesTable = TutorTables["tutor_course_rules"];
+export type CourseAnswersTable = TutorTables["course_answers"];
+export type TutorConversationsTable = TutorTables["tutor_conversations"];
+export type TutorTurnsTable = TutorTables["tutor_turns"];
+export type TutorAttachmentsTable = TutorTables["tutor_attachments"];
 
 export const conversationTexts = encryptedTexts(tutorTables, "tutor_conversations");
 export const turnTexts = encryptedTexts(tutorTables, "tutor_turns");

@@ -1,14 +1,13 @@
 /** Everything that belongs to the webhooks slice. */
-import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { cleanUp, webhooksLife } from "./clean-up.ts";
 import { collectEvents } from "./collect-events.ts";
 import { listWebhooks } from "./list-webhooks.ts";
 import { listWebhookMessages, replayFailed, replayMessages, sendTest } from "./messages.ts";
-import { webhooks } from "./migrations/0001-webhooks.ts";
+import { migrations } from "./migrations.ts";
 import { createWebhook, pauseWebhook, removeWebhook, replaceSecret, updateWebhook } from "./save-webhook.ts";
 import { sendMessage } from "./send-message.ts";
-import { type WebhooksTables, webhooksTables } from "./tables.ts";
+import { webhooksTables } from "./tables.ts";
 
 export const webhooksSlice = {
   name: "webhooks",
@@ -25,21 +24,9 @@ export const webhooksSlice = {
     sendTest,
     replayMessages,
   ],
-  migrations: [webhooks],
+  migrations,
   tables: webhooksTables,
   jobs: [sendMessage, replayFailed],
   schedules: [collectEvents, cleanUp],
   course: webhooksLife,
-  person: personLifeFor<WebhooksTables>()({
-    tables: {
-      // It stays when its owner is erased, and waits for another access token.
-      webhooks: { key: ["id"], authored: ["person_id"] },
-      webhook_messages: {
-        key: ["id"],
-        theirs: ["person_id"],
-        shown: "What other systems were told in the last 30 days",
-        leaveOut: ["job_id", "problem"],
-      },
-    },
-  }),
 } as const satisfies Slice;

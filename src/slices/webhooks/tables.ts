@@ -1,62 +1,82 @@
 /** The tables of the webhooks slice. */
+
+import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
-/** An address that is told about events. */
-export interface WebhooksTable {
-  id: string;
-  url: string;
-  /** A JSON list. */
-  event_types: string;
-  /** Decides what it may be told. */
-  access_token_id: string;
-  /** The token's owner. */
-  person_id: string;
-  /** The secrets are derived from these ids and the master key. */
-  secret_id: string;
-  previous_secret_id: string | null;
-  secret_created_at: number;
-  /** The events up to this position in the event log have become messages. */
-  position: number;
-  /** Null while it's on. */
-  paused_because: "admin" | "gone" | "failing" | null;
-  /** The first failure since the last success. */
-  failing_since_at: number | null;
-}
+export const webhooksTables = {
+  /** An address that is told about events. */
+  webhooks: table({
+    columns: {
+      id: text,
+      url: text,
+      /** A JSON list. */
+      event_types: text,
+      /** Decides what it may be told. */
+      access_token_id: text,
+      /** The token's owner. */
+      person_id: text,
+      /** The secrets are derived from these ids and the master key. */
+      secret_id: text,
+      previous_secret_id: text.orNull,
+      secret_created_at: integer,
+      /** The events up to this position in the event log have become messages. */
+      position: integer,
+      /** Null while it's on. */
+      paused_because: text.as<"admin" | "gone" | "failing">().orNull,
+      /** The first failure since the last success. */
+      failing_since_at: integer.orNull,
+    },
+    key: ["id"],
+    personal: ["person_id"],
+    // It stays when its owner is erased, and waits for another access token.
+    person: { authored: ["person_id"] },
+  }),
 
-/** An event for one webhook, and how sending it went. Its id is the `webhook-id`, which stays the same in every attempt. */
-export interface WebhookMessagesTable {
-  id: string;
-  webhook_id: string;
-  type: string;
-  /** The ids that are sent, as JSON. */
-  data: string;
-  /** Those among them by which it's deleted. */
-  course_id: string | null;
-  person_id: string | null;
-  occurred_at: number;
-  state: "pending" | "delivered" | "failed";
-  /** Since it was created or replayed. */
-  attempts: number;
-  /** The job of the next attempt. Any other job for this message does nothing. */
-  job_id: string | null;
-  attempted_at: number | null;
-  next_attempt_at: number | null;
-  problem: string | null;
-}
-
-export interface WebhooksTables {
-  webhooks: WebhooksTable;
-  webhook_messages: WebhookMessagesTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const webhooksTables: Readonly<Record<keyof WebhooksTables, TableFacts>> = {
-  webhooks: { personal: ["person_id"] },
-  webhook_messages: { personal: ["person_id", "data"], distributedBy: "webhook_id" },
+  /** An event for one webhook, and how sending it went. Its id is the `webhook-id`, which stays the same in every attempt. */
+  webhook_messages: table({
+    columns: {
+      id: text,
+      webhook_id: text,
+      type: text,
+      /** The ids that are sent, as JSON. */
+      data: text,
+      /** Those among them by which it's deleted. */
+      course_id: text.orNull,
+      person_id: text.orNull,
+      occurred_at: integer,
+      state: text.as<"pending" | "delivered" | "failed">(),
+      /** Since it was created or replayed. */
+      attempts: integer,
+      /** The job of the next attempt. Any other job for this message does nothing. */
+      job_id: text.orNull,
+      attempted_at: integer.orNull,
+      next_attempt_at: integer.orNull,
+      problem: text.orNull,
+    },
+    key: ["id"],
+    indexes: {
+      webhook_messages_by_webhook: ["webhook_id", "id"],
+      webhook_messages_by_state: ["webhook_id", "state", "id"],
+      webhook_messages_by_time: ["occurred_at"],
+      webhook_messages_by_course: ["course_id"],
+      webhook_messages_by_person: ["person_id"],
+    },
+    distributedBy: "webhook_id",
+    personal: ["person_id", "data"],
+    person: {
+      theirs: ["person_id"],
+      shown: "What other systems were told in the last 30 days",
+      leaveOut: ["job_id", "problem"],
+    },
+  }),
 };
+
+export type WebhooksTables = RowsOf<typeof webhooksTables>;
+export type WebhooksTable = WebhooksTables["webhooks"];
+export type WebhookMessagesTable = WebhooksTables["webhook_messages"];
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<WebhooksTables>();

@@ -1,9 +1,8 @@
 /** Everything that belongs to the websites slice. */
-import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { websiteContributions, websiteThings } from "./contributions.ts";
 import { websitesLife } from "./course-life.ts";
-import { websites } from "./migrations/0001-websites.ts";
+import { migrations } from "./migrations.ts";
 import { getWebPage } from "./pages/get-web-page.ts";
 import { listWebPages } from "./pages/list-web-pages.ts";
 import { recordWebPageReading } from "./pages/record-web-page-reading.ts";
@@ -12,7 +11,7 @@ import { crawl } from "./runs/crawl.ts";
 import { listRunVisits } from "./runs/list-run-visits.ts";
 import { listWebsiteRuns } from "./runs/list-website-runs.ts";
 import { startDueRuns } from "./runs/start-due-runs.ts";
-import { type WebsitesTables, websitesTables } from "./tables.ts";
+import { websitesTables } from "./tables.ts";
 import { addWebsite } from "./website/add-website.ts";
 import { exportWebsite } from "./website/export-website.ts";
 import { getWebsite } from "./website/get-website.ts";
@@ -40,26 +39,12 @@ export const websitesSlice = {
     recordWebPageReading,
   ],
   staysOpen: [{ reason: "The school's library, for students who also teach." }],
-  migrations: [websites],
+  migrations,
   withinSections: [{ reason: "Content.", only: "all" }],
   tables: websitesTables,
   things: websiteThings,
   jobs: [crawl, deleteWebsite],
   schedules: [startDueRuns],
   course: websitesLife,
-  person: personLifeFor<WebsitesTables>()({
-    tables: {
-      websites: { key: ["id"], authored: ["created_by"] },
-      web_pages: "nobody",
-      website_runs: "nobody",
-      website_visits: "nobody",
-      web_page_readings: {
-        key: ["id"],
-        theirs: ["person_id"],
-        unique: [["person_id", "course_id", "page_id"]],
-        shown: "Web pages opened",
-      },
-    },
-  }),
   contributes: websiteContributions,
 } as const satisfies Slice;

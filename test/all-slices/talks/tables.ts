@@ -1,34 +1,28 @@
 /** The table of the talks slice. */
-import type { Migration } from "#engines/store/port.ts";
-import { operationFor } from "#kernel/declare/operation.ts";
 
-export interface TalksTables {
+import { integer, text } from "#kernel/declare/column.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+
+export const talksTables = {
   /** A talk that one student gives to the class. `points` is null until it's graded. */
-  talks: {
-    id: string;
-    course_id: string;
-    student_id: string;
-    title: string;
-    due_at: number;
-    points: number | null;
-    created_at: number;
-  };
-}
+  talks: table({
+    columns: {
+      id: text,
+      course_id: text,
+      student_id: text,
+      title: text,
+      due_at: integer,
+      points: integer.orNull,
+      created_at: integer,
+    },
+    key: ["id"],
+    personal: ["student_id", "title", "points"],
+    person: { theirs: ["student_id"], shown: "Talks" },
+  }),
+};
+
+export type TalksTables = RowsOf<typeof talksTables>;
 
 export const pointsMax = 10;
 export const operation = operationFor<TalksTables>();
-
-export const createTalks: Migration = {
-  name: "talks/0001-talks",
-  up: (schema) => [
-    schema
-      .createTable("talks")
-      .addColumn("id", "text", (column) => column.notNull().primaryKey())
-      .addColumn("course_id", "text", (column) => column.notNull())
-      .addColumn("student_id", "text", (column) => column.notNull())
-      .addColumn("title", "text", (column) => column.notNull())
-      .addColumn("due_at", "integer", (column) => column.notNull())
-      .addColumn("points", "integer")
-      .addColumn("created_at", "integer", (column) => column.notNull()),
-  ],
-};

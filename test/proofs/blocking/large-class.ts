@@ -4,6 +4,7 @@ import { rowsOf } from "#app/testing/known-ids.ts";
 import { present } from "#base/assert.ts";
 import { uuidPattern } from "#base/ids.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { plansOf } from "#kernel/person/plans.ts";
 import type { MeasuredSchool } from "./school.ts";
 
 const copiesPerCommand = 50;
@@ -14,10 +15,9 @@ const copiesPerCommand = 50;
  */
 export async function studentCopier({ test, store, matrix }: MeasuredSchool) {
   const studentId = present(matrix.people.student, "the student").id;
-  const plans = new Map(test.kernel.registry.slices.flatMap(({ person }) => Object.entries(person.tables)));
+  const plans = new Map(test.kernel.registry.slices.flatMap(plansOf));
   const owned = (await rowsOf(test.kernel.store, [...plans.keys()])).flatMap(([table, rows]) => {
-    const plan = plans.get(table);
-    const columns = plan === "nobody" ? [] : (plan?.theirs ?? []);
+    const columns = plans.get(table)?.theirs ?? [];
     return rows
       .filter((row) => columns.some((column) => row[column] === studentId))
       .map((row) => ({ table, row }));

@@ -3,7 +3,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import { eventType } from "#kernel/declare/event.ts";
 import { jobFor } from "#kernel/declare/job.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 
@@ -77,6 +76,5 @@ export const trialSlice: Slice = {
   operations: [],
   migrations: [],
   tables: {},
-  person: holdsNobody,
   jobs: trialJobs,
 };

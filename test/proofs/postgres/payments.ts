@@ -1,10 +1,12 @@
 /** A slice with one command. Nothing but its idempotency key keeps a payment from being made twice. */
 import { z } from "zod";
+import { integer, text } from "#kernel/declare/column.ts";
 import { eventType } from "#kernel/declare/event.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { table } from "#kernel/declare/table.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 
 const operation = operationFor<{ payments: { id: string; number: number } }>();
 const paymentMade = eventType<{ number: number }>("payment.made");
@@ -42,17 +44,7 @@ export const paymentsSlice: Slice = {
   grpcService: "PaymentsService",
   summary: "Payments.",
   operations: [pay, findPayment],
-  migrations: [
-    {
-      name: "payments/0001-payments",
-      up: (schema) => [
-        schema
-          .createTable("payments")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("number", "integer", (column) => column.notNull()),
-      ],
-    },
-  ],
-  tables: { payments: { personal: [] } },
-  person: holdsNobody,
+  ...withoutHistory("payments", {
+    payments: table({ columns: { id: text, number: integer }, key: ["id"], personal: [] }),
+  }),
 };

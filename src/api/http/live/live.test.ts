@@ -12,24 +12,29 @@ import { seededRandom } from "#base/random.ts";
 import { eventsOf } from "#base/stream-events.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
+import { text } from "#kernel/declare/column.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { eventType } from "#kernel/declare/event.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import { denyForbidden, type Policy, signedIn } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import { topic } from "#kernel/declare/topic.ts";
 import { Check, Checks, restMsMin } from "#kernel/live/checks.ts";
 import { sessionConnectionsMax } from "#kernel/live/live.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { watchInputLengthMax } from "#kernel/live/protocol.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { createHttpTransport } from "../server.ts";
 import { sendRaw } from "../test-transport.ts";
 import { heartbeatMs, heartbeatsPerPing } from "./clients.ts";
 import { livePath } from "./routes.ts";
 
-type Tables = { lines: { id: string; room_id: string; text: string } };
+const tables = {
+  lines: table({ columns: { id: text, room_id: text, text: text }, key: ["id"], personal: [] }),
+};
+type Tables = RowsOf<typeof tables>;
 const operation = operationFor<Tables>();
 const said = eventType<{ roomId: string; text: string }>("line.said");
 const hasLine = async (database: Database, id: string) =>
@@ -81,20 +86,7 @@ const chat: Slice = {
   summary: "Lines in rooms.",
   operations: [list, say],
   topics: [topic({ name: "chat.room", key: "roomId", events: [said], read: list })],
-  tables: { lines: { personal: [] } },
-  person: holdsNobody,
-  migrations: [
-    {
-      name: "chat/0001-lines",
-      up: (schema) => [
-        schema
-          .createTable("lines")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("room_id", "text")
-          .addColumn("text", "text"),
-      ],
-    },
-  ],
+  ...withoutHistory("chat", tables),
 };
 const ada = { authorization: "Bearer ada" };
 const room = "chat.room/a";

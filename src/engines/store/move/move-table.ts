@@ -1,22 +1,10 @@
 /** The row in which each of the two databases keeps the state of a move. */
 import { sql } from "kysely";
-import { type Database, type Migration, type Store, tablesOf } from "../port.ts";
+import { type Database, type Store, tablesOf } from "../port.ts";
 import { type Move, MoveRefused } from "./departure.ts";
 
 export const moveTable = "school_move";
 type Tables = { [moveTable]: Move & { only_row: number } };
-
-export const moveMigration: Migration = {
-  name: "kernel/0021-move",
-  up: (schema) => [
-    schema
-      .createTable(moveTable)
-      .addColumn("only_row", "integer", (column) => column.notNull().primaryKey())
-      .addColumn("id", "text", (column) => column.notNull())
-      .addColumn("state", "text", (column) => column.notNull())
-      .addColumn("place", "text", (column) => column.notNull()),
-  ],
-};
 
 /** Null if the school has never moved. Also works before the store has any tables. */
 export async function readMove(store: Pick<Store, "read" | "engine">): Promise<Move | null> {

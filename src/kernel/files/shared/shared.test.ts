@@ -16,12 +16,12 @@ import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Store } from "#engines/store/port.ts";
 import { temporaryFolder } from "#engines/store/sqlite/test-store.ts";
 import { eachEngine, onSqlite, type TestEngine } from "#engines/store/testing/each-engine.ts";
-import { blobMigrations, heldBlobs } from "../blob-holds.ts";
+import { migrationsOf } from "../../tables.ts";
+import { heldBlobs } from "../blob-holds.ts";
 import { sweepSchedule } from "../collector.ts";
 import { checkBlob } from "../scrub.ts";
 import { openSharedBlobStore, type SharedBlobOptions } from "./open.ts";
 import { WrongStorage } from "./school-folder.ts";
-import { sharedStorageMigration } from "./tables.ts";
 
 const text = Buffer.from("Notes on the night sky.\n".repeat(500));
 const sha256 = hash("sha256", text);
@@ -29,7 +29,7 @@ const once = (bytes: Uint8Array) => Readable.from([bytes]);
 
 async function openNodes(t: TestContext, engine: TestEngine) {
   const clock = new ManualClock(Date.now());
-  const store = await engine.open(t, { migrations: [...blobMigrations, sharedStorageMigration] });
+  const store = await engine.open(t, { migrations: migrationsOf([]) });
   const folder = temporaryFolder(t);
   const root = join(folder, "bucket");
   // Without paths, the folder is used like S3: through the cache.

@@ -1,16 +1,23 @@
 /** A slice with one small room: people vote until the time is up, and can say that they are typing. */
 import { z } from "zod";
+import { integer, text } from "../../declare/column.ts";
 import { Refusal } from "../../declare/errors.ts";
 import { operationFor } from "../../declare/operation.ts";
-import { holdsNobody } from "../../declare/person-life.ts";
 import { allow, denyNotFound, signedIn, signedInPolicy } from "../../declare/policy.ts";
 import { type RoomContext, roomFor } from "../../declare/room.ts";
 import type { Slice } from "../../declare/slice.ts";
+import { type RowsOf, table } from "../../declare/table.ts";
+import { withoutHistory } from "../../schema/difference.ts";
 
-interface Tables {
-  polls: { id: string; code: string; closes_at: number; is_closed: number };
-  poll_votes: { id: string; poll_id: string; member_id: string };
-}
+const tables = {
+  polls: table({
+    columns: { id: text, code: text, closes_at: integer, is_closed: integer },
+    key: ["id"],
+    personal: [],
+  }),
+  poll_votes: table({ columns: { id: text, poll_id: text, member_id: text }, key: ["id"], personal: [] }),
+};
+type Tables = RowsOf<typeof tables>;
 
 interface Poll {
   readonly closesAt: number;
@@ -128,24 +135,5 @@ export const pollSlice = {
   summary: "Polls, for tests of rooms.",
   operations: [createPoll, clearPoll],
   rooms: [pollRoom],
-  migrations: [
-    {
-      name: "polls/0001-polls",
-      up: (schema) => [
-        schema
-          .createTable("polls")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("code", "text", (column) => column.notNull())
-          .addColumn("closes_at", "integer", (column) => column.notNull())
-          .addColumn("is_closed", "integer", (column) => column.notNull()),
-        schema
-          .createTable("poll_votes")
-          .addColumn("id", "text", (column) => column.notNull().primaryKey())
-          .addColumn("poll_id", "text", (column) => column.notNull())
-          .addColumn("member_id", "text", (column) => column.notNull()),
-      ],
-    },
-  ],
-  tables: { polls: { personal: [] }, poll_votes: { personal: [] } },
-  person: holdsNobody,
+  ...withoutHistory("polls", tables),
 } as const satisfies Slice;

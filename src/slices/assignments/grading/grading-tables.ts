@@ -1,184 +1,136 @@
 /** The rows of grading: rubrics, grades, releases, regrade requests and saved comments. Points are whole hundredths. */
-import type { FileColumns } from "#kernel/attachments/file-columns.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
 
-/** Each change of a rubric is a new row, so that old grades stay readable. */
-export interface RubricsTable {
-  assignment_id: string;
-  version: number;
-  course_id: string;
-  /** JSON: criteria with their levels. Empty if there is no rubric. */
-  criteria: string;
-  /** The sum of the best levels. */
-  points_max_hundredths: number;
-  /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
-  state: "proposed" | "applying" | "current" | "past";
-  /** Grades by the previous rubric: how many there are, and how many have been processed. */
-  grades: number;
-  grades_done: number;
-  made_by: string;
-  made_at: number;
-  applied_at: number | null;
-}
+import { fileColumns } from "#kernel/attachments/file-columns.ts";
+import { integer, text } from "#kernel/declare/column.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
-/** How an assignment is graded. Without a row, the defaults apply. */
-export interface AssignmentGradingTable {
-  assignment_id: string;
-  course_id: string;
-  workflow: "single" | "double_blind" | "second_reads_first";
-  /** Days after a release in which students may request a regrade. Null if they can't. */
-  regrade_request_days: number | null;
-  /** The key for pseudonyms. Null if names were never hidden. */
-  pseudonym_key: string | null;
-  names_shown_at: number | null;
-  names_shown_by: string | null;
-  names_shown_reason: string | null;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
+export const gradingTables = {
+  /** A grader's highlight, comment or drawing on a submitted file or text. */
+  annotations: table({
+    columns: {
+      /** Chosen by the client. */
+      id: text,
+      submission_id: text,
+      /** The latest attempt with this file or text when the annotation was made. */
+      attempt: integer,
+      course_id: text,
+      /** Of the file, or of the text in UTF-8. */
+      sha256: text,
+      /** JSON: an `AnnotationShape`, which can quote the student. */
+      shape: text,
+      comment: text,
+      author_id: text,
+      created_at: integer,
+    },
+    key: ["id"],
+    indexes: {
+      annotations_by_submission: ["submission_id", "id"],
+      annotations_by_course: ["course_id", "id"],
+    },
+    personal: ["shape", "comment", "author_id"],
+    person: { authored: ["author_id"] },
+  }),
 
-/** The two graders of an assignment. If none are named, everyone who teaches the course can grade. */
-export interface AssignmentGradersTable {
-  assignment_id: string;
-  place: "first" | "second";
-  grader_id: string;
-}
+  /** Each change of a rubric is a new row, so that old grades stay readable. */
+  rubrics: table({
+    columns: {
+      assignment_id: text,
+      version: integer,
+      course_id: text,
+      /** JSON: criteria with their levels. Empty if there is no rubric. */
+      criteria: text,
+      /** The sum of the best levels. */
+      points_max_hundredths: integer,
+      /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
+      state: text.as<"proposed" | "applying" | "current" | "past">(),
+      /** Grades by the previous rubric: how many there are, and how many have been processed. */
+      grades: integer,
+      grades_done: integer,
+      made_by: text,
+      made_at: integer,
+      applied_at: integer.orNull,
+    },
+    key: ["assignment_id", "version"],
+    personal: ["made_by"],
+    person: { authored: ["made_by"] },
+  }),
 
-/** The grade of one of two graders, kept apart from the other one and the final grade. */
-export interface ProvisionalGradesTable {
-  submission_id: string;
-  place: "first" | "second";
-  assignment_id: string;
-  course_id: string;
-  grader_id: string;
-  attempt: number;
-  points_hundredths: number;
-  /** JSON: the chosen levels with comments. Null if graded by points. */
-  levels: string | null;
-  rubric_version: number | null;
-  feedback: string;
-  graded_at: number;
-}
+  /** How an assignment is graded. Without a row, the defaults apply. */
+  assignment_grading: table({
+    columns: {
+      assignment_id: text,
+      course_id: text,
+      workflow: text.as<"single" | "double_blind" | "second_reads_first">(),
+      /** Days after a release in which students may request a regrade. Null if they can't. */
+      regrade_request_days: integer.orNull,
+      /** The key for pseudonyms. Null if names were never hidden. */
+      pseudonym_key: text.orNull,
+      names_shown_at: integer.orNull,
+      names_shown_by: text.orNull,
+      names_shown_reason: text.orNull,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["assignment_id"],
+    indexes: { assignment_grading_of_course: ["course_id"] },
+    personal: ["names_shown_by", "names_shown_reason", "updated_by"],
+    person: { authored: ["names_shown_by", "updated_by"] },
+  }),
 
-/** The history of grades. Rows are only added, never changed. */
-export interface GradeChangesTable {
-  id: string;
-  submission_id: string;
-  student_id: string;
-  assignment_id: string;
-  course_id: string;
-  kind: "graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness";
-  attempt: number;
-  from_hundredths: number | null;
-  to_hundredths: number;
-  raw_hundredths: number;
-  late_percent: number;
-  levels: string | null;
-  rubric_version: number | null;
-  feedback: string;
-  reason: string;
-  changed_by: string;
-  changed_at: number;
-}
+  /** The two graders of an assignment. If none are named, everyone who teaches the course can grade. */
+  assignment_graders: table({
+    columns: { assignment_id: text, place: text.as<"first" | "second">(), grader_id: text },
+    key: ["assignment_id", "place", "grader_id"],
+    personal: ["grader_id"],
+    person: { theirs: ["grader_id"], shown: "Named as grader" },
+  }),
 
-/** Grades that were released or hidden together. */
-export interface GradeReleasesTable {
-  id: string;
-  assignment_id: string;
-  course_id: string;
-  kind: "release" | "hide";
-  /** The release that a `hide` undoes. Null if it hides chosen grades. */
-  undoes: string | null;
-  /** JSON: the ids of the chosen submissions. Null for all. */
-  chosen: string | null;
-  reason: string;
-  total: number;
-  done: number;
-  finished_at: number | null;
-  made_by: string;
-  made_at: number;
-}
+  /** The grade of one of two graders, kept apart from the other one and the final grade. */
+  provisional_grades: table({
+    columns: {
+      submission_id: text,
+      place: text.as<"first" | "second">(),
+      assignment_id: text,
+      course_id: text,
+      grader_id: text,
+      attempt: integer,
+      points_hundredths: integer,
+      /** JSON: the chosen levels with comments. Null if graded by points. */
+      levels: text.orNull,
+      rubric_version: integer.orNull,
+      feedback: text,
+      graded_at: integer,
+    },
+    key: ["submission_id", "place"],
+    indexes: { provisional_grades_by_assignment: ["assignment_id", "submission_id", "place"] },
+    personal: ["grader_id", "points_hundredths", "levels", "feedback"],
+    person: { authored: ["grader_id"] },
+  }),
 
-export interface RegradeRequestsTable {
-  id: string;
-  submission_id: string;
-  student_id: string;
-  assignment_id: string;
-  course_id: string;
-  /** The release that the regrade request is about. */
-  released_at: number;
-  points_hundredths: number;
-  reason: string;
-  state: "open" | "answered";
-  outcome: "changed" | "unchanged" | null;
-  answer: string;
-  opened_at: number;
-  answered_by: string | null;
-  answered_at: number | null;
-  /** Whether the student may request a regrade again for the same release. */
-  reopened: 0 | 1;
-  version: number;
-  updated_by: string;
-  updated_at: number;
-}
-
-/** A feedback file from a grader. */
-export interface FeedbackFilesTable extends FileColumns {
-  id: string;
-  submission_id: string;
-  assignment_id: string;
-  course_id: string;
-  added_by: string;
-  added_at: number;
-}
-
-/** A comment that a grader saved to use again. */
-export interface GradingCommentsTable {
-  id: string;
-  owner_id: string;
-  text: string;
-  created_at: number;
-}
-
-/** A grader's highlight, comment or drawing on a submitted file or text. */
-export interface AnnotationsTable {
-  /** Chosen by the client. */
-  id: string;
-  submission_id: string;
-  /** The latest attempt with this file or text when the annotation was made. */
-  attempt: number;
-  course_id: string;
-  /** Of the file, or of the text in UTF-8. */
-  sha256: string;
-  /** JSON: an `AnnotationShape`, which can quote the student. */
-  shape: string;
-  comment: string;
-  author_id: string;
-  created_at: number;
-}
-
-export interface GradingTables {
-  annotations: AnnotationsTable;
-  rubrics: RubricsTable;
-  assignment_grading: AssignmentGradingTable;
-  assignment_graders: AssignmentGradersTable;
-  provisional_grades: ProvisionalGradesTable;
-  grade_changes: GradeChangesTable;
-  grade_releases: GradeReleasesTable;
-  regrade_requests: RegradeRequestsTable;
-  feedback_files: FeedbackFilesTable;
-  grading_comments: GradingCommentsTable;
-}
-
-/** All tables, with the columns that contain personal data. */
-export const gradingTables: Readonly<Record<keyof GradingTables, TableFacts>> = {
-  annotations: { personal: ["shape", "comment", "author_id"] },
-  rubrics: { personal: ["made_by"] },
-  assignment_grading: { personal: ["names_shown_by", "names_shown_reason", "updated_by"] },
-  assignment_graders: { personal: ["grader_id"] },
-  provisional_grades: { personal: ["grader_id", "points_hundredths", "levels", "feedback"] },
-  grade_changes: {
+  /** The history of grades. Rows are only added, never changed. */
+  grade_changes: table({
+    columns: {
+      id: text,
+      submission_id: text,
+      student_id: text,
+      assignment_id: text,
+      course_id: text,
+      kind: text.as<"graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness">(),
+      attempt: integer,
+      from_hundredths: integer.orNull,
+      to_hundredths: integer,
+      raw_hundredths: integer,
+      late_percent: integer,
+      levels: text.orNull,
+      rubric_version: integer.orNull,
+      feedback: text,
+      reason: text,
+      changed_by: text,
+      changed_at: integer,
+    },
+    key: ["id"],
+    indexes: { grade_changes_by_grade: ["submission_id", "student_id", "id"] },
     personal: [
       "student_id",
       "from_hundredths",
@@ -189,11 +141,107 @@ export const gradingTables: Readonly<Record<keyof GradingTables, TableFacts>> = 
       "reason",
       "changed_by",
     ],
-  },
-  grade_releases: { personal: ["reason", "made_by"] },
-  regrade_requests: {
+    person: {
+      theirs: ["student_id"],
+      authored: ["changed_by"],
+      shown: {
+        never: "a grader's notes on the way to a grade. The grade itself is included once it's released",
+      },
+    },
+  }),
+
+  /** Grades that were released or hidden together. */
+  grade_releases: table({
+    columns: {
+      id: text,
+      assignment_id: text,
+      course_id: text,
+      kind: text.as<"release" | "hide">(),
+      /** The release that a `hide` undoes. Null if it hides chosen grades. */
+      undoes: text.orNull,
+      /** JSON: the ids of the chosen submissions. Null for all. */
+      chosen: text.orNull,
+      reason: text,
+      total: integer,
+      done: integer,
+      finished_at: integer.orNull,
+      made_by: text,
+      made_at: integer,
+    },
+    key: ["id"],
+    indexes: { grade_releases_by_assignment: ["assignment_id", "id"] },
+    personal: ["reason", "made_by"],
+    person: { authored: ["made_by"] },
+  }),
+
+  regrade_requests: table({
+    columns: {
+      id: text,
+      submission_id: text,
+      student_id: text,
+      assignment_id: text,
+      course_id: text,
+      /** The release that the regrade request is about. */
+      released_at: integer,
+      points_hundredths: integer,
+      reason: text,
+      state: text.as<"open" | "answered">(),
+      outcome: text.as<"changed" | "unchanged">().orNull,
+      answer: text,
+      opened_at: integer,
+      answered_by: text.orNull,
+      answered_at: integer.orNull,
+      /** Whether the student may request a regrade again for the same release. */
+      reopened: integer.as<0 | 1>(),
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["id"],
+    indexes: {
+      regrade_requests_by_grade: ["submission_id", "student_id", "id"],
+      regrade_requests_by_assignment: ["assignment_id", "state", "id"],
+    },
     personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
-  },
-  feedback_files: { personal: ["file_name", "added_by"] },
-  grading_comments: { personal: ["owner_id", "text"] },
+    person: {
+      theirs: ["student_id"],
+      authored: ["answered_by", "updated_by"],
+      shown: { by: "regrade-requests" },
+    },
+  }),
+
+  /** A feedback file from a grader. */
+  feedback_files: table({
+    columns: {
+      id: text,
+      submission_id: text,
+      assignment_id: text,
+      course_id: text,
+      ...fileColumns,
+      added_by: text,
+      added_at: integer,
+    },
+    key: ["id"],
+    indexes: { feedback_files_by_submission: ["submission_id", "id"] },
+    personal: ["file_name", "added_by"],
+    person: { authored: ["added_by"] },
+  }),
+
+  /** A comment that a grader saved to use again. */
+  grading_comments: table({
+    columns: { id: text, owner_id: text, text: text, created_at: integer },
+    key: ["id"],
+    indexes: { grading_comments_by_owner: ["owner_id", "id"] },
+    personal: ["owner_id", "text"],
+    person: { theirs: ["owner_id"], shown: "Saved comments" },
+  }),
 };
+
+export type GradingTables = RowsOf<typeof gradingTables>;
+export type AnnotationsTable = GradingTables["annotations"];
+export type RubricsTable = GradingTables["rubrics"];
+export type AssignmentGradingTable = GradingTables["assignment_grading"];
+export type GradeChangesTable = GradingTables["grade_changes"];
+export type GradeReleasesTable = GradingTables["grade_releases"];
+export type RegradeRequestsTable = GradingTables["regrade_requests"];
+export type FeedbackFilesTable = GradingTables["feedback_files"];

@@ -22,7 +22,7 @@ import type {
 } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
-import { type Allowance, submit, type SubmissionState } from "./submission.ts";
+import { type Allowance, type SubmissionState, submit } from "./submission.ts";
 import type { SubmissionReceipt } from "./submission-schema.ts";
 
 /** Reasons to refuse a submission, apart from the kind and size of a file. */
@@ -149,7 +149,7 @@ export async function takeAttempt(
   const step = { tx, blobs };
   const ofAttempt = { submission_id: submissionId, attempt };
   await attemptRows.insert(step, {
-    ...(queuedAt !== undefined && { queued_at: Math.min(queuedAt, now) }),
+    queued_at: queuedAt === undefined ? null : Math.min(queuedAt, now),
     ...ofAttempt,
     ...fileColumnsOf(first ?? noFile),
     received_at: now,

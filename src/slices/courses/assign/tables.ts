@@ -1,38 +1,7 @@
 /** The rows of "Assign to". An activity without any is for everyone. */
 import { z } from "zod";
-import type { Database } from "#engines/store/port.ts";
-import { hasMigration } from "#kernel/declare/has-migration.ts";
-import { assignTo } from "../migrations/0014-assign-to.ts";
-
-/** An activity of any slice that has assignees. It outlives them, so that losing the last doesn't open it to everyone. */
-interface AssignedActivitiesTable {
-  id: string;
-  course_id: string;
-  everyone_else: 0 | 1;
-  /** For group work, whose members share their dates. */
-  group_set_id: string | null;
-}
-
-/** A section or student that an activity is for. Where a date is null, the activity's applies. */
-export interface AssigneesTable {
-  id: string;
-  course_id: string;
-  activity_id: string;
-  kind: "section" | "student";
-  assignee_id: string;
-  opens_at: number | null;
-  due_at: number | null;
-  closes_at: number | null;
-}
-
-/** What one change of sections, or a submission of their group, left a student with. */
-interface KeptActivitiesTable {
-  id: string;
-  course_id: string;
-  student_id: string;
-  /** A JSON list of `KeptActivity`. One row has them all, so that moving a whole section fits in a command. */
-  activities: string;
-}
+import { integer, text } from "#kernel/declare/column.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 
 export const KeptActivity = z.object({
   id: z.string(),
@@ -45,17 +14,59 @@ export const KeptActivity = z.object({
 });
 export type KeptActivity = z.output<typeof KeptActivity>;
 
-export interface AssignTables {
-  assigned_activities: AssignedActivitiesTable;
-  assignees: AssigneesTable;
-  kept_activities: KeptActivitiesTable;
-}
-
 export const assignTables = {
-  assigned_activities: { personal: [] },
-  assignees: { personal: ["assignee_id"] },
-  kept_activities: { personal: ["student_id", "activities"] },
+  /** An activity of any slice that has assignees. It outlives them, so that losing the last doesn't open it to everyone. */
+  assigned_activities: table({
+    columns: {
+      id: text,
+      course_id: text,
+      everyone_else: integer.as<0 | 1>(),
+      /** For group work, whose members share their dates. */
+      group_set_id: text.orNull,
+    },
+    key: ["id"],
+    indexes: { assigned_activities_by_course: ["course_id"] },
+    personal: [],
+  }),
+
+  /** A section or student that an activity is for. Where a date is null, the activity's applies. */
+  assignees: table({
+    columns: {
+      id: text,
+      course_id: text,
+      activity_id: text,
+      kind: text.as<"section" | "student">(),
+      assignee_id: text,
+      opens_at: integer.orNull,
+      due_at: integer.orNull,
+      closes_at: integer.orNull,
+    },
+    key: ["id"],
+    unique: { assignees_by_activity: ["activity_id", "assignee_id"] },
+    indexes: {
+      assignees_by_course: ["course_id"],
+      assignees_by_due_date: ["due_at"],
+      assignees_by_closing: ["closes_at"],
+    },
+    personal: ["assignee_id"],
+    person: { theirs: ["assignee_id"], shown: "Work assigned by name" },
+  }),
+
+  /** What one change of sections, or a submission of their group, left a student with. */
+  kept_activities: table({
+    columns: {
+      id: text,
+      course_id: text,
+      student_id: text,
+      /** A JSON list of `KeptActivity`. One row has them all, so that moving a whole section fits in a command. */
+      activities: text,
+    },
+    key: ["id"],
+    indexes: { kept_activities_by_course: ["course_id", "student_id"] },
+    personal: ["student_id", "activities"],
+    person: { theirs: ["student_id"], shown: "Work kept after changing sections" },
+  }),
 };
 
-/** False during an upgrade, until the tables exist. */
-export const hasAssignTo = (database: Database) => hasMigration(database, assignTo.name);
+export type AssignTables = RowsOf<typeof assignTables>;
+export type AssigneesTable = AssignTables["assignees"];

@@ -8,15 +8,14 @@ import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import { holdsNobody } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { blobGraceMs } from "#kernel/files/blob-holds.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
-import { sampleImage } from "../../slides/fixtures.ts";
+import { forumSlice } from "../../forum/slice.ts";
 import { buildMaterial } from "../../materials/fixtures.ts";
 import type { Material } from "../../materials/schema.ts";
 import { materialsSlice } from "../../materials/slice.ts";
-import { forumSlice } from "../../forum/slice.ts";
+import { sampleImage } from "../../slides/fixtures.ts";
 import { systemSlice } from "../../system/slice.ts";
 import { buildBareCourse, type Persona } from "../fixtures.ts";
 import type { Course, CourseCopy, CourseHeading, CourseModule, CourseOutline } from "../schema.ts";
@@ -31,7 +30,6 @@ const troublesome: Slice = {
   summary: "Fails in the middle of copies.",
   operations: [],
   migrations: [],
-  person: holdsNobody,
   tables: {},
   course: {
     parts: [

@@ -94,6 +94,8 @@ async function compare(db: Db, rows: readonly TableRow<MemberColumn>[], reading:
       reason,
       said_role: null,
       said_group: null,
+      student_number: null,
+      sections: null,
     });
     if ("problem" in meaning) return invalid(meaning.problem);
     const earlier = lineByEmail.get(meaning.wanted.email);
@@ -120,8 +122,8 @@ async function compare(db: Db, rows: readonly TableRow<MemberColumn>[], reading:
       reason: decision.reason,
       said_role: wanted.role ?? decision.role,
       said_group: wanted.group,
-      student_number: row.cells.studentNumber || undefined,
-      sections: wanted.sections,
+      student_number: row.cells.studentNumber || null,
+      sections: wanted.sections ?? null,
     };
   });
 }
@@ -172,6 +174,8 @@ async function missing(db: Db, memberImport: MemberImportsTable, after: string):
       reason: isStudent ? "Not in the file." : "Not in the file. An import can only remove students.",
       said_role: null,
       said_group: null,
+      student_number: null,
+      sections: null,
     };
   });
 }

@@ -1,72 +1,91 @@
 /** The tables of imports of members. */
 
 import type { CourseRole } from "#contributions/membership.ts";
-import type { TableFacts } from "#kernel/declare/slice.ts";
-import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
+import { integer, text } from "#kernel/declare/column.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { MemberImportOutcome } from "./schema.ts";
 
-/** An import of members, with its progress. */
-export interface MemberImportsTable extends ImportColumns {
-  course_id: string;
-  /** The group set for the file's groups, or null. */
-  group_set_id: string | null;
-  remove_missing: 0 | 1;
-  invite_unknown: 0 | 1;
-  by_mail: 0 | 1;
-  rows_read: number;
-  rows_applied: number;
-  adds: number;
-  changes: number;
-  same: number;
-  kept: number;
-  removals: number;
-  unknown: number;
-  invalid: number;
-  new_groups: number;
-  invited: number;
-  /** People in the course when the file was compared. */
-  members: number;
-}
+export const memberImportTables = {
+  /** An import of members, with its progress. */
+  roster_imports: table({
+    columns: {
+      ...importColumns,
+      course_id: text,
+      /** The group set for the file's groups, or null. */
+      group_set_id: text.orNull,
+      remove_missing: integer.as<0 | 1>(),
+      invite_unknown: integer.as<0 | 1>(),
+      by_mail: integer.as<0 | 1>(),
+      rows_read: integer,
+      rows_applied: integer,
+      adds: integer,
+      changes: integer,
+      same: integer,
+      kept: integer,
+      removals: integer,
+      unknown: integer,
+      invalid: integer,
+      new_groups: integer,
+      invited: integer,
+      /** People in the course when the file was compared. */
+      members: integer,
+    },
+    key: ["id"],
+    indexes: { roster_imports_by_course: ["course_id", "id"], roster_imports_by_time: ["made_at", "id"] },
+    personal: ["made_by", "applied_by", "file_name"],
+    person: { authored: ["made_by", "applied_by"] },
+  }),
 
-export interface MemberImportRowsTable extends ImportLineColumns {
-  line: number | null;
-  outcome: MemberImportOutcome;
-  person_id: string | null;
-  name: string;
-  email: string;
-  student_number?: string | null | undefined;
-  /** The person's new role and group. */
-  role: CourseRole | null;
-  group_name: string | null;
-  /** What the file said, to compare it with the next one. */
-  said_role: CourseRole | null;
-  said_group: string | null;
-  /** Their names. Missing during the upgrade that adds it. */
-  sections?: string | null | undefined;
-  reason: string | null;
-}
+  roster_import_rows: table({
+    columns: {
+      ...importLineColumns,
+      line: integer.orNull,
+      outcome: text.as<MemberImportOutcome>(),
+      person_id: text.orNull,
+      name: text,
+      email: text,
+      /** The person's new role and group. */
+      role: text.as<CourseRole>().orNull,
+      group_name: text.orNull,
+      /** What the file said, to compare it with the next one. */
+      said_role: text.as<CourseRole>().orNull,
+      said_group: text.orNull,
+      reason: text.orNull,
+      /** Their names. */
+      sections: text.orNull,
+      student_number: text.orNull,
+    },
+    key: ["import_id", "position"],
+    indexes: {
+      roster_import_rows_by_outcome: ["import_id", "outcome", "position"],
+      roster_import_rows_by_person: ["person_id", "import_id"],
+      roster_import_rows_by_email: ["email"],
+    },
+    personal: ["person_id", "name", "email", "student_number", "reason"],
+    person: { theirs: ["person_id"], named: ["name", "email"], shown: "Lines of imported files" },
+  }),
 
-/** What the last import said about a member. */
-export interface ImportedMembersTable {
-  course_id: string;
-  person_id: string;
-  import_id: string;
-  role: CourseRole;
-  group_name: string | null;
-  /** Their names. Missing during the upgrade that adds it. */
-  sections?: string | null | undefined;
-  /** 1 if an import removed the person. */
-  removed: 0 | 1;
-}
-
-export interface MemberImportTables {
-  roster_imports: MemberImportsTable;
-  roster_import_rows: MemberImportRowsTable;
-  course_roster: ImportedMembersTable;
-}
-
-export const memberImportTables: Readonly<Record<keyof MemberImportTables, TableFacts>> = {
-  roster_imports: { personal: ["made_by", "applied_by", "file_name"] },
-  roster_import_rows: { personal: ["person_id", "name", "email", "student_number", "reason"] },
-  course_roster: { personal: ["person_id"] },
+  /** What the last import said about a member. */
+  course_roster: table({
+    columns: {
+      course_id: text,
+      person_id: text,
+      import_id: text,
+      role: text.as<CourseRole>(),
+      group_name: text.orNull,
+      /** 1 if an import removed the person. */
+      removed: integer.as<0 | 1>(),
+      /** Their names. */
+      sections: text.orNull,
+    },
+    key: ["course_id", "person_id"],
+    indexes: { course_roster_by_person: ["person_id"] },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Last import" },
+  }),
 };
+
+type MemberImportTables = RowsOf<typeof memberImportTables>;
+export type MemberImportsTable = MemberImportTables["roster_imports"];
+export type MemberImportRowsTable = MemberImportTables["roster_import_rows"];

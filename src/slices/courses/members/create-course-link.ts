@@ -77,7 +77,7 @@ export const createCourseLink = operation({
       course_id: input.courseId,
       label: cleanLine(input.label),
       role: input.role,
-      section_id: input.sectionId,
+      section_id: input.sectionId ?? null,
       secret_id: facts.secretId,
       secret_hash: facts.secretHash,
       uses: 0,

@@ -69,7 +69,7 @@ export async function enroll(
     origin,
     isFirst: known === null,
   });
-  return row;
+  return { ...row, limited: known?.limited ?? null };
 }
 
 /**

@@ -2,23 +2,23 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { signerOf, textRefusals } from "#slices/assignments/api.ts";
 import { changedBy, teaches } from "#slices/courses/api.ts";
-import { threadAnswered } from "../events.ts";
 import { submitReplies } from "../discussions/graded-replies.ts";
 import { requireAllowed } from "../discussions/settings.ts";
+import { threadAnswered } from "../events.ts";
 import { repliesToThread } from "../policy.ts";
 import { insertReply } from "../posting.ts";
-import { askerFacts, askersOf, lifeOf, moveThread } from "../threads.ts";
-import { answer, answerAsClassmate } from "../thread.ts";
 import {
   anonymousField,
-  replyIdField,
   attachmentIdsField,
   bodyField,
+  replyIdField,
   ThreadDetail,
   threadIdField,
 } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { answer, answerAsClassmate } from "../thread.ts";
 import { threadDetailOf } from "../thread-detail.ts";
+import { askerFacts, askersOf, lifeOf, moveThread } from "../threads.ts";
 
 /**
  * Adds an answer or reply, and returns the page that it's on. An instructor's marks a question as answered, with all
@@ -80,8 +80,8 @@ export const replyToThread = operation({
       author_role: role,
       kind: "answer",
       body: input.body,
-      reply_to: input.replyTo,
-      anonymous: input.anonymous ? 1 : undefined,
+      reply_to: input.replyTo ?? null,
+      anonymous: input.anonymous ? 1 : null,
     } as const;
     const replyId = await insertReply(context, row, reply, input.attachmentIds);
     await tx

@@ -11,7 +11,7 @@ import type { FrozenQuestion } from "../stored-values.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 
 /** A game without its questions, which lists don't need. */
-export type GameHead = Omit<GamesTable, "questions">;
+export type GameHead = Omit<GamesTable, "questions" | "confirmed_work">;
 
 export const settingsOf = (row: GameHead): GameSettings => JSON.parse(row.settings);
 export const frozenQuestions = (row: GamesTable): FrozenQuestion[] => JSON.parse(row.questions);
@@ -93,7 +93,7 @@ export async function insertGame(
   const { settings, questions } = game;
   const row: GamesTable = {
     ...game,
-    ...{ confirmed_work: JSON.stringify(confirmedIds) },
+    confirmed_work: JSON.stringify(confirmedIds),
     id: newId(),
     pace: settings.pace,
     settings: JSON.stringify(settings),

@@ -58,6 +58,7 @@ async function compare(
       reason,
       said_name: "",
       said_roles: "",
+      student_number: null,
     });
     if ("problem" in meaning) return invalid(meaning.problem);
     const { wanted } = meaning;
@@ -79,7 +80,7 @@ async function compare(
       email: wanted.email,
       roles: roles.join(" "),
       reason,
-      student_number: wanted.studentNumber,
+      student_number: wanted.studentNumber ?? null,
       said_name: wanted.name,
       said_roles: (wanted.roles ?? roles).join(" "),
       person_id: known?.id ?? null,
@@ -173,6 +174,7 @@ async function missing(db: Db, importId: string, after: string): Promise<NewRow[
       roles: roles.join(" "),
       said_name: "",
       said_roles: "",
+      student_number: null,
       outcome: isAdmin ? "kept" : "deactivate",
       reason: isAdmin ? "Not in the file. An import can't deactivate an admin." : "Not in the file.",
     };

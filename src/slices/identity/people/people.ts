@@ -39,8 +39,8 @@ export async function tryInsertPerson(db: Db, person: NewPerson, now: number): P
   const email = foldEmail(person.email);
   const row: PeopleTable = {
     id: person.id,
-    ...nameColumns({ name: person.name, email }),
-    student_number: person.studentNumber || undefined,
+    ...nameColumns({ name: person.name, sort_name: null, email }),
+    student_number: person.studentNumber || null,
     email,
     active: 1,
     password_hash: person.passwordHash,
@@ -49,6 +49,8 @@ export async function tryInsertPerson(db: Db, person: NewPerson, now: number): P
     added_at: now,
     version: 1,
     merged_into: null,
+    language: null,
+    trusted_credentials: null,
   };
   const inserted = await db
     .insertInto("people")
@@ -68,7 +70,8 @@ export async function updatePersonRow(
     sortName,
     preferredName,
     ...columns
-  }: NameChange & Partial<Pick<PeopleTable, "email" | "active" | "student_number">>,
+  }: NameChange &
+    Partial<Pick<PeopleTable, "email" | "active">> & { student_number?: string | null | undefined },
 ): Promise<void> {
   const row = await db.selectFrom("people").selectAll().where("id", "=", personId).executeTakeFirstOrThrow();
   const names = nameColumns({ ...row, ...columns }, { sortName, preferredName });
@@ -250,7 +253,7 @@ function personOfRow(row: PeopleTable, roles: SchoolRole[]): Person {
     id: row.id,
     name: row.name,
     sortName: sortNameOf(row),
-    studentNumber: row.student_number ?? null,
+    studentNumber: row.student_number,
     email: row.email,
     roles,
     active: row.active === 1,

@@ -66,7 +66,7 @@ export const previewMerge = operation({
     const merge: AccountMerge = { from: from.id, into: into.id, by: adminId };
     const conflicts = [];
     for (const slice of slices)
-      for (const conflict of await slice.person.mergeConflicts(db as never, merge))
+      for (const conflict of (await slice.person?.mergeConflicts(db as never, merge)) ?? [])
         conflicts.push({ slice: slice.name, ...conflict });
     return {
       from,

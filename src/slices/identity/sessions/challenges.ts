@@ -29,6 +29,7 @@ export async function insertChallenge(
     password_version: null,
     enrollment_id: null,
     device_id: null,
+    untrusted_credential: null,
     ...options,
     id: newId(),
     nonce: Buffer.from(random(nonceBytes)).toString("base64url"),

@@ -95,7 +95,7 @@ async function askSecondStep(
     person_id: person.id,
     scope,
     password_version: version,
-    untrusted_credential: lock,
+    untrusted_credential: lock ?? null,
     device_id: deviceId,
   });
   const hasPasskey = party !== null && steps.credentialIds.length > 0;

@@ -12,8 +12,9 @@ import { type MailStep, postMail } from "../mail/mails.ts";
 import { languageOf } from "../people/language.ts";
 import { deviceLengthMax, type Session, sessionsPerPersonMax } from "../schema.ts";
 import { schoolId } from "../school/school.ts";
-import type { IdentityTables, SessionsTable, SignedInBy } from "../tables.ts";
+import type { IdentityTables, SessionsTable } from "../tables.ts";
 import { placeOf } from "./guessing.ts";
+import type { SignedInBy } from "./tables.ts";
 
 /** How long a token is valid. Renewing adds the same time again. */
 export const sessionTokenMs = 12 * hourMs;
@@ -59,7 +60,7 @@ export async function openSession(
     revoked_at: null,
     ...seen,
     signed_in_by: by,
-    untrusted_credential: lock,
+    untrusted_credential: lock ?? null,
     is_new_device: isNewDevice ? 1 : 0,
     seen_at: null,
     view_person_id: null,

@@ -7,7 +7,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { AssignTo, insertAssignTo, isLiveCourse } from "#slices/courses/api.ts";
 import { classCreated } from "../events.ts";
 import { classesMax } from "../schema.ts";
-import { type LiveClassesTables, type ClassRow, job } from "../tables.ts";
+import { type ClassRow, job, type LiveClassesTables } from "../tables.ts";
 
 const rowsAtOnce = 480;
 /** The class, its event, and the row that its assignees belong to. */
@@ -60,7 +60,9 @@ export async function addClasses(step: Step<LiveClassesTables>, input: NewClasse
       title: input.title,
       description: input.description,
       meeting_url: input.meetingUrl,
-      in_room: input.isInRoom ? 1 : undefined,
+      in_room: input.isInRoom ? 1 : null,
+      code_secret: null,
+      network_only: null,
       starts_at: startsAt,
       ends_at: endsAt,
       ...neverHeld,

@@ -31,6 +31,7 @@ export function ask(state: ClassState, attendee: Attendee, text: string, room: C
     person_id: asker.person_id,
     text,
     state: "open",
+    hidden_at: null,
   };
   openQuestions.set(row.id, { row, votes: 0 });
   state.questionCount += 1;

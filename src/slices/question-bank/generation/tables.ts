@@ -1,39 +1,61 @@
 /** The tables of generated questions. */
+
+import { integer, text } from "#kernel/declare/column.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { NoModelReason } from "#slices/language-models/api.ts";
 import type { DraftState } from "./schema.ts";
 
-/** A request for questions about some materials. */
-export interface ItemGenerationsTable {
-  id: string;
-  course_id: string;
-  title: string;
-  /** JSON. */
-  material_ids: string;
-  topic: string;
-  uses_model: 0 | 1;
-  wanted: number;
-  /** A count for each `Flaw`, as JSON. */
-  dropped: string;
-  no_model_reason: NoModelReason | null;
-  /** Null unless drafts are being written. */
-  job_id: string | null;
-  updated_at: number;
-}
+export const generationTables = {
+  /** A request for questions about some materials. */
+  item_generations: table({
+    columns: {
+      id: text,
+      course_id: text,
+      title: text,
+      /** JSON. */
+      material_ids: text,
+      topic: text,
+      uses_model: integer.as<0 | 1>(),
+      wanted: integer,
+      /** A count for each `Flaw`, as JSON. */
+      dropped: text,
+      no_model_reason: text.as<NoModelReason>().orNull,
+      /** Null unless drafts are being written. */
+      job_id: text.orNull,
+      updated_at: integer,
+    },
+    key: ["id"],
+    indexes: { item_generations_by_course: ["course_id", "id"] },
+    personal: [],
+  }),
 
-/** A generated question. Quizzes only draw from `items`, so they can't reach it until someone accepts it. */
-export interface ItemDraftsTable {
-  id: string;
-  course_id: string;
-  generation_id: string;
-  position: number;
-  state: DraftState;
-  /** `NewItem` as JSON. */
-  item: string;
-  /** `DraftSource` as JSON. */
-  source: string;
-  /** `Asked` as JSON. Edits don't change it. */
-  asked: string;
-  model: string | null;
-  /** Stays if accepting is undone, so that accepting again adds no copy. */
-  item_id: string | null;
-}
+  /** A generated question. Quizzes only draw from `items`, so they can't reach it until someone accepts it. */
+  item_drafts: table({
+    columns: {
+      id: text,
+      course_id: text,
+      generation_id: text,
+      position: integer,
+      state: text.as<DraftState>(),
+      model: text.orNull,
+      /** Stays if accepting is undone, so that accepting again adds no copy. */
+      item_id: text.orNull,
+      /** `Asked` as JSON. Edits don't change it. */
+      asked: text,
+      /** `NewItem` as JSON. */
+      item: text,
+      /** `DraftSource` as JSON. */
+      source: text,
+    },
+    key: ["id"],
+    indexes: {
+      item_drafts_by_course: ["course_id", "id"],
+      item_drafts_by_generation: ["generation_id", "state"],
+    },
+    personal: [],
+  }),
+};
+
+type GenerationTables = RowsOf<typeof generationTables>;
+export type ItemGenerationsTable = GenerationTables["item_generations"];
+export type ItemDraftsTable = GenerationTables["item_drafts"];

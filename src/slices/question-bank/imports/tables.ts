@@ -1,35 +1,56 @@
 /** The tables of imports. */
-import type { ImportColumns, ImportLineColumns } from "#kernel/imports/tables.ts";
+
+import { integer, text } from "#kernel/declare/column.ts";
+import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { ItemFidelity, ItemFormat } from "../formats/format.ts";
 
-/** A file of questions for a course's bank. */
-export interface ItemImportsTable extends ImportColumns {
-  course_id: string;
-  /** Null until the file is read. */
-  format: ItemFormat | null;
-  total: number;
-  exact: number;
-  degraded: number;
-  refused: number;
-  duplicates: number;
-  adds_duplicates: number;
-  /** For questions without a category: a path as JSON. */
-  category: string;
-  /** The position of the last line that was applied. */
-  applied_to: number;
-  added: number;
-}
+export const itemImportTables = {
+  /** A file of questions for a course's bank. */
+  item_imports: table({
+    columns: {
+      ...importColumns,
+      course_id: text,
+      /** Null until the file is read. */
+      format: text.as<ItemFormat>().orNull,
+      total: integer,
+      exact: integer,
+      degraded: integer,
+      refused: integer,
+      duplicates: integer,
+      adds_duplicates: integer,
+      /** For questions without a category: a path as JSON. */
+      category: text,
+      /** The position of the last line that was applied. */
+      applied_to: integer,
+      added: integer,
+    },
+    key: ["id"],
+    indexes: { item_imports_by_course: ["course_id", "id"] },
+    personal: ["made_by", "applied_by"],
+    person: { authored: ["made_by", "applied_by"] },
+  }),
 
-/** One question of the file. */
-export interface ItemImportLinesTable extends ImportLineColumns {
-  outcome: ItemFidelity;
-  place: string;
-  title: string;
-  /** Sentences as JSON. */
-  notes: string;
-  is_duplicate: number;
-  /** Set once it's in the bank. */
-  item_id: string | null;
-  /** `NewItem` as JSON. Null if it's refused, and once it's in the bank. */
-  item: string | null;
-}
+  /** One question of the file. */
+  item_import_lines: table({
+    columns: {
+      ...importLineColumns,
+      outcome: text.as<ItemFidelity>(),
+      place: text,
+      title: text,
+      /** Sentences as JSON. */
+      notes: text,
+      is_duplicate: integer,
+      /** Set once it's in the bank. */
+      item_id: text.orNull,
+      /** `NewItem` as JSON. Null if it's refused, and once it's in the bank. */
+      item: text.orNull,
+    },
+    key: ["import_id", "position"],
+    personal: [],
+  }),
+};
+
+type ItemImportTables = RowsOf<typeof itemImportTables>;
+export type ItemImportsTable = ItemImportTables["item_imports"];
+export type ItemImportLinesTable = ItemImportTables["item_import_lines"];

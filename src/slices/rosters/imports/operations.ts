@@ -7,7 +7,7 @@ import { hasRole } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { fileRefusals, requireKind } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
+import { reportChunk, reportLinesMax } from "#kernel/imports/csv.ts";
 import { applyRefusals, cancelRefusals } from "#kernel/imports/importer.ts";
 import { idField } from "#slices/courses/api.ts";
 import { importBytesMax, mailsInvitation } from "#slices/identity/api.ts";
@@ -46,7 +46,7 @@ const uploadOneRoster = operation({
       people_before: 0,
       enrollments_before: 0,
       by_mail: 0,
-      ...(context.input.combineClasses && { combines_classes: 1 as const }),
+      combines_classes: context.input.combineClasses ? 1 : null,
     }),
 });
 

@@ -53,6 +53,7 @@ export const saveScormAttempt = operation({
         package_id: row.id,
         student_id: studentId,
         part: input.part,
+        is_final: 0,
         ...changes,
       })
       .onConflict((conflict) =>

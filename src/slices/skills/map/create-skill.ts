@@ -39,6 +39,8 @@ export const createSkill = operation({
       prerequisites: "[]",
       edited: JSON.stringify(["prerequisites"]),
       removed_at: null,
+      merged_into: null,
+      outline: null,
       version: 1,
       updated_by: changedBy(actor),
       updated_at: now,

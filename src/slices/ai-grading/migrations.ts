@@ -1,0 +1,103 @@
+/** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
+import { migration } from "#kernel/schema/migration.ts";
+
+export const migrations = [
+  migration("ai-grading/0001-initial", [
+    {
+      createTable: "ai_grading_tasks",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        work_id: "text not null",
+        part_id: "text not null",
+        title: "text not null",
+        notes: "text not null",
+        reference: "text not null",
+        step: "text",
+        started_at: "integer",
+        job_id: "text",
+        problem: "text",
+        sorting: "text not null",
+        trials: "text not null",
+        version: "integer not null",
+        updated_by: "text not null",
+        updated_at: "integer not null",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "ai_grading_tasks_by_work",
+      on: "ai_grading_tasks",
+      columns: ["course_id", "work_id", "part_id"],
+      isUnique: true,
+    },
+    {
+      createTable: "ai_grading_copies",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        task_id: "text not null",
+        answer_id: "text not null",
+        student_id: "text not null",
+        edition: "text not null",
+        concerns: "text not null",
+        proposal: "text",
+        reasons: "text",
+        suspected: "text not null",
+        text: "text not null",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "ai_grading_copies_by_task",
+      on: "ai_grading_copies",
+      columns: ["task_id", "answer_id"],
+      isUnique: true,
+    },
+    { createIndex: "ai_grading_copies_by_student", on: "ai_grading_copies", columns: ["student_id"] },
+    {
+      createTable: "ai_grading_reports",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        task_id: "text not null",
+        kind: "text not null",
+        made_at: "integer not null",
+        content: "text not null",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "ai_grading_reports_by_task",
+      on: "ai_grading_reports",
+      columns: ["task_id", "kind"],
+      isUnique: true,
+    },
+    {
+      createTable: "ai_grading_decisions",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        task_id: "text not null",
+        answer_id: "text not null",
+        student_id: "text not null",
+        edition: "text not null",
+        source: "text not null",
+        model: "text",
+        proposed: "text not null",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "ai_grading_decisions_by_task",
+      on: "ai_grading_decisions",
+      columns: ["task_id", "answer_id"],
+    },
+    { createIndex: "ai_grading_decisions_by_course", on: "ai_grading_decisions", columns: ["course_id"] },
+    {
+      createIndex: "ai_grading_decisions_by_student",
+      on: "ai_grading_decisions",
+      columns: ["student_id", "answer_id"],
+    },
+  ]),
+];

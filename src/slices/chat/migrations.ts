@@ -1,0 +1,126 @@
+/** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
+import { migration } from "#kernel/schema/migration.ts";
+
+export const migrations = [
+  migration("chat/0001-initial", [
+    {
+      createTable: "chat_rooms",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        kind: "text not null",
+        name: "text not null",
+        group_id: "text",
+        created_at: "integer not null",
+        closed_at: "integer",
+        removed_at: "integer",
+      },
+      key: ["id"],
+    },
+    { createIndex: "chat_rooms_by_course", on: "chat_rooms", columns: ["course_id", "kind"] },
+    {
+      createTable: "chat_counters",
+      columns: { course_id: "text not null", room_id: "text not null", last_seq: "integer not null" },
+      key: ["course_id", "room_id"],
+    },
+    {
+      createTable: "chat_messages",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        room_id: "text not null",
+        seq: "integer not null",
+        version: "integer not null",
+        author_id: "text",
+        body: "text not null",
+        citations: "text",
+        reply_to_seq: "integer",
+        state: "text not null",
+        created_at: "integer not null",
+        edited_at: "integer",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "chat_messages_in_order",
+      on: "chat_messages",
+      columns: ["course_id", "room_id", "seq"],
+      isUnique: true,
+    },
+    { createIndex: "chat_messages_by_author", on: "chat_messages", columns: ["author_id"] },
+    {
+      createTable: "chat_reactions",
+      columns: {
+        course_id: "text not null",
+        message_id: "text not null",
+        person_id: "text not null",
+        reaction: "text not null",
+      },
+      key: ["course_id", "message_id", "person_id", "reaction"],
+    },
+    { createIndex: "chat_reactions_by_person", on: "chat_reactions", columns: ["person_id"] },
+    {
+      createTable: "chat_members",
+      columns: {
+        course_id: "text not null",
+        room_id: "text not null",
+        person_id: "text not null",
+        read_seq: "integer not null",
+        is_muted: "integer not null",
+        is_banned: "integer not null",
+      },
+      key: ["course_id", "room_id", "person_id"],
+    },
+    { createIndex: "chat_members_by_person", on: "chat_members", columns: ["person_id"] },
+    {
+      createTable: "chat_direct_members",
+      columns: { room_id: "text not null", person_id: "text not null", course_id: "text not null" },
+      key: ["room_id", "person_id"],
+    },
+    {
+      createIndex: "chat_direct_members_by_person",
+      on: "chat_direct_members",
+      columns: ["person_id", "course_id"],
+    },
+    {
+      createTable: "chat_files",
+      columns: {
+        file_name: "text not null",
+        media_type: "text not null",
+        bytes: "integer not null",
+        sha256: "text not null",
+        id: "text not null",
+        course_id: "text not null",
+        added_by: "text not null",
+        added_at: "integer not null",
+        room_id: "text",
+        message_id: "text",
+      },
+      key: ["id"],
+    },
+    { createIndex: "chat_files_by_message", on: "chat_files", columns: ["message_id", "added_at"] },
+    { createIndex: "chat_files_by_course", on: "chat_files", columns: ["course_id"] },
+    { createIndex: "chat_files_by_person", on: "chat_files", columns: ["added_by"] },
+    {
+      createTable: "chat_settings",
+      columns: { id: "text not null", direct_messages: "text not null" },
+      key: ["id"],
+    },
+    {
+      createTable: "chat_muted_students",
+      columns: {
+        course_id: "text not null",
+        person_id: "text not null",
+        muted_by: "text not null",
+        muted_at: "integer not null",
+      },
+      key: ["course_id", "person_id"],
+    },
+    {
+      createTable: "chat_blocks",
+      columns: { id: "text not null", person_id: "text not null", blocked_id: "text not null" },
+      key: ["id"],
+    },
+    { createIndex: "chat_blocks_by_person", on: "chat_blocks", columns: ["person_id", "blocked_id"] },
+  ]),
+];

@@ -1,0 +1,71 @@
+/** The tables of groups and their members. */
+
+import { integer, text } from "#kernel/declare/column.ts";
+import { table } from "#kernel/declare/table.ts";
+
+export const groupTables = {
+  group_sets: table({
+    columns: {
+      id: text,
+      course_id: text,
+      name: text,
+      /** The normalized name, which must be unique in the course. */
+      name_key: text,
+      size_max: integer.orNull,
+      /** 1 if students choose their own groups. */
+      sign_up: integer,
+      sign_up_until: integer.orNull,
+      removed_at: integer.orNull,
+      version: integer,
+      updated_by: text,
+      updated_at: integer,
+    },
+    key: ["id"],
+    indexes: { group_sets_by_course: ["course_id", "id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
+
+  course_groups: table({
+    columns: {
+      id: text,
+      group_set_id: text,
+      name: text,
+      name_key: text,
+      removed_at: integer.orNull,
+    },
+    key: ["id"],
+    indexes: { course_groups_by_set: ["group_set_id", "id"] },
+    personal: [],
+  }),
+
+  /** The current members of groups. */
+  group_members: table({
+    columns: { group_set_id: text, person_id: text, group_id: text, since: integer },
+    // Allows only one group per person and set.
+    key: ["group_set_id", "person_id"],
+    indexes: { group_members_by_group: ["group_id", "person_id"], group_members_by_person: ["person_id"] },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: { by: "groups" } },
+  }),
+
+  /** Former members of groups. The group's submissions from their time are still theirs. */
+  former_group_members: table({
+    columns: {
+      id: text,
+      group_set_id: text,
+      group_id: text,
+      person_id: text,
+      since: integer,
+      until: integer,
+      ended_by: text,
+    },
+    key: ["id"],
+    indexes: {
+      former_group_members_by_group: ["group_id", "id"],
+      former_group_members_by_person: ["person_id"],
+    },
+    personal: ["person_id", "ended_by"],
+    person: { theirs: ["person_id"], authored: ["ended_by"], shown: "Former groups" },
+  }),
+};

@@ -1,0 +1,56 @@
+/** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
+import { migration } from "#kernel/schema/migration.ts";
+
+export const migrations = [
+  migration("scorm/0001-initial", [
+    {
+      createTable: "scorm_packages",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        title: "text not null",
+        description: "text not null",
+        standard: "text not null",
+        parts: "text not null",
+        points_max_hundredths: "integer not null",
+        published: "integer not null",
+        file_name: "text not null",
+        media_type: "text not null",
+        bytes: "integer not null",
+        sha256: "text not null",
+        index_sha256: "text not null",
+        index_bytes: "integer not null",
+        version: "integer not null",
+        updated_by: "text not null",
+        updated_at: "integer not null",
+        is_graded: "integer not null default 1",
+      },
+      key: ["id"],
+    },
+    { createIndex: "scorm_packages_by_course", on: "scorm_packages", columns: ["course_id", "id"] },
+    {
+      createTable: "scorm_attempts",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        package_id: "text not null",
+        student_id: "text not null",
+        part: "integer not null",
+        data: "text not null",
+        status: "text not null",
+        score: "integer",
+        finished_at: "integer",
+        updated_at: "integer not null",
+        is_final: "integer not null default 0",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "scorm_attempts_by_student",
+      on: "scorm_attempts",
+      columns: ["course_id", "student_id", "package_id", "part"],
+      isUnique: true,
+    },
+    { createIndex: "scorm_attempts_by_package", on: "scorm_attempts", columns: ["course_id", "package_id"] },
+  ]),
+];

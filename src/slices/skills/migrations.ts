@@ -1,0 +1,79 @@
+/** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
+import { migration } from "#kernel/schema/migration.ts";
+
+export const migrations = [
+  migration("skills/0001-initial", [
+    {
+      createTable: "skills",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        origin: "text not null",
+        module_id: "text not null",
+        position: "integer not null",
+        title: "text not null",
+        sources: "text not null",
+        prerequisites: "text not null",
+        edited: "text not null",
+        removed_at: "integer",
+        version: "integer not null",
+        updated_by: "text not null",
+        updated_at: "integer not null",
+        merged_into: "text",
+        outline: "text",
+      },
+      key: ["id"],
+    },
+    { createIndex: "skills_by_course", on: "skills", columns: ["course_id"] },
+    {
+      createTable: "skill_matches",
+      columns: {
+        course_id: "text not null",
+        task_id: "text not null",
+        kind: "text not null",
+        skill_id: "text",
+        is_manual: "integer not null",
+        fingerprint: "text not null",
+      },
+      key: ["course_id", "task_id"],
+    },
+    {
+      createTable: "skill_courses",
+      columns: {
+        course_id: "text not null",
+        counts: "text not null",
+        guide_version: "integer not null default 0",
+      },
+      key: ["course_id"],
+    },
+    {
+      createTable: "student_mastery",
+      columns: {
+        course_id: "text not null",
+        person_id: "text not null",
+        skills: "text not null",
+        days: "text not null",
+        calculated_at: "integer not null",
+      },
+      key: ["course_id", "person_id"],
+    },
+    { createIndex: "student_mastery_by_person", on: "student_mastery", columns: ["person_id"] },
+    {
+      createTable: "skill_updates",
+      columns: {
+        course_id: "text not null",
+        kind: "text not null",
+        person_id: "text not null",
+        due_at: "integer not null",
+        requests: "integer not null",
+      },
+      key: ["course_id", "kind", "person_id"],
+    },
+    { createIndex: "skill_updates_by_time", on: "skill_updates", columns: ["due_at"] },
+    {
+      createTable: "personalization_opt_outs",
+      columns: { person_id: "text not null", since_at: "integer not null" },
+      key: ["person_id"],
+    },
+  ]),
+];

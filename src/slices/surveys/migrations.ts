@@ -1,0 +1,39 @@
+/** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
+import { migration } from "#kernel/schema/migration.ts";
+
+export const migrations = [
+  migration("surveys/0001-initial", [
+    {
+      createTable: "surveys",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        title: "text not null",
+        description: "text not null",
+        questions: "text not null",
+        anonymous: "integer not null",
+        points_hundredths: "integer not null",
+        published: "integer not null",
+        ended_at: "integer",
+        opens_at: "integer",
+        closes_at: "integer",
+        version: "integer not null",
+        updated_by: "text not null",
+        updated_at: "integer not null",
+      },
+      key: ["id"],
+    },
+    { createIndex: "surveys_by_course", on: "surveys", columns: ["course_id"] },
+    {
+      createTable: "survey_participants",
+      columns: { survey_id: "text not null", student_id: "text not null", answers: "text" },
+      key: ["survey_id", "student_id"],
+    },
+    { createIndex: "survey_participants_by_student", on: "survey_participants", columns: ["student_id"] },
+    {
+      createTable: "survey_ballots",
+      columns: { survey_id: "text not null", position: "integer not null", answers: "text not null" },
+      key: ["survey_id", "position"],
+    },
+  ]),
+];
