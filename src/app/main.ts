@@ -28,6 +28,8 @@ interface NodeCommand {
   readonly summary: string;
   /** What the command accepts in addition to the settings. */
   readonly takes?: Takes;
+  /** For a command that neither opens the database nor changes the folder, and so works on the data of any release. */
+  readonly opensNoSchool?: true;
   readonly run: (config: Config, given: Given) => Promise<number>;
 }
 
@@ -59,6 +61,7 @@ const nodeCommands: readonly NodeCommand[] = [
   {
     name: "config",
     summary: "Shows all settings, their values, and where they were set.",
+    opensNoSchool: true,
     async run(config, { provenance }) {
       process.stdout.write(`${describeConfig(config, provenance)}\n`);
       return exits.ok;
@@ -87,6 +90,7 @@ const nodeCommands: readonly NodeCommand[] = [
   {
     name: "decrypt",
     summary: "Turns a backup into a plain tar archive, or a stored file into what was uploaded.",
+    opensNoSchool: true,
     takes: { operand: "file", flags: { output: "value" }, findsSchool: true },
     run: async (config, { operand, flags }) =>
       (await import("./encryption/commands.ts")).decrypt(
@@ -179,6 +183,8 @@ async function main(words: readonly string[]): Promise<number> {
   const rest = words.slice(command.name.split(" ").length);
   const { operand, flags, sources } = readCommandLine(command.name, rest, command.takes ?? {});
   const { config, provenance } = readConfig(sources);
+  if (!command.opensNoSchool && !isTutoringServer(config))
+    await (await import("./lifecycle/other-releases.ts")).requireKnownRelease(config);
   return command.run(config, { provenance, operand, flags, given: sources.flags });
 }
 

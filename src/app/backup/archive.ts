@@ -33,10 +33,10 @@ export async function* writeArchive(
   yield Buffer.alloc(2 * block);
 }
 
-/** Passes each file in the archive to `take`, in order. `take` must read all of it. */
+/** Passes each file in the archive to `take`, in order. `take` must read all of it, or return "stop". */
 export async function readArchive(
   source: AsyncIterable<Uint8Array>,
-  take: (entry: ArchiveEntry) => Promise<void>,
+  take: (entry: ArchiveEntry) => Promise<unknown>,
 ): Promise<void> {
   const chunks = source[Symbol.asyncIterator]();
   let rest: Uint8Array = new Uint8Array();
@@ -61,7 +61,7 @@ export async function readArchive(
       head = await nextBuffer(block)
     ) {
       const { name, bytes } = parseHeader(head);
-      await take({ name, bytes, content: next(bytes) });
+      if ((await take({ name, bytes, content: next(bytes) })) === "stop") return;
       await nextBuffer(padding(bytes));
     }
     // The source may only notice at its end that something is missing.

@@ -8,10 +8,18 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Blobs } from "#engines/blobs/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
+import { migrationsInFile } from "#engines/store/sqlite/schema/peek.ts";
 import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
 import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import { type ArchiveEntry, writeArchive } from "./archive.ts";
-import { backupFormat, blobName, databaseName, type Manifest, manifestName } from "./manifest.ts";
+import {
+  backupFormat,
+  blobName,
+  databaseName,
+  type Manifest,
+  manifestName,
+  migrationsName,
+} from "./manifest.ts";
 
 export interface BackupSource {
   readonly store: Store;
@@ -40,6 +48,8 @@ async function* entriesOf(source: BackupSource, snapshotFile: string): AsyncGene
   // Read after the snapshot, so that it includes at least every file in it.
   const wanted = await usedBlobs(store);
   const files: Manifest["files"] = [];
+  const migrations = Buffer.from(migrationsInFile(snapshotFile).join("\n"));
+  yield { name: migrationsName, bytes: migrations.length, content: once(migrations) };
   const database = hashed(createReadStream(snapshotFile));
   yield { name: databaseName, bytes, content: database.content };
   files.push({ name: databaseName, bytes, sha256: database.sha256() });

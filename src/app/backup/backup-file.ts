@@ -1,4 +1,4 @@
-/** A backup on disk: the archive, encrypted like any file. Backups from older versions are plain archives. */
+/** A backup on disk: the archive, encrypted like any file. After `lyceum decrypt`, it's a plain archive. */
 import { hash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";

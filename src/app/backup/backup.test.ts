@@ -65,7 +65,7 @@ async function writeBackup(name: string): Promise<string> {
   return file;
 }
 
-/** The archive alone, which is also what older versions wrote. Encrypted backups are tested in `../encryption/`. */
+/** The archive alone, as `lyceum decrypt` writes it. Encrypted backups are tested in `../encryption/`. */
 const plain = (path: string) => ({ path, keys: fixedKeys([]) });
 
 function blobPathsIn(name: string) {

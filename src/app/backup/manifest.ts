@@ -1,7 +1,9 @@
 /** The manifest of a backup: every file with its hash, and the number of rows in each table. */
 import { z } from "zod";
 
-export const backupFormat = 1;
+export const backupFormat = 2;
+/** The first file, with a migration on each line. So a restore can refuse another release before it unpacks anything. */
+export const migrationsName = "migrations.txt";
 export const databaseName = "database.sqlite";
 export const manifestName = "manifest.json";
 

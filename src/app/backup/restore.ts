@@ -8,6 +8,8 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { blobPathsIn } from "#engines/blobs/local/paths.ts";
 import { fileEncryptor } from "#engines/encryption/files.ts";
+import { earlierRelease, requireFormat, requireKnownMigrations } from "#engines/store/other-release.ts";
+import type { Migration } from "#engines/store/port.ts";
 import { installSnapshot } from "#engines/store/sqlite/restore/restore.ts";
 import {
   type RestoredToMoment,
@@ -17,7 +19,7 @@ import {
 import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
 import { type ArchiveEntry, readArchive } from "./archive.ts";
 import { archiveIn, type BackupFile, keyOfBackup } from "./backup-file.ts";
-import { backupFormat, blobName, databaseName, Manifest, manifestName } from "./manifest.ts";
+import { backupFormat, blobName, databaseName, Manifest, manifestName, migrationsName } from "./manifest.ts";
 
 /** The backup can't be restored, or not here. The message says what to do. */
 export class RestoreRefused extends Error {
@@ -39,6 +41,16 @@ export interface Restored {
 export interface LaterMoment {
   readonly archiveFolder: string;
   readonly until: Until;
+}
+
+/** Throws `OtherRelease` for a backup from before 0.3 or from a later release. Only reads its start. */
+export async function requireKnownBackup(file: BackupFile, known: readonly Migration[]): Promise<void> {
+  const what = `The backup ${file.path}`;
+  await readArchive(archiveIn(file), async ({ name, content }) => {
+    if (name === databaseName) throw earlierRelease(what);
+    if (name === migrationsName) requireKnownMigrations(what, (await textOf(content)).split("\n"), known);
+    return "stop";
+  });
 }
 
 /** Reads the whole backup and compares every hash with the manifest. Writes nothing. */
@@ -111,6 +123,10 @@ async function unpack(
   let total = 0;
   await readArchive(archiveIn(file), async (entry) => {
     const { name, bytes } = entry;
+    if (name === migrationsName) {
+      await textOf(entry.content);
+      return;
+    }
     if (name === manifestName) {
       manifest = parseManifest(path, await textOf(entry.content));
       return;
@@ -163,10 +179,7 @@ function compareRows(manifest: Manifest, counted: Readonly<Record<string, number
 
 function parseManifest(path: string, text: string): Manifest {
   const format = /"format":\s*(\d+)/.exec(text)?.[1];
-  if (format !== undefined && Number(format) > backupFormat)
-    throw new RestoreRefused(
-      `${path} was created by a newer version of Lyceum. Restore it with that version.`,
-    );
+  if (format !== undefined) requireFormat(`The backup ${path}`, Number(format), backupFormat);
   const parsed = Manifest.safeParse(JSON.parse(text));
   if (!parsed.success) throw new RestoreRefused(`The manifest of ${path} is damaged. Use another backup.`);
   return parsed.data;

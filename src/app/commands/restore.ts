@@ -10,6 +10,7 @@ import { KeyMissing } from "#engines/encryption/keys.ts";
 import { openSqliteReader } from "#engines/store/sqlite/reader.ts";
 import type { RestoredToMoment, Until } from "#engines/store/sqlite/restore/restore-to-moment.ts";
 import { blobEncryptionOf } from "#kernel/encryption/current-key.ts";
+import { migrationsOf } from "#kernel/tables.ts";
 import { usedBlobs } from "../backup/back-up.ts";
 import { type BackupFile, keyOfBackup } from "../backup/backup-file.ts";
 import {
@@ -19,13 +20,14 @@ import {
   openRestoreTarget,
   scratchSchool,
 } from "../backup/other-places.ts";
-import { type LaterMoment, requireEmpty, restoreBackup } from "../backup/restore.ts";
+import { type LaterMoment, requireEmpty, requireKnownBackup, restoreBackup } from "../backup/restore.ts";
 import { takeFilesFrom } from "../backup/take-files.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { keepMasterKeys, keyNeeded, masterKeysAt, readKeyFile } from "../master-key.ts";
 import { placeOf } from "../move/places.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { type DataPaths, dataPathsOf } from "../settings/data-paths.ts";
+import { slices } from "../slices.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
 export interface RestoreOptions {
@@ -86,7 +88,7 @@ export async function restore(
   return exits.ok;
 }
 
-/** Refuses a backup whose key isn't there, before anything is changed. */
+/** Refuses a backup whose key isn't there or that is from another release, before anything is changed. */
 async function openBackup({ file: path, keyFrom }: RestoreOptions, ownKeyFile: string): Promise<BackupFile> {
   const keyFile = keyFrom ?? ownKeyFile;
   const file = { path, keys: masterKeysAt(keyFile).files };
@@ -95,6 +97,7 @@ async function openBackup({ file: path, keyFrom }: RestoreOptions, ownKeyFile: s
       ? keyNeeded(error, { file: path, keyFile, option: "--key-from" })
       : error;
   });
+  await requireKnownBackup(file, migrationsOf(slices));
   return file;
 }
 

@@ -105,16 +105,19 @@ test("backups from before and after a rotation are restored, and every wrong key
     whole.subarray(9_000, 9_001).map((byte) => byte ^ 1),
     whole.subarray(9_001),
   ]);
-  for (const bytes of [changed, whole.subarray(0, -1)]) {
+  // Damage at the start is found before the key is copied.
+  for (const [bytes, left] of [
+    [changed, []],
+    [whole.subarray(0, -1), ["master.key"]],
+  ] as const) {
     await writeFile(at("bad.backup"), bytes);
     await assert.rejects(
       restore(refused, { file: at("bad.backup"), keyFrom: masterKey }, quiet),
       /damaged or incomplete/,
     );
-    assert.deepEqual(await readdir(refused.data), ["master.key"]);
+    assert.deepEqual(existsSync(refused.data) ? await readdir(refused.data) : [], left);
   }
 
-  // Decrypted, it's what older versions wrote.
   await decrypt(school, { file, output: at("plain.backup") }, quiet);
   for (const name of ["before", "after", "plain"]) {
     const copy = configOf(name);

@@ -4,6 +4,7 @@ import { readdir } from "node:fs/promises";
 import { MoveRefused } from "#engines/store/move/departure.ts";
 import { readMove } from "#engines/store/move/move-table.ts";
 import { progressLine } from "../commands/progress.ts";
+import { requireKnownRelease } from "../lifecycle/other-releases.ts";
 import { exits } from "../lifecycle/run-node.ts";
 import { keepMasterKeys, readKeyFile } from "../master-key.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
@@ -17,6 +18,7 @@ type Flags = Readonly<Record<string, string>>;
 
 export async function move(from: Config, flags: Flags, say: (text: string) => void): Promise<number> {
   const to = await targetOf(from, flags);
+  await requireKnownRelease(to);
   const line = progressLine(say);
   const report: MoveReporter = {
     progress: line.show,

@@ -15,7 +15,7 @@ import type { LogFiles } from "./files.ts";
 import { decodeFrame, encodeFrames, frameBytes, writeEntriesMax } from "./frame.ts";
 
 const version = 1;
-const frameKey = { version: 2, salt: 0 };
+const frameKey = { salt: 0 };
 const count = z.number().int().nonnegative();
 
 /** At `ms` (UTC), everything up to `index` was committed and visible. */

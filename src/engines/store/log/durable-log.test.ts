@@ -10,7 +10,7 @@ import { DataFolderRefused } from "../folder-refused.ts";
 import { DurableLog, type DurableLogOptions } from "./durable-log.ts";
 import { FaultFiles } from "./fault-files.ts";
 import { diskFiles } from "./files.ts";
-import { encodeFrames, segmentHeaderBytes } from "./frame.ts";
+import { segmentHeaderBytes } from "./frame.ts";
 import { hardStateName } from "./hard-state.ts";
 import { scanLog } from "./scan.ts";
 import { SimulatedDisk } from "./simulated-disk.ts";
@@ -179,38 +179,6 @@ test("a snapshot that was installed while the log was not yet begun anew behind 
   assert.equal(later.last.index, 17);
   await later.close();
 });
-
-test("a folder of a store without Raft opens as it was and goes on in a file of the new form", async (t) => {
-  const folder = folderFor(t);
-  fs.writeFileSync(
-    join(folder, "0000000000000001.log"),
-    versionOne([entry(1, 1, "one"), entry(2, 1, "two")]),
-  );
-  const log = await DurableLog.open(optionsFor(folder, { startAfter: { index: 1, term: 1 } }));
-  assert.deepEqual(log.hardState, { term: 1, votedFor: null });
-  await log.save(only([entry(3, 1, "three")]));
-  await log.close();
-  const again = await DurableLog.open(optionsFor(folder, { startAfter: { index: 3, term: 1 } }));
-  assert.deepEqual(names(again.entriesAfter(0)), ["one", "two", "three"]);
-  assert.equal(again.start.term, 0);
-  await again.close();
-});
-
-function versionOne(entries: Entry[]): Buffer {
-  const header = Buffer.alloc(segmentHeaderBytes);
-  header.writeUInt32LE(0x474c594c, 0);
-  header.writeUInt32LE(1, 4);
-  header.write(storeId, 8, "hex");
-  header.writeUInt32LE(1, 24);
-  header.writeUInt32LE(1, 32);
-  header.writeUInt32LE(99, 40);
-  header.writeUInt32LE(crc32(header.subarray(0, 60)), 60);
-  return Buffer.concat([
-    header,
-    ...entries.map((each) => encodeFrames([each], { version: 1, salt: 99 })),
-    Buffer.alloc(2_000),
-  ]);
-}
 
 test("a full disk stops a save where it needs a new file, also one that replaces entries; room lets it go on", async (t) => {
   const files = new FaultFiles();

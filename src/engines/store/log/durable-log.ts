@@ -13,7 +13,7 @@ import type { Entry, EntryId } from "#raft/entry.ts";
 import type { HardState } from "#raft/port.ts";
 import type { RaftDisk } from "./disk-port.ts";
 import { diskFiles, type LogFile, type LogFiles } from "./files.ts";
-import { encodeFrames, encodeSegmentHeader, segmentHeaderBytes, segmentVersion } from "./frame.ts";
+import { encodeFrames, encodeSegmentHeader, segmentHeaderBytes } from "./frame.ts";
 import type { HardStateFile } from "./hard-state.ts";
 import { type OpenedFolder, openFolder, spareName } from "./open-folder.ts";
 import { RecentEntries } from "./recent-entries.ts";
@@ -325,7 +325,7 @@ export class DurableLog implements RaftDisk {
   async #append(entries: readonly Entry[]): Promise<void> {
     const segment = present(this.#segments.at(-1), "an open log has a segment");
     const frames = encodeFrames(entries, segment);
-    if (segment.version !== segmentVersion || segment.end + frames.length > this.#active.size) {
+    if (segment.end + frames.length > this.#active.size) {
       await this.#startSegment(this.last, entries, false);
     } else {
       this.#unsettledBytes = frames.length;
@@ -358,7 +358,7 @@ export class DurableLog implements RaftDisk {
 
   /** Starts a new segment with `entries`, directly after `previous`. With `isRestart`, nothing older counts. */
   async #startSegment(previous: EntryId, entries: readonly Entry[], isRestart: boolean): Promise<void> {
-    const key = { version: segmentVersion, salt: Buffer.from(this.#random.bytes(4)).readUInt32LE(0) };
+    const key = { salt: Buffer.from(this.#random.bytes(4)).readUInt32LE(0) };
     const frames = encodeFrames(entries, key);
     const file = await this.#takeSpare(segmentHeaderBytes + frames.length);
     const sequence = 1 + (this.#segments.at(-1)?.sequence ?? 0);

@@ -3,11 +3,10 @@
  * crc32 of everything after it, u64 index, u64 term, u8 kind, u8 zero, u16 number of earlier frames in the same write,
  * u32 schema version, payload. A segment starts with a header of 64 bytes: "LYLG", u32 version, store id (16), u64
  * first index, u64 term of the entry before, u32 salt, u64 sequence (numbers segments in the order of their creation),
- * u32 flags (1: the log was started again here), zeros, u32 crc32. Version 1, from a store without Raft, has zeros for
- * the place in the write, the sequence and the flags.
+ * u32 flags (1: the log was started again here), zeros, u32 crc32.
  *
  * Every frame's crc starts from its segment's random salt, so that bytes that someone stored, or that another segment
- * left, never look like a frame of this one. Except in version 1, it also starts from the frame's length, because the
+ * left, never look like a frame of this one. It also starts from the frame's length, because the
  * padding would hide a different one.
  *
  * The place in the write distinguishes a torn write from damage. Sectors of one write reach the disk in any order, so a
@@ -28,12 +27,11 @@ const kindBase = 1; // so that a zeroed byte is not a valid kind
 
 /** What the checksums of a file's frames start with. */
 export interface FrameKey {
-  readonly version: number;
   readonly salt: number;
 }
 
-function checksum(frame: Buffer, payloadBytes: number, { version, salt }: FrameKey): number {
-  return crc32(frame, version === 1 ? salt : (salt ^ payloadBytes) >>> 0);
+function checksum(frame: Buffer, payloadBytes: number, { salt }: FrameKey): number {
+  return crc32(frame, (salt ^ payloadBytes) >>> 0);
 }
 
 /** The size of a frame with this payload. */
@@ -113,7 +111,7 @@ const restartFlag = 1;
 export function encodeSegmentHeader(header: SegmentHeader): Buffer {
   const bytes = Buffer.alloc(segmentHeaderBytes);
   bytes.writeUInt32LE(magic, 0);
-  bytes.writeUInt32LE(header.version, 4);
+  bytes.writeUInt32LE(segmentVersion, 4);
   bytes.write(header.storeId, 8, "hex");
   writeCount(bytes, header.firstIndex, 24);
   writeCount(bytes, header.previousTerm, 32);
@@ -124,16 +122,15 @@ export function encodeSegmentHeader(header: SegmentHeader): Buffer {
   return bytes;
 }
 
-/** The header. Only the version if a newer Lyceum wrote it. Null if it is damaged. */
+/** The header. Only the version if another Lyceum wrote it. Null if it is damaged. */
 export function decodeSegmentHeader(bytes: Buffer): { version: number; header: SegmentHeader | null } | null {
   if (bytes.length < segmentHeaderBytes || bytes.readUInt32LE(0) !== magic) return null;
   if (bytes.readUInt32LE(60) !== crc32(bytes.subarray(0, 60))) return null;
   const version = bytes.readUInt32LE(4);
-  if (version > segmentVersion) return { version, header: null };
+  if (version !== segmentVersion) return { version, header: null };
   return {
     version,
     header: {
-      version,
       storeId: bytes.toString("hex", 8, 24),
       firstIndex: readCount(bytes, 24),
       previousTerm: readCount(bytes, 32),

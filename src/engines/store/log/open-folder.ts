@@ -39,7 +39,7 @@ export interface ExamineOptions {
 
 export interface ExaminedFolder extends ScannedLog {
   readonly terms: TermMap;
-  /** Null if the log was made by a version without it. */
+  /** Null if the log is new. */
   readonly hard: HardRecord | null;
   /** Where the log has to start again before it is used. Null if it is fine. */
   readonly beginAfter: EntryId | null;
@@ -57,8 +57,7 @@ export function examineFolder(options: ExamineOptions): ExaminedFolder {
   }
   const terms = termsOf(segments, startAfter);
   const beginAfter = segments.length === 0 ? originOf(startAfter) : restartOf(options, terms);
-  // Version 1 had no hard state. Every later segment needs one.
-  if (hard === null && segments.some(({ version }) => version > 1)) {
+  if (hard === null && segments.length > 0) {
     throw refused(
       `The file hard-state is missing in ${folder}. Without it, this node no longer knows how it voted, and could elect a second leader`,
     );
@@ -112,7 +111,7 @@ function termsOf(segments: ScannedLog["segments"], startAfter: EntryId): TermMap
   return terms;
 }
 
-/** There is no term before the first entry, whatever version 1 wrote there. */
+/** There is no term before the first entry. */
 function originOf(start: EntryId): EntryId {
   return start.index === 0 ? { index: 0, term: 0 } : start;
 }

@@ -51,7 +51,7 @@ export interface ScannedLog {
   readonly superseded: readonly string[];
 }
 
-const segmentName = /^\d{16}(-\d{8,})?\.log$/;
+const segmentName = /^\d{16}-\d{8,}\.log$/;
 
 /** The file name of the segment whose first entry has this index. */
 export function segmentNameOf(firstIndex: number, sequence: number): string {

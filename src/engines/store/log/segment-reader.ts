@@ -12,7 +12,6 @@ export class Segment {
   readonly sequence: number;
   readonly firstIndex: number;
   readonly previousTerm: number;
-  readonly version: number;
   readonly salt: number;
   readonly bytes: number;
   #lastIndex: number;
@@ -20,14 +19,13 @@ export class Segment {
   readonly #marks: Mark[];
 
   constructor(
-    made: Pick<Segment, "name" | "sequence" | "firstIndex" | "previousTerm" | "version" | "salt" | "bytes">,
+    made: Pick<Segment, "name" | "sequence" | "firstIndex" | "previousTerm" | "salt" | "bytes">,
     found: { lastIndex: number; end: number; marks: readonly Mark[] } | null = null,
   ) {
     this.name = made.name;
     this.sequence = made.sequence;
     this.firstIndex = made.firstIndex;
     this.previousTerm = made.previousTerm;
-    this.version = made.version;
     this.salt = made.salt;
     this.bytes = made.bytes;
     this.#lastIndex = found?.lastIndex ?? made.firstIndex - 1;

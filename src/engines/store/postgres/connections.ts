@@ -7,7 +7,7 @@ import pg from "pg";
 import { valueTypes } from "./dialect.ts";
 import { failureToBegin, isConflict, isConnectionLoss } from "./failures.ts";
 
-/** The name of our connections in `pg_stat_activity`. Version 0.2 used "lyceum", which is how we find its nodes. */
+/** The name of our connections in `pg_stat_activity`. */
 export const applicationName = "Lyceum";
 
 /** A connection is then replaced, so that its prepared statements are those that are in use now. */

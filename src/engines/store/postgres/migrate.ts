@@ -4,8 +4,10 @@ import type pg from "pg";
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
+import { requireKnownMigrations } from "../other-release.ts";
 import { type Database, type Migration, tablesOf } from "../port.ts";
 import { changeLogTable, insertChanges } from "./change-log.ts";
+import { openPool, withClient } from "./connections.ts";
 import { clientDatabase, runOn } from "./dialect.ts";
 import { eventTables } from "./event-sequencer.ts";
 import { lockSpace, migrationLock } from "./locks.ts";
@@ -19,8 +21,7 @@ const bootstrap = `
   ${changeLogTable};
   ${eventTables}`;
 
-/** Version 0.2 announced changes with triggers that call this function. */
-const oldTriggerFunction = "store_changed()";
+const waitMsMax = 5_000;
 
 export interface MigrateOptions {
   readonly client: pg.PoolClient;
@@ -32,13 +33,8 @@ export interface MigrateOptions {
 export async function migrate({ client, migrations, clock }: MigrateOptions): Promise<void> {
   await checkSettings(client);
   const applied = await aloneWithSchema(client, async () => {
-    await removeOldTriggers(client);
     await client.query(bootstrap);
-    const { rows } = await client.query<{ name: string }>(
-      "select name from store_migrations order by number",
-    );
-    const names = rows.map((row) => row.name);
-    refuseUnknown(names, migrations);
+    const names = await knownMigrationsIn(client, migrations);
     await recordOrigin(client, clock.now());
     return new Set(names);
   });
@@ -50,9 +46,10 @@ export async function migrate({ client, migrations, clock }: MigrateOptions): Pr
 
 /** The names of the migrations that have run. The database must not be empty. */
 export async function appliedMigrations(database: Database): Promise<string[]> {
-  const rows = await tablesOf<{ store_migrations: { name: string } }>(database)
+  const rows = await tablesOf<{ store_migrations: { number: number; name: string } }>(database)
     .selectFrom("store_migrations")
     .select("name")
+    .orderBy("number")
     .execute();
   return rows.map(({ name }) => name);
 }
@@ -92,33 +89,20 @@ async function runOne(client: pg.PoolClient, migration: Migration, now: number):
     await client.query(`alter table ${client.escapeIdentifier(table)} set (fillfactor = 50)`);
 }
 
-/** Nodes of version 0.2 need the triggers, and announce nothing on the bus. So they have to be gone first. */
-async function removeOldTriggers(client: pg.PoolClient): Promise<void> {
-  const found = await client.query("select where to_regprocedure($1) is not null", [oldTriggerFunction]);
-  if (found.rowCount === 0) return;
-  // Such a node asks for the position twice a second. A pooler's connections keep its name after it has stopped.
-  const { rows } = await client.query<{ address: string }>(
-    `select distinct coalesce(host(client_addr), 'this machine') as address from pg_stat_activity
-     where datname = current_database() and application_name = 'lyceum'
-       and coalesce(state_change, now()) > now() - interval '5 seconds'`,
-  );
-  if (rows.length > 0)
-    throw new DataFolderRefused(
-      `Lyceum 0.2 is still using this database, from ${rows.map(({ address }) => address).join(", ")}. ` +
-        "Stop all of its nodes, wait 5 seconds, and start this one again. Nothing was changed.",
-    );
-  await client.query(`drop function ${oldTriggerFunction} cascade`);
+/** Throws `OtherRelease` like `migrate`, but only reads. The database must not be empty. */
+export async function requireKnownDatabase(url: string, migrations: readonly Migration[]): Promise<void> {
+  const pool = openPool({ url, max: 1, connectMsMax: waitMsMax, answerMsMax: waitMsMax, onIdleError() {} });
+  await withClient(pool, (client) => knownMigrationsIn(client, migrations)).finally(() => pool.end());
 }
 
-function refuseUnknown(applied: readonly string[], migrations: readonly Migration[]): void {
-  const known = new Set(migrations.map((migration) => migration.name));
-  assert(known.size === migrations.length, "two migrations have the same name");
-  const unknown = applied.filter((name) => !known.has(name));
-  if (unknown.length === 0) return;
-  throw new DataFolderRefused(
-    `The database was created by a newer version of Lyceum with changes that this version doesn't know (${unknown.join(", ")}). ` +
-      "Start that version or a later one. Nothing was changed.",
+async function knownMigrationsIn(client: pg.PoolClient, migrations: readonly Migration[]): Promise<string[]> {
+  assert(
+    new Set(migrations.map(({ name }) => name)).size === migrations.length,
+    "two migrations have the same name",
   );
+  const applied = await appliedMigrations(clientDatabase(runOn(client)).kysely);
+  requireKnownMigrations("The PostgreSQL database", applied, migrations);
+  return applied;
 }
 
 /** Refuses a server with settings that would break a promise: no durability, or text that is not UTF-8. */

@@ -161,22 +161,6 @@ test("a node hears of what another has committed", async (t) => {
   assert.ok((await heard.promise) >= position);
 });
 
-test("a node refuses to start next to nodes of 0.2, and removes their triggers once they are gone", async (t) => {
-  const { store, database } = await openOne(t);
-  await database.query(`create function store_changed() returns trigger language plpgsql as 'begin return null; end';
-    create trigger store_changed after insert on marks for each row execute function store_changed()`);
-  const triggers = async () =>
-    (await database.query("select from pg_trigger where tgname = 'store_changed'")).rowCount;
-  const old = new pg.Client({ connectionString: database.url, application_name: "lyceum" });
-  await old.connect();
-  await assert.rejects(store.migrate(migrations), /Lyceum 0.2 is still using this database, from 127.0.0.1/);
-  assert.equal(await triggers(), 1);
-  await old.query("set application_name = gone");
-  await old.end();
-  await store.migrate(migrations);
-  assert.equal(await triggers(), 0);
-});
-
 test("two nodes that start at once make the schema once", async (t) => {
   const database = await createTestDatabase();
   const nodes = [await openStore(t, database), await openStore(t, database)];

@@ -1,22 +1,22 @@
 /**
  * The store's folder:
- *   CURRENT     "lyceum-store 2" and the name of the current generation
+ *   CURRENT     "lyceum-store 3" and the name of the current generation
  *   lock.db     locked while a process has the store open; the system unlocks it when the process dies
  *   gen-N/      one generation of the database; an installed snapshot becomes the next one, so that an old
  *               write-ahead log can never meet another database
  *   log/        the log, and next to it the term and vote
  *   snapshots/  the newest snapshot that was taken for another member
  *   incoming/   a snapshot that is being received
- * Format 1, from a store without Raft, had no term, vote or membership. It is updated to 2 when it is opened.
  */
 import fs from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { DataFolderRefused } from "../folder-refused.ts";
 import { diskFiles, type LogFiles } from "../log/files.ts";
+import { requireFormat } from "../other-release.ts";
 
 /** The format and store tables that this version writes. */
-export const formatVersion = 2;
+export const formatVersion = 3;
 
 export interface FolderPaths {
   readonly folder: string;
@@ -34,30 +34,14 @@ export function pathsOf(folder: string, generation: string): FolderPaths {
   };
 }
 
-/** The current generation, or null if the folder has no store yet. Refuses folders of a newer version. */
+/** The current generation, or null if the folder has no store yet. Refuses folders of another format. */
 export function currentGeneration(folder: string): string | null {
-  return readCurrent(folder)?.generation ?? null;
-}
-
-/** The current generation of a locked folder, which is marked with this version's format. */
-export function takeCurrentGeneration(folder: string): string | null {
-  const current = readCurrent(folder);
-  if (current !== null && current.format < formatVersion) setCurrentGeneration(folder, current.generation);
-  return current?.generation ?? null;
-}
-
-function readCurrent(folder: string): { readonly format: number; readonly generation: string } | null {
   const file = join(folder, "CURRENT");
   if (!fs.existsSync(file)) return null;
   const text = fs.readFileSync(file, "utf8");
-  const [, format, generation] = /^lyceum-store (\d+)\n(gen-\d+)\n$/.exec(text) ?? [];
-  const newer = /^lyceum-store (\d+)\n/.exec(text)?.[1];
-  if (newer !== undefined && Number(newer) > formatVersion) {
-    throw new DataFolderRefused(
-      `The data folder ${folder} was written by a newer version of Lyceum (format ${newer}, this one supports ${formatVersion}). Start that version, or restore a backup made by this one.`,
-    );
-  }
-  if (format === undefined || generation === undefined) {
+  const [, format, generation] = /^lyceum-store (\d+)\n(?:(gen-\d+)\n$)?/.exec(text) ?? [];
+  if (format !== undefined) requireFormat(`The data in ${folder}`, Number(format), formatVersion);
+  if (generation === undefined) {
     throw new DataFolderRefused(
       `${file} is damaged. It should contain "lyceum-store ${formatVersion}" and, on a second line, the name of the newest gen-… folder next to it.`,
     );
@@ -67,7 +51,7 @@ function readCurrent(folder: string): { readonly format: number; readonly genera
       `${file} names ${generation}, which has no database: part of the data folder is missing. Put it back, or restore a backup.`,
     );
   }
-  return { format: Number(format), generation };
+  return generation;
 }
 
 /** Makes `generation` the current one. After this returns, a crash leaves either the old or the new one. */

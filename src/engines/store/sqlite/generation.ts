@@ -10,7 +10,7 @@ import { Checkpointer, type CheckpointWorker } from "./checkpoints/checkpointer.
 import { Connection } from "./connection.ts";
 import type { FolderPaths } from "./folder.ts";
 import type { SqliteLimits } from "./limits.ts";
-import { addConfigurationColumns, requireKnownFormat } from "./meta.ts";
+import { requireKnownFormat } from "./meta.ts";
 import type { Report } from "./report.ts";
 import type { TurnWatch } from "./turn-watch.ts";
 
@@ -53,7 +53,6 @@ export class Generation {
       this.applyConnection = new Connection(paths.database, "apply", limits.statementsMax);
       opened.push(this.applyConnection);
       requireKnownFormat(this.applyConnection.database, paths.database);
-      addConfigurationColumns(this.applyConnection.database);
       this.connection = new Connection(paths.database, "write", limits.statementsMax);
       opened.push(this.connection);
       this.batches = new Batches({ connection: this.connection, limits, clock, turns });

@@ -15,7 +15,7 @@ import { diskFiles } from "../log/files.ts";
 
 export interface History {
   readonly storeId: string;
-  /** Null for a school that was never restored, and for archives of older versions. */
+  /** Null for a school that was never restored. */
   readonly origin: NonNullable<ArchiveHead["origin"]> | null;
   readonly chunks: readonly ArchivedChunk[];
   /** By position. */

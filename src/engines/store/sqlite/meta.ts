@@ -8,6 +8,7 @@ import type { Configuration } from "#raft/configuration.ts";
 import { decodeConfiguration, encodeConfiguration } from "#raft/configuration-codec.ts";
 import type { EntryId } from "#raft/entry.ts";
 import { DataFolderRefused } from "../folder-refused.ts";
+import { requireFormat } from "../other-release.ts";
 import type { PlacedConfiguration } from "../replica/configurations.ts";
 import { formatVersion } from "./folder.ts";
 
@@ -31,7 +32,7 @@ export function createMeta(
     CREATE TABLE _meta (
       id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1), store_id TEXT NOT NULL,
       applied INTEGER NOT NULL, term INTEGER NOT NULL,
-      configuration_index INTEGER NOT NULL DEFAULT 0, configuration TEXT) STRICT;
+      configuration_index INTEGER NOT NULL DEFAULT 0, configuration TEXT, origin TEXT) STRICT;
     CREATE TABLE _migrations (
       number INTEGER NOT NULL PRIMARY KEY, name TEXT NOT NULL UNIQUE, statements_sha256 TEXT NOT NULL) STRICT;
     CREATE TABLE _event_position (id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1), last INTEGER NOT NULL) STRICT;
@@ -41,32 +42,12 @@ export function createMeta(
   if (configuration !== null) writeConfiguration(database, { index: 0, configuration });
 }
 
-/** Updates a database of format 1, from before there were groups: adds columns for the membership. */
-export function addConfigurationColumns(database: DatabaseSync): void {
-  const columns = hasConfigurationColumns(database)
-    ? ""
-    : `ALTER TABLE _meta ADD COLUMN configuration_index INTEGER NOT NULL DEFAULT 0;
-       ALTER TABLE _meta ADD COLUMN configuration TEXT;`;
-  if (columns === "" && formatOf(database) === formatVersion) return;
-  database.exec(`BEGIN IMMEDIATE; ${columns} PRAGMA user_version = ${formatVersion}; COMMIT`);
-}
-
-function hasConfigurationColumns(database: DatabaseSync): boolean {
-  return hasColumn(database, "configuration");
-}
-
-function hasColumn(database: DatabaseSync, column: string): boolean {
-  const columns = database.prepare("SELECT name FROM pragma_table_info('_meta')").all();
-  return columns.some(({ name }) => name === column);
-}
-
 function formatOf(database: DatabaseSync): number {
   return (database.prepare("PRAGMA user_version").get() as { user_version: number }).user_version;
 }
 
 /** The newest membership in the database. Null before there was any. */
 export function readConfiguration(database: DatabaseSync): PlacedConfiguration | null {
-  if (!hasConfigurationColumns(database)) return null;
   const row = database.prepare('SELECT configuration_index AS "index", configuration FROM _meta').get();
   const { index, configuration } = row as { index: number; configuration: string | null };
   if (configuration === null) return null;
@@ -93,15 +74,10 @@ export interface Origin {
   readonly restoredAt: number;
 }
 
-/** Only restored stores have this column, so that nothing changes for the others. */
-const originColumn = "origin";
-
 /** Null for a store that was never restored. */
 export function readOrigin(database: DatabaseSync): Origin | null {
-  const row = hasColumn(database, originColumn)
-    ? (database.prepare("SELECT origin FROM _meta").get() as { readonly origin: string | null })
-    : null;
-  return row === null || row.origin === null ? null : (JSON.parse(row.origin) as Origin);
+  const row = database.prepare("SELECT origin FROM _meta").get() as { readonly origin: string | null };
+  return row.origin === null ? null : (JSON.parse(row.origin) as Origin);
 }
 
 /** Starts a new history with this database. It continues to count after `start`. */
@@ -118,22 +94,16 @@ export function beginHistory(
 }
 
 export function writeOrigin(database: DatabaseSync, origin: Origin): void {
-  if (!hasColumn(database, originColumn)) database.exec(`ALTER TABLE _meta ADD COLUMN ${originColumn} TEXT`);
   database.prepare("UPDATE _meta SET origin = ?").run(JSON.stringify(origin));
 }
 
-/** Refuses a file that is not our database or that a newer version wrote. */
+/** Refuses a file that is not our database or has another format. */
 export function requireKnownFormat(database: DatabaseSync, file: string): void {
   const { application_id } = database.prepare("PRAGMA application_id").get() as { application_id: number };
-  const format = formatOf(database);
   if (application_id !== applicationId) {
     throw new DataFolderRefused(`${file} isn't a Lyceum database.`);
   }
-  if (format > formatVersion) {
-    throw new DataFolderRefused(
-      `${file} was written by a newer version of Lyceum (format ${format}, this one supports ${formatVersion}). Start that version.`,
-    );
-  }
+  requireFormat(file, formatOf(database), formatVersion);
 }
 
 export function readMeta(database: DatabaseSync): Meta {

@@ -47,14 +47,11 @@ test("a folder that another process holds is refused, and free again once that o
 test("a folder of a newer Lyceum is refused and left alone", async (t) => {
   const folder = temporaryFolder(t);
   await (await openSqliteStore({ folder, limits })).close();
-  fs.writeFileSync(join(folder, "CURRENT"), "lyceum-store 3\nsomething new\n");
-  await assert.rejects(
-    openSqliteStore({ folder, limits }),
-    /newer version of Lyceum \(format 3, this one supports 2\)/,
-  );
+  fs.writeFileSync(join(folder, "CURRENT"), "lyceum-store 4\nsomething new\n");
+  await assert.rejects(openSqliteStore({ folder, limits }), /newer version of Lyceum \(format 4\)/);
   fs.writeFileSync(join(folder, "CURRENT"), "rubbish");
   await assert.rejects(openSqliteStore({ folder, limits }), /CURRENT is damaged/);
-  fs.writeFileSync(join(folder, "CURRENT"), "lyceum-store 2\ngen-7\n");
+  fs.writeFileSync(join(folder, "CURRENT"), "lyceum-store 3\ngen-7\n");
   await assert.rejects(openSqliteStore({ folder, limits }), /gen-7, which has no database/);
 });
 

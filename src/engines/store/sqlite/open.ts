@@ -24,11 +24,11 @@ import type { CheckpointWorker } from "./checkpoints/checkpointer.ts";
 import { compactIfRequested } from "./checkpoints/compaction.ts";
 import {
   clearUnfinishedStart,
+  currentGeneration,
   type FolderPaths,
   lockFolder,
   pathsOf,
   setCurrentGeneration,
-  takeCurrentGeneration,
 } from "./folder.ts";
 import { Generation } from "./generation.ts";
 import { type SqliteLimits, sqliteLimits } from "./limits.ts";
@@ -91,6 +91,8 @@ export async function openSqliteStore(options: SqliteStoreOptions): Promise<Stor
   const clock = options.clock ?? systemClock;
   const random = options.random ?? systemRandom;
   const turns = new TurnWatch(options.afterTurn);
+  // Refuses another format before the lock changes the folder.
+  currentGeneration(options.folder);
   const lock = lockFolder(options.folder);
   const opened: { close(): unknown }[] = [];
   try {
@@ -154,7 +156,7 @@ export async function openSqliteStore(options: SqliteStoreOptions): Promise<Stor
 }
 
 function openFolder({ folder, member }: SqliteStoreOptions): FolderPaths {
-  const generation = takeCurrentGeneration(folder);
+  const generation = currentGeneration(folder);
   if (generation !== null) return pathsOf(folder, generation);
   clearUnfinishedStart(folder);
   const paths = pathsOf(folder, "gen-1");

@@ -13,14 +13,7 @@ import { Applier, Diverged } from "./apply.ts";
 import { Connection } from "./connection.ts";
 import type { FolderPaths } from "./folder.ts";
 import type { SqliteLimits } from "./limits.ts";
-import {
-  addConfigurationColumns,
-  type Meta,
-  readConfiguration,
-  readMeta,
-  requireKnownFormat,
-  writeConfiguration,
-} from "./meta.ts";
+import { type Meta, readConfiguration, readMeta, requireKnownFormat, writeConfiguration } from "./meta.ts";
 import type { MemberOptions } from "./open.ts";
 import type { Report } from "./report.ts";
 
@@ -47,7 +40,6 @@ export async function recover<Disk extends RaftDisk>(
   try {
     const { database } = connection;
     requireKnownFormat(database, paths.database);
-    addConfigurationColumns(database);
     const meta = readMeta(database);
     requireCluster(paths, member, meta);
     const disk = await options.openDisk(meta);

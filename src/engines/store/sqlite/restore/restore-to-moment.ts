@@ -12,7 +12,7 @@ import { Applier, Diverged } from "../apply.ts";
 import { Connection } from "../connection.ts";
 import { type History, historiesIn, lineFrom, originOf, unreachableUntil } from "../histories.ts";
 import type { SqliteLimits } from "../limits.ts";
-import { addConfigurationColumns, beginHistory, readMeta } from "../meta.ts";
+import { beginHistory, readMeta } from "../meta.ts";
 import { installAndBring, type Restored, type RestoreOptions, startAfterRestore } from "./restore.ts";
 
 /** Stop at a position, at a time (milliseconds UTC), or at the end of the archive. */
@@ -188,7 +188,6 @@ function* entriesOf(
 function replay(databaseFile: string, entries: Generator<Entry>, limits: SqliteLimits): number {
   const connection = new Connection(databaseFile, "apply", limits.statementsMax);
   try {
-    addConfigurationColumns(connection.database);
     const applier = new Applier(connection);
     let replayed = 0;
     for (const batch of batchesOf(entries, limits.applyBatchMax)) {

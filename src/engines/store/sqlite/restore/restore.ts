@@ -16,7 +16,7 @@ import {
   setCurrentGeneration,
 } from "../folder.ts";
 import { type SqliteLimits, sqliteLimits } from "../limits.ts";
-import { addConfigurationColumns, beginHistory, readMeta, writeOrigin } from "../meta.ts";
+import { beginHistory, readMeta, writeOrigin } from "../meta.ts";
 import { examineSnapshot } from "../snapshots/snapshot-tasks.ts";
 
 /**
@@ -85,7 +85,6 @@ async function becomeStore(paths: FolderPaths, limits: SqliteLimits): Promise<Re
     const storeId = randomUUID().replaceAll("-", "");
     const start = startAfterRestore(snapshot);
     database.exec("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL");
-    addConfigurationColumns(database);
     beginHistory(database, { storeId, start });
     writeOrigin(database, {
       storeId: snapshot.storeId,

@@ -58,11 +58,11 @@ export function runMigration(database: DatabaseSync, migration: CompiledMigratio
     .run(number, migration.name, hashOf(migration));
 }
 
-/** Which of `migrations` still have to run, in order. Throws if the database has others, or different text. */
+/** Which of `migrations` still have to run, in order, which have run, and which had another text then. */
 export function pendingMigrations(
   database: DatabaseSync,
   migrations: readonly CompiledMigration[],
-): { pending: CompiledMigration[]; unknown: string[]; changed: string[] } {
+): { pending: CompiledMigration[]; applied: string[]; changed: string[] } {
   const applied = new Map(
     (
       database.prepare("SELECT name, statements_sha256 AS hash FROM _migrations ORDER BY number").all() as {
@@ -71,11 +71,13 @@ export function pendingMigrations(
       }[]
     ).map(({ name, hash }) => [name, hash]),
   );
-  const named = new Map(migrations.map((migration) => [migration.name, migration]));
-  assert(named.size === migrations.length, "no two migrations have the same name");
+  assert(
+    new Set(migrations.map(({ name }) => name)).size === migrations.length,
+    "no two migrations have the same name",
+  );
   return {
     pending: migrations.filter(({ name }) => !applied.has(name)),
-    unknown: [...applied.keys()].filter((name) => !named.has(name)),
+    applied: [...applied.keys()],
     changed: migrations
       .filter((migration) => applied.has(migration.name) && applied.get(migration.name) !== hashOf(migration))
       .map(({ name }) => name),

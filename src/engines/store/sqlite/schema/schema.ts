@@ -4,6 +4,7 @@
  */
 import type { DatabaseSync } from "node:sqlite";
 import { DataFolderRefused } from "../../folder-refused.ts";
+import { requireKnownMigrations } from "../../other-release.ts";
 import { type CompiledMigration, hashOf, pendingMigrations } from "./migration.ts";
 
 interface Waiter {
@@ -41,12 +42,8 @@ export class Schema {
 
   /** Stores `known`. Refuses it if the database has other migrations, or different text. */
   tell(known: readonly CompiledMigration[], database: DatabaseSync, folder: string): void {
-    const { pending, unknown, changed } = pendingMigrations(database, known);
-    if (unknown.length > 0) {
-      throw new DataFolderRefused(
-        `The data folder ${folder} was used by a newer version of Lyceum (${unknown.join(", ")}). Start that version.`,
-      );
-    }
+    const { pending, applied, changed } = pendingMigrations(database, known);
+    requireKnownMigrations(`The data in ${folder}`, applied, known);
     if (changed.length > 0) {
       throw new DataFolderRefused(
         `Migrations were changed after they had run in ${folder} (${changed.join(", ")}): leave them as they were and add new ones.`,
