@@ -5,6 +5,7 @@
 
 import react from "@vitejs/plugin-react";
 import { build, type InlineConfig, type Plugin } from "vite";
+import { inputRulesBuild } from "./input-rules-build.ts";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
 import { translationsBuild } from "./translations-build.ts";
 
@@ -30,7 +31,7 @@ export function playBuild(): Plugin {
         logLevel,
         configFile: false,
         publicDir: false,
-        plugins: [react(), reloadIfIncomplete(), translationsBuild()],
+        plugins: [inputRulesBuild(), react(), reloadIfIncomplete(), translationsBuild()],
         resolve: { alias: preact },
         build: {
           outDir,

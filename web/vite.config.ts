@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
 import { chunks } from "./chunks.ts";
+import { inputRulesBuild } from "./input-rules-build.ts";
 import { playBuild } from "./play-build.ts";
 import { reloadIfIncomplete } from "./reload-if-incomplete.ts";
 import { serviceWorkerBuild } from "./service-worker-build.ts";
@@ -15,6 +16,7 @@ const root = fileURLToPath(new URL(".", import.meta.url));
 export default defineConfig({
   root,
   plugins: [
+    inputRulesBuild(),
     react(),
     chunks(),
     spokenLocales(),

@@ -47,3 +47,20 @@ type RoomTypes<Each> = Each extends { readonly types?: infer Types } ? NonNullab
 
 /** Every room by name, with the types of its `messages`, `view`, `me` and `event`. */
 export type Rooms = { readonly [Each in RoomsIn<(typeof slices)[number]> as Each["name"]]: RoomTypes<Each> };
+
+/** What the build tells a form about one field of an input. See `input-rules.ts`. */
+export interface FieldRule {
+  readonly path: string;
+  readonly kind: "text" | "number" | "boolean" | "list" | "json";
+  readonly isOptional?: boolean;
+  readonly isNullable?: boolean;
+  readonly choices?: readonly string[];
+  readonly limits?: {
+    /** True if the schema takes no empty value. */
+    readonly isRequired?: boolean;
+    readonly maxLength?: number;
+    readonly min?: number;
+    readonly max?: number;
+    readonly step?: 0.01 | 1;
+  };
+}

@@ -77,16 +77,19 @@ export async function installedWeb(warn: (line: string) => void): Promise<string
 export async function builtWeb(progress: (line: string) => void): Promise<string> {
   if (await isCurrent()) return dist;
   progress("Building the web app (once after each change)…");
-  const wanted = await hashOfInputs();
+  const { stamp, calls } = await readInputs();
   const aside = join(root, ".cache", `web-${process.pid}`);
+  const callsFile = `${aside}.json`;
   try {
     await mkdir(join(root, ".cache"), { recursive: true });
-    await runVite(aside);
+    await writeFile(callsFile, calls);
+    await runVite(aside, callsFile);
     await compressAll(aside);
-    await writeFile(join(aside, stampName), wanted);
+    await writeFile(join(aside, stampName), stamp);
     await rm(dist, { recursive: true, force: true });
     await rename(aside, dist);
   } finally {
+    await rm(callsFile, { force: true });
     await rm(aside, { recursive: true, force: true });
   }
   return dist;
@@ -96,22 +99,27 @@ export async function builtWeb(progress: (line: string) => void): Promise<string
 async function isCurrent(): Promise<boolean> {
   if (!existsSync(join(web, "index.html"))) return existsSync(join(dist, "index.html"));
   const builtFrom = await readFile(join(dist, stampName), "utf8").catch(() => null);
-  return builtFrom === (await hashOfInputs());
+  return builtFrom === (await readInputs()).stamp;
 }
 
-async function hashOfInputs(): Promise<string> {
+/** The stamp covers the rules that pages take from schemas, so other changes to the server need no new build. */
+async function readInputs(): Promise<{ readonly stamp: string; readonly calls: string }> {
+  // It loads all slices, which not every user of this file needs.
+  const { filledCalls } = await import("./input-rules.ts");
+  const filled = [];
   const hash = createHash("sha256");
   const files = (await filesUnder(web)).filter(
     (file) => !/^(dist|test|node_modules)\//.test(relative(web, file)),
   );
-  for (const file of [...files, ...alsoInputs.map((name) => join(root, name))].sort())
-    hash
-      .update(relative(root, file))
-      .update("\0")
-      // Thousands of small files, before each start: waiting for each in turn takes several times as long.
-      .update(readFileSync(file))
-      .update("\0");
-  return hash.digest("hex");
+  for (const file of [...files, ...alsoInputs.map((name) => join(root, name))].sort()) {
+    // Thousands of small files, before each start: waiting for each in turn takes several times as long.
+    const content = readFileSync(file);
+    hash.update(relative(root, file)).update("\0").update(content).update("\0");
+    if (file.endsWith(".test.ts") || !content.includes("/form-for.ts")) continue;
+    filled.push(...filledCalls(content.toString()));
+  }
+  const calls = JSON.stringify(filled);
+  return { stamp: hash.update(calls).digest("hex"), calls };
 }
 
 async function filesUnder(folder: string): Promise<string[]> {
@@ -120,11 +128,12 @@ async function filesUnder(folder: string): Promise<string[]> {
 }
 
 /** A separate process, so that the server doesn't keep the bundler's memory. */
-function runVite(outDir: string): Promise<void> {
+function runVite(outDir: string, callsFile: string): Promise<void> {
   const vite = join(root, "node_modules", "vite", "bin", "vite.js");
   const words = [vite, "build", web, "--outDir", outDir, "--emptyOutDir", "--logLevel", "warn"];
   return new Promise((done, fail) => {
-    const child = spawn(process.execPath, words, { cwd: root, stdio: ["ignore", "inherit", "inherit"] });
+    const env = { ...process.env, FILLED_CALLS_FILE: callsFile };
+    const child = spawn(process.execPath, words, { cwd: root, env, stdio: ["ignore", "inherit", "inherit"] });
     child.on("error", fail);
     child.on("exit", (code) =>
       code === 0

@@ -3,6 +3,7 @@ import type {
   CommandName as AnyCommandName,
   ReadName as AnyReadName,
   StreamName as AnyStreamName,
+  FieldRule,
   FileLink,
   InputOf,
   LiveMessage,
@@ -14,7 +15,7 @@ import type {
   Rooms,
 } from "../../../src/app/client-types.ts";
 
-export type { LiveMessage, LiveRequest, RoomMessage, RoomRequest, Rooms };
+export type { FieldRule, LiveMessage, LiveRequest, RoomMessage, RoomRequest, Rooms };
 export type RoomName = keyof Rooms;
 export type ReadName = AnyReadName;
 export type CommandName = AnyCommandName;
@@ -30,6 +31,16 @@ export type ReadOutput<Name extends ReadName> = Operations[Name]["returns"] exte
   : Operations[Name]["returns"] extends "archive"
     ? OutputOf<Name> & { readonly url: string }
     : OutputOf<Name>;
+
+type SentToRoom = {
+  [Room in RoomName]: {
+    [Type in keyof Rooms[Room]["messages"] & string]: [`${Room}.${Type}`, Rooms[Room]["messages"][Type]];
+  }[keyof Rooms[Room]["messages"] & string];
+}[RoomName];
+/** Everything that pages send, by the name of the operation, or of the room and its message. */
+export type Inputs = { [Name in keyof Operations]: InputOf<Name> } & {
+  [Sent in SentToRoom as Sent[0]]: Sent[1];
+};
 
 type ItemOf<Name extends ReadName> = OutputOf<Name> extends { items: (infer Item)[] } ? Item : never;
 

@@ -147,6 +147,22 @@ export const cacheReader: Reader = {
   pages: (name, input) => queryClient.fetchInfiniteQuery(pagesQuery(name, input)),
 };
 
+/** Runs a command, and resolves when the page shows its effect. */
+export async function runCommand<Name extends CommandName>(
+  name: Name,
+  input: CommandInput<Name>,
+  key: string,
+): Promise<CommandOutput<Name>> {
+  try {
+    const output = await command(name, input, key);
+    await refresh();
+    return output;
+  } catch (failure) {
+    askIfSignedOut(failure);
+    throw failure;
+  }
+}
+
 export interface CommandRunner<Name extends CommandName> {
   /** Throws if the call fails, and also sets `error`. */
   readonly run: (input: CommandInput<Name>, key?: string) => Promise<CommandOutput<Name>>;
@@ -167,13 +183,11 @@ export function useCommand<Name extends CommandName>(name: Name): CommandRunner<
     setPending(true);
     setError(null);
     try {
-      const output = await command(name, input, used);
+      const output = await runCommand(name, input, used);
       unknown.current = null;
-      await refresh();
       return output;
     } catch (failure) {
       unknown.current = isRefusal(failure) ? null : { input: summary, key: used };
-      askIfSignedOut(failure);
       setError(failure);
       throw failure;
     } finally {

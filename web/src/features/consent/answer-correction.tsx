@@ -9,13 +9,16 @@ import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const answerForm = formFor("consent.answerCorrection", ["answer"]);
+const statementForm = formFor("consent.setCorrectionStatement", ["statement"]);
 
 export type Correction = ReadOutput<"consent.listCorrections">["items"][number];
 
 const decisions = ["corrected", "declined"] as const;
 
 export function AnswerCorrection({ correction }: { readonly correction: Correction }) {
-  const { run } = useCommand("consent.answerCorrection");
   const [isOpen, setOpen] = useState(false);
   const [decision, setDecision] = useState<(typeof decisions)[number]>("corrected");
   const { correctionId, person, state } = correction;
@@ -24,13 +27,12 @@ export function AnswerCorrection({ correction }: { readonly correction: Correcti
       <Button onPress={() => setOpen(true)}>{text("privacy.answer")}</Button>
       {isOpen && (
         <FormDialog
+          form={answerForm}
           title={text(state === "hearing" ? "privacy.answerHearingTitle" : "privacy.answerTitle", person)}
           submitLabel={text("privacy.answerSend")}
           draft={`answer-correction ${correctionId}`}
-          onSubmit={async ({ answer = "" }, key) => {
-            await run({ correctionId, isCorrected: decision === "corrected", answer }, key);
-            toast(text("privacy.answered"));
-          }}
+          given={{ correctionId, isCorrected: decision === "corrected" }}
+          onDone={() => toast(text("privacy.answered"))}
           onClose={() => setOpen(false)}
         >
           <p className="soft">{text("privacy.answerText")}</p>
@@ -40,7 +42,7 @@ export function AnswerCorrection({ correction }: { readonly correction: Correcti
             value={decision}
             onChange={setDecision}
           />
-          <TextField name="answer" label={text("privacy.answerLabel")} rows={4} maxLength={2000} isRequired />
+          <TextField {...answerForm.field("answer")} label={text("privacy.answerLabel")} rows={4} />
         </FormDialog>
       )}
     </>
@@ -49,7 +51,6 @@ export function AnswerCorrection({ correction }: { readonly correction: Correcti
 
 export function ContestCorrection({ correction }: { readonly correction: Correction }) {
   const hearing = useCommand("consent.requestHearing");
-  const comment = useCommand("consent.setCorrectionStatement");
   const [open, setOpen] = useState<"hearing" | "statement" | null>(null);
   const { correctionId, state } = correction;
   const statementTitle = text(
@@ -73,21 +74,18 @@ export function ContestCorrection({ correction }: { readonly correction: Correct
       </ConfirmDialog>
       {open === "statement" && (
         <FormDialog
+          form={statementForm}
           title={statementTitle}
           draft={`correction-statement ${correctionId}`}
-          onSubmit={async ({ statement = "" }, key) => {
-            await comment.run({ correctionId, statement }, key);
-          }}
+          given={{ correctionId }}
           onClose={() => setOpen(null)}
         >
           <TextField
-            name="statement"
+            {...statementForm.field("statement")}
             label={text("privacy.statement")}
             hint={text("privacy.statementHint")}
             defaultValue={correction.statement ?? ""}
             rows={5}
-            maxLength={2000}
-            isRequired
             autoFocus
           />
         </FormDialog>

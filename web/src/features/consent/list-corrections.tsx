@@ -2,7 +2,7 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { Paged } from "../../app/frame/loaded.tsx";
-import { useCommand, usePages } from "../../client/data.ts";
+import { usePages } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -11,11 +11,13 @@ import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { AnswerCorrection, ContestCorrection, type Correction } from "./answer-correction.tsx";
 import type { Privacy } from "./set-choice.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const form = formFor("consent.requestCorrection", ["record", "reason"]);
 
 export function CorrectionsSection({ privacy }: { readonly privacy: Privacy }) {
   const { personId } = privacy.person;
   const requests = usePages("consent.listCorrections", { personId, limit: 10 });
-  const { run } = useCommand("consent.requestCorrection");
   const [isOpen, setOpen] = useState(false);
   return (
     <section className="section" aria-labelledby="corrections">
@@ -33,30 +35,21 @@ export function CorrectionsSection({ privacy }: { readonly privacy: Privacy }) {
       </Paged>
       {isOpen && (
         <FormDialog
+          form={form}
           title={text("privacy.request")}
           submitLabel={text("privacy.requestSend")}
           draft={`request-correction ${personId}`}
-          onSubmit={async ({ record = "", reason = "" }, key) => {
-            await run({ personId, record, reason }, key);
-            toast(text("privacy.requested"));
-          }}
+          given={{ personId }}
+          onDone={() => toast(text("privacy.requested"))}
           onClose={() => setOpen(false)}
         >
           <TextField
-            name="record"
+            {...form.field("record")}
             label={text("privacy.requestRecord")}
             hint={text("privacy.requestRecordHint")}
-            maxLength={200}
-            isRequired
             autoFocus
           />
-          <TextField
-            name="reason"
-            label={text("privacy.requestReason")}
-            rows={4}
-            maxLength={2000}
-            isRequired
-          />
+          <TextField {...form.field("reason")} label={text("privacy.requestReason")} rows={4} />
         </FormDialog>
       )}
     </section>

@@ -12,6 +12,9 @@ import { Switch } from "../../ui/switch.tsx";
 import { locale, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { ChoiceHistory } from "./list-choice-history.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const form = formFor("consent.setChoice", ["note"]);
 
 export type Privacy = ReadOutput<"consent.getChoices">;
 type Choice = Privacy["choices"][number];
@@ -105,20 +108,19 @@ function ChoiceLine({ choice, privacy }: { readonly choice: Choice; readonly pri
       )}
       {isAsking && capacity === "admin" && (
         <FormDialog
+          form={form}
           title={text(isGiven ? "privacy.recordWithdrawnTitle" : "privacy.recordGivenTitle", {
             purpose: title,
           })}
           submitLabel={text("privacy.recordChoice")}
           draft={`record-choice ${person.personId} ${purpose}`}
-          onSubmit={({ note = "" }, key) => choose(!isGiven, { note }, key)}
+          onSubmit={(values, key) => choose(!isGiven, values, key)}
           onClose={close}
         >
           <TextField
-            name="note"
+            {...form.field("note")}
             label={text("privacy.recordNote")}
             hint={text("privacy.recordNoteHint", person)}
-            maxLength={200}
-            isRequired
             autoFocus
           />
         </FormDialog>

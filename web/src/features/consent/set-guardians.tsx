@@ -8,6 +8,9 @@ import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { text } from "../../ui/text.ts";
 import { guardiansText, type Privacy } from "./set-choice.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const form = formFor("consent.setGuardians", ["adultOn"]);
 
 export function GuardiansSection({ privacy }: { readonly privacy: Privacy }) {
   const [isEditing, setEditing] = useState(false);
@@ -42,18 +45,19 @@ function GuardiansDialog({ privacy, onClose }: { readonly privacy: Privacy; read
   const guardianIds = guardians.map((guardian) => guardian.personId);
   return (
     <FormDialog
+      form={form}
       title={text("privacy.guardians")}
       draft={`guardians ${personId}`}
       onSubmit={async ({ adultOn }, key) => {
         // Clearing the day ends it. But a new guardian without a day is a slip, which the server points out.
         const isEnding = !adultOn && privacy.adultOn !== null;
-        await run({ personId, adultOn: adultOn || null, guardianIds: isEnding ? [] : guardianIds }, key);
+        await run({ personId, adultOn, guardianIds: isEnding ? [] : guardianIds }, key);
       }}
       onClose={onClose}
     >
       <p className="soft">{text("privacy.guardiansText")}</p>
       <TextField
-        name="adultOn"
+        {...form.field("adultOn")}
         type="date"
         label={text("privacy.adultOn")}
         hint={text("privacy.adultOnHint")}

@@ -1,6 +1,5 @@
 /** How long the school keeps each kind of record. A shorter period is previewed and confirmed. */
 import { useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
@@ -12,6 +11,9 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Badge, dateTimeText } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+
+const form = formFor("consent.setRetention", ["days"]);
 
 type Period = ReadOutput<"consent.listRetentionPeriods">["periods"][number];
 type Preview = ReadOutput<"consent.previewRetention"> & { readonly days: number };
@@ -54,9 +56,8 @@ function PeriodLine({ period }: { readonly period: Period }) {
     toast(text("privacy.periodSaved"));
   }
 
-  async function check({ days: typed = "" }: Readonly<Record<string, string>>, key: string) {
-    if (typed.trim() === "") return save({ days: null }, key);
-    const wanted = numberIn(typed);
+  async function check({ days: wanted }: ValuesOf<typeof form>, key: string) {
+    if (wanted === null) return save({ days: null }, key);
     const found = await read("consent.previewRetention", { kind, days: wanted });
     if (found.isShorter) setPreview({ ...found, days: wanted });
     else await save({ days: wanted }, key);
@@ -84,6 +85,7 @@ function PeriodLine({ period }: { readonly period: Period }) {
       </Button>
       {isEditing && (
         <FormDialog
+          form={form}
           title={title}
           submitLabel={text("privacy.preview")}
           draft={`retention ${kind}`}
@@ -91,7 +93,7 @@ function PeriodLine({ period }: { readonly period: Period }) {
           onClose={() => setEditing(false)}
         >
           <NumberField
-            name="days"
+            {...form.field("days")}
             label={text("privacy.keepDays")}
             hint={
               daysMax === null

@@ -23,10 +23,13 @@ import { CourseCrumbs } from "./crumbs.tsx";
 import { CategorySelect, useForumSettings } from "./discussions/settings.tsx";
 import { forumPath, post } from "./post.ts";
 import { Similar } from "./similar.tsx";
+import { formFor, limitOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./forum.css";
 
-const titleLengthMax = 200;
+const form = formFor("forum.createThread", ["categoryId", "title", "body"]);
+
+const titleLengthMax = limitOf("forum.createThread", "title");
 /** The longest question that the tutor takes. */
 const tutorLengthMax = 8_000;
 const audiences = ["class", "staff", "tutor"] as const;
@@ -160,29 +163,31 @@ export function AskForm({ course, subject, begun = "", onAsked, onLeave }: AskFo
           </div>
           <AboutLine about={about} onForget={() => setAbout({})} />
           <TextField
+            {...form.field("title")}
             label={text("title")}
-            name="title"
             value={title}
             onChange={setTitle}
-            maxLength={titleLengthMax}
             autoComplete="off"
-            isRequired
           />
           <RichTextField
+            {...form.field("body")}
             label={text("ask.body")}
             hint={text("ask.bodyHint")}
-            name="body"
             value={body}
             onChange={setBody}
             rows={6}
-            maxLength={10_000}
             isRequired={audience !== "tutor"}
           />
           <Similar courseId={courseId} draft={`${title} ${body}`} about={about} />
           {audience !== "tutor" && (
             <>
               <AttachmentsField of={files} />
-              <CategorySelect courseId={courseId} value={categoryId} onChange={setCategoryId} />
+              <CategorySelect
+                {...form.field("categoryId")}
+                courseId={courseId}
+                value={categoryId}
+                onChange={setCategoryId}
+              />
             </>
           )}
           {audience === "class" && (allowsAnonymous || isAnonymous) && (

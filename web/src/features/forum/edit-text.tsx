@@ -6,7 +6,10 @@ import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { text } from "../../ui/text.ts";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+export const editForm = formFor("forum.editThread", ["assignTo", "title", "body"]);
 
 export interface EditTextProps {
   /** The id of the question or answer. */
@@ -16,9 +19,8 @@ export interface EditTextProps {
   readonly title?: string;
   readonly body: string;
   readonly onSave: (
-    changed: { readonly version: number; readonly title?: string; readonly body: string },
+    changed: ValuesOf<typeof editForm> & { readonly version: number; readonly body: string },
     key: string,
-    fields: Readonly<Record<string, string>>,
   ) => Promise<unknown>;
   readonly onClose: () => void;
   /** More fields. */
@@ -28,39 +30,23 @@ export interface EditTextProps {
 export function EditText({ id, version: opened, title, body, onSave, onClose, children }: EditTextProps) {
   // With the version that people saw, the server refuses to overwrite newer changes.
   const [version] = useState(opened);
-  const [newTitle, setTitle] = useState(title ?? "");
-  const [newBody, setBody] = useState(body);
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    await onSave(
-      { version, body: newBody, ...(title === undefined ? {} : { title: newTitle }) },
-      key,
-      fields,
-    );
+  async function save(fields: ValuesOf<typeof editForm>, key: string) {
+    await onSave({ version, body, ...fields }, key);
     onClose();
   }
   return (
-    <Form draft={`edit:${id}`} version={version} onSubmit={save}>
+    <Form form={editForm} draft={`edit:${id}`} version={version} onSubmit={save}>
       {({ isPending }) => (
         <>
           {title !== undefined && (
-            <TextField
-              label={text("title")}
-              name="title"
-              value={newTitle}
-              onChange={setTitle}
-              maxLength={200}
-              isRequired
-            />
+            <TextField {...editForm.field("title")} label={text("title")} defaultValue={title} />
           )}
           <RichTextField
+            {...editForm.field("body")}
             label={text("edit.body")}
             hint={text("edit.hint")}
-            name="body"
-            value={newBody}
-            onChange={setBody}
+            defaultValue={body}
             rows={6}
-            maxLength={10_000}
-            isRequired
           />
           {children}
           <div className="row">

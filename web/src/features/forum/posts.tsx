@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import type { Course, ThreadDetail } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
-import { AssignToField, assignToIn } from "../../shared/assign/assign-to.tsx";
+import { AssignToField } from "../../shared/assign/assign-to.tsx";
 import { AssignedTo } from "../../shared/assign/assigned-to.tsx";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
@@ -13,7 +13,7 @@ import { Avatar, Badge, DateTime } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { ThreadFiles } from "./attachments.tsx";
 import { OwnPostMenu } from "./delete-post.tsx";
-import { EditText } from "./edit-text.tsx";
+import { EditText,editForm } from "./edit-text.tsx";
 import { Poll } from "./discussions/vote-in-poll.tsx";
 import { Revisions } from "./list-revisions.tsx";
 import { ModerationMenu, VoteButton, withToast } from "./post-actions.tsx";
@@ -43,11 +43,11 @@ export function FirstPost({ course, detail }: ThreadViewProps) {
         version={version}
         title={thread.title}
         body={thread.body}
-        onSave={(changed, key, fields) => run({ threadId, ...changed, ...assignToIn(fields) }, key)}
+        onSave={(changed, key) => run({ threadId, ...changed }, key)}
         onClose={() => setEditing(false)}
       >
         {isDiscussion && thread.assignmentId === null && (
-          <AssignToField courseId={course.courseId} activityId={threadId} />
+          <AssignToField {...editForm.field("assignTo")} courseId={course.courseId} activityId={threadId} />
         )}
       </EditText>
     );

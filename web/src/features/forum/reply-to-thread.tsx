@@ -19,7 +19,10 @@ import { useAttachments } from "./attachments.tsx";
 import { useForumSettings } from "./discussions/settings.tsx";
 import { forumPath, post } from "./post.ts";
 import type { Reply } from "./posts.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("forum.answerQuery", ["body"]);
 
 /** How often colleagues are told that someone is still writing. */
 const announceMs = 60_000;
@@ -113,17 +116,15 @@ export function ReplyForm({ detail, manner, isStaff, replyTo, onCancelReply, onS
             </div>
           )}
           <RichTextField
+            {...form.field("body")}
             ref={editor}
             label={text(texts[manner].label)}
             {...(manner === "followUp" && { hint: text("thread.followUpHint") })}
             {...(isGraded && { hint: text("forum.gradedHint") })}
-            name="body"
             value={body}
             onChange={setBody}
             onInput={announce}
             rows={5}
-            maxLength={10_000}
-            isRequired
           />
           <AttachmentsField of={files} />
           {(mayBeAnonymous || isAnonymous) && (

@@ -13,7 +13,10 @@ import { type MessageKey, text } from "../../ui/text.ts";
 import { CategorySelect, useForumSettings } from "./discussions/settings.tsx";
 import { MergeDialog } from "./merge-threads.tsx";
 import { withToast } from "./post-actions.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("forum.organizeThread", ["categoryId"]);
 
 export interface ThreadActionsProps {
   readonly detail: ThreadDetail;
@@ -101,7 +104,6 @@ function useMenuActions(thread: Thread, mayTeach: boolean, onChangeCategory: () 
 }
 
 function CategoryDialog({ thread, onClose }: { readonly thread: Thread; readonly onClose: () => void }) {
-  const { run } = useCommand("forum.organizeThread");
   const { courseId, threadId } = thread;
   const { categories } = useForumSettings(courseId);
   const [categoryId, setCategoryId] = useState(
@@ -109,12 +111,18 @@ function CategoryDialog({ thread, onClose }: { readonly thread: Thread; readonly
   );
   return (
     <FormDialog
+      form={form}
       title={text("forum.move")}
       draft={`category:${threadId}`}
-      onSubmit={(_fields, key) => run({ threadId, categoryId: categoryId ?? null }, key)}
+      given={{ threadId }}
       onClose={onClose}
     >
-      <CategorySelect courseId={courseId} value={categoryId} onChange={setCategoryId} />
+      <CategorySelect
+        {...form.field("categoryId")}
+        courseId={courseId}
+        value={categoryId}
+        onChange={setCategoryId}
+      />
     </FormDialog>
   );
 }

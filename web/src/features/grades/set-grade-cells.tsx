@@ -1,6 +1,4 @@
 /** Edits one grade in the gradebook and shows its history. */
-import { useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
 import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages } from "../../client/data.ts";
@@ -17,6 +15,9 @@ import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const form = formFor("grades.setGradeCells", ["cells.points", "cells.excused", "reason"]);
 
 type Column = ReadOutput<"grades.getGradebook">["columns"][number];
 type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
@@ -38,18 +39,16 @@ export function SetGradeCellDialog({
   readonly onClose: () => void;
 }) {
   const { run } = useCommand("grades.setGradeCells");
-  const [excused, setExcused] = useState(cell.isExcused);
   const isAssignment = column.assignmentId !== null;
   // People can change the override here, but not the assignment's own grade.
   const own = isAssignment && !cell.isOverride ? null : cell.points;
 
-  async function save({ points = "", reason = "" }: Readonly<Record<string, string>>, key: string) {
+  async function save({ reason, ...values }: Readonly<Record<string, string>>, key: string) {
     const cellChange = {
       columnId: column.columnId,
       studentId: student.personId,
       version: cell.version,
-      points: points.trim() === "" ? null : numberIn(points),
-      excused,
+      ...values,
     };
     await run({ courseId, cells: [cellChange], reason }, key);
     onClose();
@@ -73,6 +72,7 @@ export function SetGradeCellDialog({
       )}
       <IfOpen>
         <Form
+          form={form}
           draft={`grade-cell:${column.columnId}:${student.personId}`}
           version={cell.version}
           onSubmit={save}
@@ -80,27 +80,20 @@ export function SetGradeCellDialog({
           {({ isPending }) => (
             <>
               <NumberField
+                {...form.field("points")}
                 label={
                   column.pointsMax === 0
                     ? text("cell.extraPoints")
                     : text("cell.points", { points: pointsText(column.pointsMax) })
                 }
-                name="points"
-                min={0}
-                step={0.01}
                 defaultValue={own === null ? "" : String(own)}
                 hint={text(isAssignment ? "cell.overrideHint" : "cell.pointsHint")}
                 autoFocus
               />
-              <Checkbox isSelected={excused} onChange={setExcused}>
+              <Checkbox {...form.field("excused")} defaultSelected={cell.isExcused}>
                 {text("cell.excused")}
               </Checkbox>
-              <TextField
-                label={text("reason")}
-                name="reason"
-                hint={text("onlyInstructors")}
-                maxLength={500}
-              />
+              <TextField {...form.field("reason")} label={text("reason")} hint={text("onlyInstructors")} />
               <DialogActions isPending={isPending} onCancel={onClose}>
                 {text("cell.save")}
               </DialogActions>

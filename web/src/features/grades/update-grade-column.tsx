@@ -1,6 +1,4 @@
 /** Adds or edits a column of the gradebook. */
-import { useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
@@ -12,11 +10,14 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
-type Book = ReadOutput<"grades.getGradebook">;
+const form = formFor("grades.addGradeColumn", ["title", "pointsMax", "categoryId", "posted"], {
+  counts: "boolean",
+});
 
-const none = "none";
+type Book = ReadOutput<"grades.getGradebook">;
 
 export function GradeColumnDialog({
   book: { course, scheme },
@@ -32,17 +33,12 @@ export function GradeColumnDialog({
   const add = useCommand("grades.addGradeColumn");
   const update = useCommand("grades.updateGradeColumn");
   const remove = useCommand("grades.removeGradeColumn");
-  const [category, setCategory] = useState(column?.categoryId ?? none);
-  const [posted, setPosted] = useState(column?.posted ?? true);
-  const [counts, setCounts] = useState(column?.counts ?? true);
   const isOwn = column?.assignmentId == null;
-  const categoryId = category === none ? null : category;
 
-  async function save({ title = "", pointsMax = "" }: Readonly<Record<string, string>>, key: string) {
-    const own = isOwn ? { title, pointsMax: numberIn(pointsMax) } : {};
-    if (column === null)
-      await add.run({ courseId, title, pointsMax: numberIn(pointsMax), categoryId, posted }, key);
-    else await update.run({ courseId, columnId: column.columnId, categoryId, posted, counts, ...own }, key);
+  async function save({ title, pointsMax, counts, ...values }: ValuesOf<typeof form>, key: string) {
+    const own = isOwn ? { title, pointsMax } : {};
+    if (column === null) await add.run({ courseId, title, pointsMax, ...values }, key);
+    else await update.run({ courseId, columnId: column.columnId, counts, ...values, ...own }, key);
     onClose();
     toast(text(column === null ? "column.added" : "column.saved"));
   }
@@ -54,47 +50,42 @@ export function GradeColumnDialog({
       onClose={onClose}
     >
       <ErrorNotice error={remove.error} />
-      <Form draft={`grade-column:${column?.columnId ?? `new:${courseId}`}`} onSubmit={save}>
+      <Form form={form} draft={`grade-column:${column?.columnId ?? `new:${courseId}`}`} onSubmit={save}>
         {({ isPending }) => (
           <>
             {isOwn && (
               <>
                 <TextField
+                  {...form.field("title")}
                   label={text("name")}
-                  name="title"
-                  maxLength={120}
                   defaultValue={column?.title ?? ""}
                   hint={text("column.nameHint")}
-                  isRequired
                   autoFocus
                 />
                 <NumberField
+                  {...form.field("pointsMax")}
                   label={text("column.pointsMax")}
-                  name="pointsMax"
-                  min={0}
-                  step={0.01}
                   defaultValue={String(column?.pointsMax ?? 10)}
                   hint={text(column === null ? "column.pointsHint" : "column.pointsKept")}
-                  isRequired
                 />
               </>
             )}
             {scheme.categories.length > 0 && (
               <Select
+                {...form.field("categoryId")}
                 label={text("column.category")}
                 options={[
-                  { value: none, label: text("column.noCategory") },
+                  { value: "", label: text("column.noCategory") },
                   ...scheme.categories.map(({ categoryId: value, title }) => ({ value, label: title })),
                 ]}
-                value={category}
-                onChange={setCategory}
+                defaultValue={column?.categoryId ?? ""}
               />
             )}
-            <Checkbox isSelected={posted} onChange={setPosted}>
+            <Checkbox {...form.field("posted")} defaultSelected={column?.posted ?? true}>
               {text("column.posted")}
             </Checkbox>
             {column !== null && (
-              <Checkbox isSelected={counts} onChange={setCounts}>
+              <Checkbox {...form.field("counts")} defaultSelected={column?.counts ?? true}>
                 {text("column.counts")}
               </Checkbox>
             )}

@@ -18,6 +18,16 @@ import { toast } from "../../ui/toast.tsx";
 import "./grades.css";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+
+const form = formFor("grades.updateGradingScheme", ["method", "missing", "showsTotal"]);
+const rows = formFor("grades.updateGradingScheme", [
+  "categories.title",
+  "categories.weight",
+  "categories.dropLowest",
+  "letters.letter",
+  "letters.from",
+]);
 
 type Scheme = ReadOutput<"grades.getGradebook">["scheme"];
 type Input = CommandInput<"grades.updateGradingScheme">;
@@ -81,11 +91,9 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
   const isOpenCourse = useIsOpen();
   const { run } = useCommand("grades.updateGradingScheme");
   const [method, setMethod] = useState(scheme.method);
-  const [missing, setMissing] = useState(scheme.missing);
-  const [showsTotal, setShowsTotal] = useState(scheme.showsTotal);
-  const form = { name: `grading-scheme:${courseId}`, version: scheme.version };
+  const draft = { name: `grading-scheme:${courseId}`, version: scheme.version };
   const [categories, setCategories, version] = useKeptState<readonly CategoryLine[]>({
-    ...form,
+    ...draft,
     field: "categories",
     initial: scheme.categories.map(({ categoryId, title, weight, dropLowest }) => ({
       key: categoryId,
@@ -97,19 +105,17 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
     parse: textRows<CategoryLine>(["key", "title", "weight", "dropLowest"]),
   });
   const [letters, setLetters] = useKeptState<readonly LetterLine[]>({
-    ...form,
+    ...draft,
     field: "letters",
     initial: scheme.letters.map(({ letter, from }) => ({ key: letter, letter, from: String(from) })),
     parse: textRows<LetterLine>(["key", "letter", "from"]),
   });
 
-  async function save(_fields: Readonly<Record<string, string>>, key: string) {
+  async function save(values: ValuesOf<typeof form>, key: string) {
     const cellChange: Input = {
       courseId,
       version,
-      method,
-      missing,
-      showsTotal,
+      ...values,
       categories: categories.map(({ categoryId, title, weight, dropLowest }) => ({
         ...(categoryId === undefined ? {} : { categoryId }),
         title,
@@ -123,31 +129,24 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
   }
 
   return (
-    <Form draft={form.name} version={form.version} onSubmit={save}>
+    <Form form={form} draft={draft.name} version={draft.version} onSubmit={save}>
       {({ isPending }) => (
         <fieldset className="bare stack" disabled={!isOpenCourse}>
           <div className="card stack">
             <div className="scheme-line">
               <Select
+                {...form.choice("method", (value) => text(`scheme.method.${value}`))}
                 label={text("scheme.method")}
-                options={(["points", "weighted"] as const).map((value) => ({
-                  value,
-                  label: text(`scheme.method.${value}`),
-                }))}
                 value={method}
                 onChange={setMethod}
               />
               <Select
+                {...form.choice("missing", (value) => text(`scheme.missing.${value}`))}
                 label={text("scheme.missing")}
-                options={(["ignored", "zero"] as const).map((value) => ({
-                  value,
-                  label: text(`scheme.missing.${value}`),
-                }))}
-                value={missing}
-                onChange={setMissing}
+                defaultValue={scheme.missing}
               />
             </div>
-            <Checkbox isSelected={showsTotal} onChange={setShowsTotal}>
+            <Checkbox {...form.field("showsTotal")} defaultSelected={scheme.showsTotal}>
               {text("scheme.showsTotal")}
             </Checkbox>
           </div>
@@ -186,33 +185,27 @@ function Categories({
       <p className="soft prose">
         {text(isOpenCourse || lines.length > 0 ? "scheme.categoriesText" : "scheme.none")}
       </p>
-      {lines.map((line) => (
+      {lines.map((line, at) => (
         <div key={line.key} className="scheme-line">
           <TextField
+            {...rows.field("title", at)}
             label={text("scheme.category")}
             value={line.title}
             onChange={(title) => set(line.key, { title })}
-            maxLength={120}
-            isRequired
           />
           {hasWeights && (
             <NumberField
+              {...rows.field("weight", at)}
               label={text("scheme.weight")}
-              min={0}
-              step={0.01}
               value={line.weight}
               onChange={(weight) => set(line.key, { weight })}
-              isRequired
             />
           )}
           <NumberField
+            {...rows.field("dropLowest", at)}
             label={text("scheme.drop")}
-            min={0}
-            max={50}
-            step={1}
             value={line.dropLowest}
             onChange={(dropLowest) => set(line.key, { dropLowest })}
-            isRequired
           />
           <IconButton
             icon="close"
@@ -254,22 +247,19 @@ function Letters({
       <p className="soft prose">
         {text(isOpenCourse || lines.length > 0 ? "scheme.lettersText" : "scheme.none")}
       </p>
-      {lines.map((line) => (
+      {lines.map((line, at) => (
         <div key={line.key} className="scheme-line">
           <TextField
+            {...rows.field("letter", at)}
             label={text("scheme.letter")}
             value={line.letter}
             onChange={(letter) => set(line.key, { letter })}
-            maxLength={10}
-            isRequired
           />
           <NumberField
+            {...rows.field("from", at)}
             label={text("scheme.from")}
-            min={0}
-            step={0.01}
             value={line.from}
             onChange={(from) => set(line.key, { from })}
-            isRequired
           />
           <IconButton
             icon="close"

@@ -8,7 +8,10 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { text } from "../../ui/text.ts";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("language-models.setServer", ["name"]);
 
 /** The addresses of their OpenAI-compatible APIs, and where people create keys. */
 export const chatProviders = [
@@ -67,7 +70,7 @@ export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: Pro
   const names = [...new Set([name, ...models.map((model) => model.name)])];
   return (
     <Select
-      name="name"
+      {...form.field("name")}
       label={text("language-models.list.label")}
       options={names.map((value) => ({
         value,
@@ -82,14 +85,5 @@ export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: Pro
 }
 
 export function ModelNameField(field: { readonly value: string; readonly onChange: (name: string) => void }) {
-  return (
-    <TextField
-      {...field}
-      name="name"
-      label={text("language-models.name")}
-      autoComplete="off"
-      maxLength={200}
-      isRequired
-    />
-  );
+  return <TextField {...form.field("name")} {...field} label={text("language-models.name")} autoComplete="off" />;
 }

@@ -3,17 +3,22 @@ import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { CommandInput, ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
-import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
-import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { chatProviders, type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
 import "./messages.ts";
 import { ServerTest } from "./test-server.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
+
+const form = formFor(
+  "language-models.setServer",
+  ["url", "name", "apiKey", "inputPrice", "outputPrice", "waitSeconds"],
+  { provider: "text" },
+);
 
 export type Settings = ReadOutput<"language-models.getSettings">;
 export type Server = Settings["servers"][number];
@@ -48,7 +53,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
   const [chosenPlace, setPlace] = useState<(typeof places)[number] | null>(null);
   const [seesImages, setSeesImages] = useState(start.seesImages ?? false);
   const field = (name: keyof typeof typed) => ({
-    name,
+    ...form.field(name),
     value: typed[name],
     onChange: (value: string) => setTyped((before) => ({ ...before, [name]: value })),
   });
@@ -91,7 +96,6 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
   async function save(_fields: unknown, key: string) {
     await run(input, key);
     toast(text(`language-models.${kind}.saved`));
-    onClose();
   }
 
   const placeField = (
@@ -103,125 +107,108 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     />
   );
   return (
-    <Dialog title={text(`language-models.${kind}.title`)} isOpen onClose={onClose}>
-      <Form draft={`model-server:${kind}:${start.url ?? ""}:${start.name ?? ""}`} onSubmit={save}>
-        {({ isPending }) => (
-          <>
-            {kind === "search" && (
-              <Select
-                {...field("name")}
-                label={text("language-models.provider")}
-                options={providers.map((name) => ({ value: name, label: serverName({ kind, name }) }))}
-              />
-            )}
-            {kind === "chat" && (
-              <Select
-                name="provider"
-                label={text("language-models.provider")}
-                options={[
-                  ...chatProviders.map((each) => ({ value: each.url, label: each.name })),
-                  { value: "", label: text("language-models.provider.other") },
-                ]}
-                value={provider?.url ?? ""}
-                onChange={chooseProvider}
-              />
-            )}
-            {!isBrave && provider === undefined && (
-              <TextField
-                {...field("url")}
-                label={text("language-models.url")}
-                hint={text(`language-models.${kind}.urlHint`)}
-                inputMode="url"
-                autoComplete="off"
-                maxLength={500}
-                isRequired
-              />
-            )}
-            {kind !== "search" && provider === undefined && <ModelNameField {...field("name")} />}
-            <TextField
-              {...field("apiKey")}
-              label={text("language-models.key")}
-              hint={
-                provider !== undefined && keyState !== "saved"
-                  ? text("language-models.key.from", { site: provider.keysAt })
-                  : text(`language-models.key.${keyState}`)
-              }
-              type="password"
-              autoComplete="new-password"
-              isRequired={(isBrave || provider !== undefined) && keyState !== "saved"}
-            />
-            {provider !== undefined && (
-              <ProviderModels
-                key={url}
-                url={url}
-                apiKey={apiKey}
-                hasSavedKey={keyState === "saved"}
-                name={typed.name}
-                onChoose={chooseModel}
-              />
-            )}
-            {kind === "chat" && (
+    <FormDialog
+      title={text(`language-models.${kind}.title`)}
+      onClose={onClose}
+      draft={`model-server:${kind}:${start.url ?? ""}:${start.name ?? ""}`}
+      onSubmit={save}
+    >
+      {kind === "search" && (
+        <Select
+          {...field("name")}
+          label={text("language-models.provider")}
+          options={providers.map((name) => ({ value: name, label: serverName({ kind, name }) }))}
+        />
+      )}
+      {kind === "chat" && (
+        <Select
+          {...form.field("provider")}
+          label={text("language-models.provider")}
+          options={[
+            ...chatProviders.map((each) => ({ value: each.url, label: each.name })),
+            { value: "", label: text("language-models.provider.other") },
+          ]}
+          value={provider?.url ?? ""}
+          onChange={chooseProvider}
+        />
+      )}
+      {!isBrave && provider === undefined && (
+        <TextField
+          {...field("url")}
+          label={text("language-models.url")}
+          hint={text(`language-models.${kind}.urlHint`)}
+          inputMode="url"
+          autoComplete="off"
+        />
+      )}
+      {kind !== "search" && provider === undefined && <ModelNameField {...field("name")} />}
+      <TextField
+        {...field("apiKey")}
+        label={text("language-models.key")}
+        hint={
+          provider !== undefined && keyState !== "saved"
+            ? text("language-models.key.from", { site: provider.keysAt })
+            : text(`language-models.key.${keyState}`)
+        }
+        type="password"
+        autoComplete="new-password"
+        isRequired={(isBrave || provider !== undefined) && keyState !== "saved"}
+      />
+      {provider !== undefined && (
+        <ProviderModels
+          key={url}
+          url={url}
+          apiKey={apiKey}
+          hasSavedKey={keyState === "saved"}
+          name={typed.name}
+          onChoose={chooseModel}
+        />
+      )}
+      {kind === "chat" && (
+        <>
+          <div className="model-fields">
+            {provider === undefined && (
               <>
-                <div className="model-fields">
-                  {provider === undefined && (
-                    <>
-                      {placeField}
-                      <NumberField
-                        {...field("waitSeconds")}
-                        label={text("language-models.wait")}
-                        min={1}
-                        max={120}
-                      />
-                    </>
-                  )}
-                  {(["inputPrice", "outputPrice"] as const).map((name) => (
-                    <NumberField
-                      key={name}
-                      {...field(name)}
-                      label={text(`language-models.${name}`)}
-                      hint={text("language-models.priceHint", { currency })}
-                      min={0}
-                      max={10_000}
-                      step={0.01}
-                      isRequired
-                    />
-                  ))}
-                </div>
-                {provider === undefined && place !== "hosted" && (
-                  <Checkbox isSelected={seesImages} onChange={setSeesImages}>
-                    {text("language-models.seesImages")}
-                  </Checkbox>
-                )}
+                {placeField}
+                <NumberField {...field("waitSeconds")} label={text("language-models.wait")} isRequired={false} />
               </>
             )}
-            {kind === "transcription" && (
-              <div className="model-fields">
-                {placeField}
-                <NumberField
-                  {...field("inputPrice")}
-                  label={text("language-models.transcription.price")}
-                  hint={text("language-models.transcription.priceHint", { currency })}
-                  min={0}
-                  max={10_000}
-                  step={0.01}
-                  isRequired
-                />
-              </div>
-            )}
-            {kind === "embedding" ? (
-              <Checkbox
-                isSelected={place === "school"}
-                onChange={(isOurs) => setPlace(isOurs ? "school" : "detect")}
-              >
-                {text("language-models.embedding.confirm")}
-              </Checkbox>
-            ) : (
-              <ServerTest key={`${url} ${typed.name}`} server={input} currency={currency} />
-            )}
-            <DialogActions isPending={isPending} onCancel={onClose} />
-          </>
-        )}
-      </Form>
-    </Dialog>
+            {(["inputPrice", "outputPrice"] as const).map((name) => (
+              <NumberField
+                key={name}
+                {...field(name)}
+                label={text(`language-models.${name}`)}
+                hint={text("language-models.priceHint", { currency })}
+              />
+            ))}
+          </div>
+          {provider === undefined && place !== "hosted" && (
+            <Checkbox isSelected={seesImages} onChange={setSeesImages}>
+              {text("language-models.seesImages")}
+            </Checkbox>
+          )}
+        </>
+      )}
+      {kind === "transcription" && (
+        <div className="model-fields">
+          {placeField}
+          <NumberField
+            {...field("inputPrice")}
+            label={text("language-models.transcription.price")}
+            hint={text("language-models.transcription.priceHint", { currency })}
+          />
+        </div>
+      )}
+      {kind === "embedding" ? (
+        <Checkbox
+          isSelected={place === "school"}
+          onChange={(isOurs) => setPlace(isOurs ? "school" : "detect")}
+        >
+          {text("language-models.embedding.confirm")}
+        </Checkbox>
+      ) : (
+        <ServerTest key={`${url} ${typed.name}`} server={input} currency={currency} />
+      )}
+    </FormDialog>
   );
 }

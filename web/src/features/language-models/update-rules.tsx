@@ -13,6 +13,17 @@ import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import { ConsentSelect } from "./consent-select.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const form = formFor("language-models.updateRules", [
+  "studentAnswers",
+  "courseAnswers",
+  "studentBudget",
+  "courseBudget",
+  "schoolBudget",
+  "parallelCalls",
+  "currency",
+]);
 
 export type Rules = CommandOutput<"language-models.updateRules">;
 
@@ -32,16 +43,13 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
   for (const name of amounts) if (edits[name] !== undefined) next[name] = numberIn(edits[name]);
   const changes = changedFields(next, rules);
 
-  const amountField = (name: Amount, step: 1 | 0.01) => (
+  const amountField = (name: Amount) => (
     <NumberField
       key={name}
-      name={name}
+      {...form.field(name)}
       label={text(`language-models.${name}`)}
       value={edits[name] ?? String(rules[name])}
       onChange={(value) => edit({ [name]: value })}
-      min={name === "parallelCalls" ? 1 : 0}
-      step={step}
-      isRequired
     />
   );
 
@@ -70,23 +78,22 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
                 </Checkbox>
               </div>
               <h3>{text("language-models.rules.daily")}</h3>
-              <div className="model-fields">{limits.map((name) => amountField(name, 1))}</div>
+              <div className="model-fields">{limits.map(amountField)}</div>
               <h3>{text("language-models.rules.monthly")}</h3>
               <div className="model-fields">
-                {budgets.map((name) => amountField(name, 0.01))}
+                {budgets.map(amountField)}
                 <TextField
-                  name="currency"
+                  {...form.field("currency")}
                   label={text("language-models.currency")}
                   value={currency}
                   onChange={(value) => edit({ currency: value })}
                   maxLength={3}
                   autoComplete="off"
-                  isRequired
                 />
               </div>
               <p className="field-hint">{text("language-models.rules.limitsHint")}</p>
               <h3>{text("language-models.rules.queue")}</h3>
-              <div className="model-fields">{amountField("parallelCalls", 1)}</div>
+              <div className="model-fields">{amountField("parallelCalls")}</div>
               <p className="field-hint">{text("language-models.rules.queueHint")}</p>
               <div>
                 <Button type="submit" isPending={isPending} isDisabled={Object.keys(changes).length === 0}>

@@ -1,14 +1,16 @@
 /** Says who is told about distress, and lets instructors choose someone else. */
 import { useState } from "react";
 import type { Course, ReadOutput } from "../../client/contract.ts";
-import { useCommand } from "../../client/data.ts";
 import { isOpen } from "../../shared/course/course-context.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("moderation.setSupportContact", ["personId"]);
 
 interface SupportContactProps {
   readonly course: Course;
@@ -18,7 +20,6 @@ interface SupportContactProps {
 export function SupportContact({ course, overview }: SupportContactProps) {
   const { courseId } = course;
   const { supportContact, isSupportContact, staff } = overview;
-  const { run } = useCommand("moderation.setSupportContact");
   /** Null while the dialog is closed. */
   const [personId, setPersonId] = useState<string | null>(null);
   if (supportContact === null) return null;
@@ -36,16 +37,16 @@ export function SupportContact({ course, overview }: SupportContactProps) {
       )}
       {personId !== null && (
         <FormDialog
+          form={form}
           title={text("moderation.contactChange")}
           draft={`support-contact:${courseId}`}
-          onSubmit={(_fields, key) =>
-            run({ courseId, personId }, key).then(() => toast(text("moderation.contactDone")))
-          }
+          given={{ courseId }}
+          onDone={() => toast(text("moderation.contactDone"))}
           onClose={() => setPersonId(null)}
         >
           <Select
+            {...form.field("personId")}
             label={text("moderation.contactTitle")}
-            name="personId"
             options={staff.map((person) => ({ value: person.personId, label: person.name }))}
             value={personId}
             onChange={setPersonId}

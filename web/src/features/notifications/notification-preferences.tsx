@@ -15,15 +15,22 @@ import { labelOf, text } from "../../ui/text.ts";
 import { timeZoneText } from "../../ui/time-zone-text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { PushSection } from "./push-section.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./notifications.css";
+
+const form = formFor("notifications.updateNotificationPreferences", [], {
+  digestMinute: "text",
+  quietFrom: "text",
+  quietTo: "text",
+});
+const kindForm = formFor("notifications.updateNotificationPreferences", ["kinds.mail"]);
 
 type Preferences = ReadOutput<"notifications.getNotificationPreferences">;
 type Kind = Preferences["kinds"][number]["kind"];
 type Mode = Preferences["kinds"][number]["mail"];
 
 const roles = ["anybody", "student", "teacher"] as const;
-const modes: readonly Mode[] = ["at_once", "digest", "off"];
 const usualQuiet = { quietFrom: 21 * 60, quietTo: 7 * 60 };
 const mailsPerDayMax = 6;
 
@@ -56,13 +63,14 @@ function useTeaches(): boolean {
 function PreferencesForm({ preferences }: { readonly preferences: Preferences }) {
   const { run } = useCommand("notifications.updateNotificationPreferences");
   const teaches = useTeaches();
+  const modes = kindForm.choice("mail", (mode) => text(`notificationPreferences.mode.${mode}`)).options;
   const shown = roles.filter((role) => role !== "teacher" || teaches);
   const [chosen, setChosen] = useState<ReadonlyMap<Kind, Mode>>(
     new Map(preferences.kinds.map(({ kind, mail }) => [kind, mail])),
   );
   const [isQuiet, setQuiet] = useState(preferences.quietFrom !== null);
 
-  async function submit(fields: Readonly<Record<string, string>>, key: string) {
+  async function submit(fields: ValuesOf<typeof form>, key: string) {
     const quiet = isQuiet
       ? { quietFrom: minuteOf(fields.quietFrom), quietTo: minuteOf(fields.quietTo) }
       : { quietFrom: null, quietTo: null };
@@ -77,7 +85,7 @@ function PreferencesForm({ preferences }: { readonly preferences: Preferences })
   }
 
   return (
-    <Form draft="notification-preferences" version={preferences.version} onSubmit={submit}>
+    <Form form={form} draft="notification-preferences" version={preferences.version} onSubmit={submit}>
       {({ isPending }) => (
         <>
           <section className="section" aria-labelledby="notification-mails">
@@ -93,10 +101,7 @@ function PreferencesForm({ preferences }: { readonly preferences: Preferences })
                         <Select
                           key={kind}
                           label={labelOf(`notifications.kind.${kind}`)}
-                          options={modes.map((mode) => ({
-                            value: mode,
-                            label: text(`notificationPreferences.mode.${mode}`),
-                          }))}
+                          options={modes}
                           value={chosen.get(kind) ?? "off"}
                           onChange={(mode) => setChosen((before) => new Map(before).set(kind, mode))}
                         />
@@ -111,8 +116,8 @@ function PreferencesForm({ preferences }: { readonly preferences: Preferences })
             <h2 id="notification-times">{text("notificationPreferences.times")}</h2>
             <div className="card prose stack">
               <TextField
+                {...form.field("digestMinute")}
                 label={text("notificationPreferences.digest")}
-                name="digestMinute"
                 type="time"
                 defaultValue={timeOf(preferences.digestMinute)}
                 isRequired
@@ -127,7 +132,7 @@ function PreferencesForm({ preferences }: { readonly preferences: Preferences })
                     <TextField
                       key={end}
                       label={text(`notificationPreferences.${end}`)}
-                      name={end}
+                      {...form.field(end)}
                       type="time"
                       defaultValue={timeOf(preferences[end] ?? usualQuiet[end])}
                       isRequired
@@ -157,7 +162,7 @@ function timeOf(minute: number): string {
   return `${String(Math.floor(minute / 60)).padStart(2, "0")}:${String(minute % 60).padStart(2, "0")}`;
 }
 
-function minuteOf(time: string | undefined): number {
-  const [hour = 0, minute = 0] = (time ?? "").split(":").map(Number);
+function minuteOf(time: string): number {
+  const [hour = 0, minute = 0] = time.split(":").map(Number);
   return hour * 60 + minute;
 }

@@ -5,13 +5,14 @@ import { CallError } from "../../client/client.ts";
 import { useCommand } from "../../client/data.ts";
 import { refusedField } from "../../shared/refused-field.ts";
 import { Button } from "../../ui/button.tsx";
-import { Dialog } from "../../ui/dialog.tsx";
-import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { Form } from "../../ui/forms/form.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import "./messages.ts";
+
+const form = formFor("observers.redeemPairingCode", ["code"]);
 
 export function UsePairingCode() {
   const [isOpen, setOpen] = useState(false);
@@ -20,10 +21,7 @@ export function UsePairingCode() {
       <Button icon="key" onPress={() => setOpen(true)}>
         {text("observed.useCode")}
       </Button>
-      <Dialog title={text("observers.redeemTitle")} isOpen={isOpen} onClose={() => setOpen(false)}>
-        <p className="soft">{text("observers.redeemLead")}</p>
-        <RedeemForm onClose={() => setOpen(false)} />
-      </Dialog>
+      {isOpen && <RedeemForm onClose={() => setOpen(false)} />}
     </>
   );
 }
@@ -32,37 +30,35 @@ function RedeemForm({ onClose }: { readonly onClose: () => void }) {
   const { run } = useCommand("observers.redeemPairingCode");
   const navigate = useNavigate();
 
-  async function redeem(fields: Readonly<Record<string, string>>, key: string) {
-    const { student } = await run({ code: fields.code ?? "" }, key).catch((error: unknown) => {
+  async function redeem(fields: ValuesOf<typeof form>, key: string) {
+    const { student } = await run(fields, key).catch((error: unknown) => {
       throw error instanceof CallError && error.code === "unknown_pairing_code"
-        ? refusedField(error, "code", text("observers.unknown"))
+        ? refusedField(error, form.field("code"), text("observers.unknown"))
         : error;
     });
-    onClose();
     toast(text("observers.redeemed", { name: student.name }));
     await navigate({ to: "/students/$studentId", params: { studentId: student.personId } });
   }
 
   return (
-    <Form draft={null} onSubmit={redeem}>
-      {({ isPending }) => (
-        <>
-          <TextField
-            label={text("observers.code")}
-            name="code"
-            placeholder="ABCDE-23456"
-            autoComplete="one-time-code"
-            spellCheck="false"
-            maxLength={40}
-            isCode
-            isRequired
-            autoFocus
-          />
-          <DialogActions isPending={isPending} onCancel={onClose}>
-            {text("observers.redeem")}
-          </DialogActions>
-        </>
-      )}
-    </Form>
+    <FormDialog
+      form={form}
+      title={text("observers.redeemTitle")}
+      onClose={onClose}
+      submitLabel={text("observers.redeem")}
+      draft={null}
+      onSubmit={redeem}
+    >
+      <p className="soft">{text("observers.redeemLead")}</p>
+      <TextField
+        {...form.field("code")}
+        label={text("observers.code")}
+        placeholder="ABCDE-23456"
+        autoComplete="one-time-code"
+        spellCheck="false"
+        isCode
+        autoFocus
+      />
+    </FormDialog>
   );
 }

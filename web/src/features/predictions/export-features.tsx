@@ -3,7 +3,7 @@ import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
-import { useCommand, useRead } from "../../client/data.ts";
+import { useRead } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { JobProgress } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -13,10 +13,12 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge, dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { countText, type Model } from "./figures.ts";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
+const form = formFor("predictions.exportFeatures", ["model", "kind", "purpose"]);
+
 type FeatureExport = ReadOutput<"predictions.listFeatureExports">["exports"][number];
-const kinds: readonly FeatureExport["kind"][] = ["research", "training"];
 
 export function ExportsSection({ models }: { readonly models: readonly Model[] }) {
   const list = useRead("predictions.listFeatureExports", {});
@@ -97,27 +99,25 @@ interface ExportDialogProps {
 }
 
 function ExportDialog({ models, consentCount, onClose }: ExportDialogProps) {
-  const { run } = useCommand("predictions.exportFeatures");
-  const [model, setModel] = useState(models[0]?.model ?? "");
   const [kind, setKind] = useState<FeatureExport["kind"]>("research");
   return (
     <FormDialog
+      form={form}
       title={text("predictions.exports.new")}
       submitLabel={text("predictions.exports.new")}
       draft="export-features"
       onClose={onClose}
-      onSubmit={async (fields, key) => void (await run({ model, kind, purpose: fields.purpose ?? "" }, key))}
+      given={{}}
     >
       <Select
+        {...form.field("model")}
         label={text("predictions.exports.model")}
         options={models.map(({ model: value, title }) => ({ value, label: title }))}
-        value={model}
-        onChange={setModel}
       />
       <div className="stack-tight">
         <Select
+          {...form.choice("kind", (value) => text(`predictions.exports.kind.${value}`))}
           label={text("predictions.exports.kind")}
-          options={kinds.map((value) => ({ value, label: text(`predictions.exports.kind.${value}`) }))}
           value={kind}
           onChange={setKind}
         />
@@ -126,11 +126,9 @@ function ExportDialog({ models, consentCount, onClose }: ExportDialogProps) {
         </p>
       </div>
       <TextField
-        name="purpose"
+        {...form.field("purpose")}
         label={text("predictions.exports.purpose")}
         hint={text("predictions.exports.purposeHint")}
-        maxLength={200}
-        isRequired
       />
     </FormDialog>
   );

@@ -10,6 +10,7 @@ import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { CatalogCards, type CatalogCourse } from "./catalog-cards.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./recommendations.css";
 
@@ -80,7 +81,7 @@ function Catalog() {
           type="search"
           value={typed}
           onChange={setTyped}
-          maxLength={100}
+          maxLength={limitOf("recommendations.listCatalog", "search")}
         />
       </div>
       {chosen.length > 0 && (

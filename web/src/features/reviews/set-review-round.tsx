@@ -1,7 +1,5 @@
 /** The settings of peer review. */
-import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { Assignment } from "../../client/contract.ts";
-import { useCommand } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -9,7 +7,17 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Round } from "./round.ts";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("reviews.setReviewRound", [
+  "title",
+  "reviewsEach",
+  "days",
+  "points",
+  "anonymous",
+  "enabled",
+]);
 
 interface RoundDialogProps {
   readonly assignment: Assignment;
@@ -18,67 +26,43 @@ interface RoundDialogProps {
 }
 
 export function RoundDialog({ assignment: { assignmentId, title }, round, onClose }: RoundDialogProps) {
-  const { run } = useCommand("reviews.setReviewRound");
-
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const settings = {
-      title: fields.title ?? "",
-      reviewsEach: numberIn(fields.reviewsEach ?? ""),
-      days: numberIn(fields.days ?? ""),
-      points: numberIn(fields.points ?? ""),
-      anonymous: fields.anonymous !== undefined,
-      enabled: round === null || fields.enabled !== undefined,
-    };
-    await run({ assignmentId, version: round?.version ?? 0, ...settings }, key);
-    toast(text("peer.saved"));
-  }
-
   return (
     <FormDialog
+      form={form}
       title={text(round === null ? "peer.setUp" : "peer.settings")}
       draft={`peer-review:${assignmentId}`}
-      onSubmit={save}
+      given={{ assignmentId, version: round?.version ?? 0 }}
+      onDone={() => toast(text("peer.saved"))}
       onClose={onClose}
     >
       <TextField
+        {...form.field("title")}
         label={text("peer.title")}
-        name="title"
-        maxLength={250}
         defaultValue={round?.title ?? text("peer.defaultTitle", { title })}
-        isRequired
       />
       <NumberField
+        {...form.field("reviewsEach")}
         label={text("peer.reviewsEach")}
-        name="reviewsEach"
-        min={1}
-        max={10}
         defaultValue={String(round?.reviewsEach ?? 3)}
-        isRequired
       />
       <NumberField
+        {...form.field("days")}
         label={text("peer.days")}
         hint={text("peer.daysHint")}
-        name="days"
-        min={1}
-        max={60}
         defaultValue={String(round?.days ?? 7)}
-        isRequired
       />
       <NumberField
+        {...form.field("points")}
         label={text("peer.points")}
         hint={text("peer.pointsHint")}
-        name="points"
-        min={0}
-        step={0.01}
         defaultValue={String(round?.points ?? 0)}
-        isRequired
       />
-      <Checkbox name="anonymous" defaultSelected={round?.anonymous ?? true}>
+      <Checkbox {...form.field("anonymous")} defaultSelected={round?.anonymous ?? true}>
         {text("peer.hideNames")}
       </Checkbox>
       <p className="faint">{text("peer.fileTypes")}</p>
       {round !== null && (
-        <Checkbox name="enabled" defaultSelected={round.enabled}>
+        <Checkbox {...form.field("enabled")} defaultSelected={round.enabled}>
           {text("peer.enabled")}
         </Checkbox>
       )}

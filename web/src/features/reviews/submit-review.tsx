@@ -11,7 +11,10 @@ import { toast } from "../../ui/toast.tsx";
 import { idOfTarget } from "../assignments/annotations/annotation.ts";
 import { useOutbox } from "../assignments/annotations/outbox.ts";
 import { type Review, roundPath } from "./round.ts";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("reviews.submitReview", ["comment"]);
 
 const empty = { points: "", levels: {}, feedback: "", reason: "", version: 1, attempt: 1 };
 
@@ -55,11 +58,10 @@ export function ReviewForm({
             />
           )}
           <TextField
+            {...form.field("comment")}
             label={text("peer.comment")}
             hint={text("peer.commentHint")}
-            name="comment"
             rows={5}
-            maxLength={10_000}
             value={draft.feedback}
             onChange={(feedback) => change({ feedback })}
             isRequired

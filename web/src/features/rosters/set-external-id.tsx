@@ -1,15 +1,17 @@
 /** Shows admins the external id of a person or course, and lets them change it. */
 import { useState } from "react";
-import { useCommand, useRead } from "../../client/data.ts";
+import { useRead } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { text } from "../../ui/text.ts";
+import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("rosters.setExternalId", ["externalId"]);
 
 export function ExternalId({ kind, id }: { readonly kind: "person" | "course"; readonly id: string }) {
   const found = useRead("rosters.listExternalIds", { kind, id }).data;
-  const { run } = useCommand("rosters.setExternalId");
   const [isEditing, setEditing] = useState(false);
   if (found === undefined) return null;
   const externalIds = found.items.map(({ externalId }) => externalId);
@@ -22,19 +24,17 @@ export function ExternalId({ kind, id }: { readonly kind: "person" | "course"; r
       <IconButton icon="edit" label={text("rosters.edit")} onPress={() => setEditing(true)} />
       {isEditing && (
         <FormDialog
+          form={form}
           title={text("rosters.edit")}
           draft={`external-id ${id}`}
           onClose={() => setEditing(false)}
-          onSubmit={({ externalId = "" }, key) =>
-            run({ kind, id, externalId: externalId.trim() || null }, key)
-          }
+          given={{ kind, id }}
         >
           <TextField
-            name="externalId"
+            {...form.field("externalId")}
             label={text("rosters.externalId")}
             hint={text("rosters.externalIdHint")}
             defaultValue={externalIds[0] ?? ""}
-            maxLength={255}
           />
         </FormDialog>
       )}

@@ -14,6 +14,9 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const form = formFor("scorm.updateScormPackage", ["title", "description", "isGraded", "pointsMax"]);
 
 export function PackageActions({ one }: { readonly one: ReadOutput<"scorm.getScormPackage"> }) {
   const router = useRouter();
@@ -48,44 +51,31 @@ export function PackageActions({ one }: { readonly one: ReadOutput<"scorm.getSco
       />
       {dialog === "edit" && (
         <FormDialog
+          form={form}
           title={text("scorm.editTitle")}
           draft={`scorm:${packageId}`}
           onClose={close}
-          onSubmit={({ title = "", description = "", pointsMax, isGraded }, key) =>
-            update.run(
-              {
-                packageId,
-                version,
-                title,
-                description,
-                pointsMax: Number(pointsMax),
-                isGraded: isGraded !== undefined,
-              },
-              key,
-            )
-          }
+          given={{ packageId, version }}
         >
-          <TextField name="title" label={text("scorm.title")} defaultValue={title} isRequired />
+          <TextField {...form.field("title")} label={text("scorm.title")} defaultValue={title} />
           <TextField
-            name="description"
+            {...form.field("description")}
             label={text("scorm.description")}
             defaultValue={one.description}
             rows={4}
           />
           <div className="stack-tight">
-            <Checkbox name="isGraded" defaultSelected={one.isGraded}>
+            <Checkbox {...form.field("isGraded")} defaultSelected={one.isGraded}>
               {text("scorm.isGraded")}
             </Checkbox>
             <p className="faint">{text("scorm.isGradedHint")}</p>
           </div>
           <NumberField
-            name="pointsMax"
+            {...form.field("pointsMax")}
             label={text("scorm.points")}
             defaultValue={String(one.pointsMax || 100)}
+            // The schema also takes 0, which would make every score worth nothing.
             min={0.01}
-            max={10_000}
-            step={0.01}
-            isRequired
           />
         </FormDialog>
       )}

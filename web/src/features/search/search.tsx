@@ -13,6 +13,7 @@ import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { ResultList } from "./result-list.tsx";
 import type { SearchAddress } from "./search-address.ts";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./search.css";
 
@@ -57,7 +58,7 @@ export function SearchPage() {
               placeholder={text("search.field")}
               value={words}
               onChange={({ target }) => setWords(target.value)}
-              maxLength={300}
+              maxLength={limitOf("search.search", "text")}
               autoComplete="off"
               // Without a search, put the cursor in the field.
               ref={(field) => {

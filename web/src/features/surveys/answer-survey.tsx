@@ -10,6 +10,7 @@ import { text } from "../../ui/text.ts";
 import { Choices } from "../question-bank/inputs/choices.tsx";
 import { blankResponse } from "../question-bank/inputs/control.tsx";
 import type { Survey } from "./list-surveys.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import "../question-bank/inputs/inputs.css";
 
 type Question = Survey["questions"][number];
@@ -88,7 +89,7 @@ function QuestionInput({ question: { text, type, options }, values, onChange }: 
           className="input"
           dir="auto"
           rows={4}
-          maxLength={2_000}
+          maxLength={limitOf("surveys.answerSurvey", "answers.values")}
           aria-labelledby={id}
           value={values[0] ?? ""}
           onChange={({ target }) => onChange([target.value])}

@@ -1,10 +1,8 @@
 /** Edits a survey's questions and settings. Saving and publishing are one step. */
 import { useRef } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand } from "../../client/data.ts";
-import { AssignToField, assignToIn } from "../../shared/assign/assign-to.tsx";
+import { AssignToField } from "../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
-import { instantOf } from "../../shared/dates/course-time.ts";
 import { Button } from "../../ui/button.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
@@ -17,6 +15,17 @@ import { Rows } from "../question-bank/editor/rows.tsx";
 import { field, type Slot } from "../question-bank/editor/slot.ts";
 import { Choice, Line } from "../question-bank/editor/slot-fields.tsx";
 import type { Survey } from "./list-surveys.tsx";
+import { formFor, limitOf, type ValuesOf } from "../../ui/forms/form-for.ts";
+
+const form = formFor("surveys.updateSurvey", [
+  "title",
+  "description",
+  "opensAt",
+  "closesAt",
+  "assignTo",
+  "points",
+]);
+const rows = formFor("surveys.updateSurvey", ["questions.options"]);
 
 /** A question with one option on each line. */
 type Edited = Omit<Survey["questions"][number], "options"> & { lines: string };
@@ -36,7 +45,7 @@ export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; rea
     parse: textRows<Edited>(["type", "text", "lines"]),
   });
 
-  async function save(fields: Readonly<Record<string, string>>) {
+  async function save(fields: ValuesOf<typeof form>) {
     const questions = edited.map(({ lines, ...rest }) => ({
       ...rest,
       options: rest.type === "text" ? [] : lines.split("\n").filter((line) => line.trim() !== ""),
@@ -44,12 +53,8 @@ export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; rea
     await update.run({
       surveyId,
       version,
-      title: fields.title ?? "",
-      description: fields.description ?? "",
-      points: numberIn(fields.points?.trim() || "0"),
-      opensAt: instantOf(fields.opensAt ?? "", timeZone, survey.opensAt),
-      closesAt: instantOf(fields.closesAt ?? "", timeZone, survey.closesAt),
-      ...assignToIn(fields),
+      points: 0,
+      ...fields,
       published: !isDraft || publishes.current,
       ...(!isAnswered && { questions }),
     });
@@ -58,21 +63,14 @@ export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; rea
   }
 
   return (
-    <Form draft={draft} version={version} onSubmit={save}>
+    <Form form={form} draft={draft} version={version} onSubmit={save}>
       {({ isPending }) => (
         <>
+          <TextField {...form.field("title")} label={text("title")} defaultValue={survey.title} />
           <TextField
-            label={text("title")}
-            name="title"
-            maxLength={200}
-            defaultValue={survey.title}
-            isRequired
-          />
-          <TextField
+            {...form.field("description")}
             label={text("description")}
-            name="description"
             rows={2}
-            maxLength={4_000}
             defaultValue={survey.description}
           />
           {isAnswered ? (
@@ -82,25 +80,28 @@ export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; rea
           )}
           <div className="field-row">
             <CourseDateField
+              {...form.field("opensAt")}
               label={text("surveys.opens")}
-              name="opensAt"
               at={survey.opensAt}
               timeZone={timeZone}
             />
             <CourseDateField
+              {...form.field("closesAt")}
               label={text("surveys.closes")}
-              name="closesAt"
               at={survey.closesAt}
               timeZone={timeZone}
             />
           </div>
-          <AssignToField courseId={survey.courseId} activityId={surveyId} dates={["opensAt", "closesAt"]} />
+          <AssignToField
+            {...form.field("assignTo")}
+            courseId={survey.courseId}
+            activityId={surveyId}
+            dates={["opensAt", "closesAt"]}
+          />
           <NumberField
+            {...form.field("points")}
+            isRequired={false}
             label={text("surveys.points")}
-            name="points"
-            min={0}
-            max={1_000}
-            step={0.01}
             defaultValue={String(survey.points || "")}
           />
           <div className="row">
@@ -151,7 +152,12 @@ function Questions({ slot }: { readonly slot: Slot<Edited[]> }) {
       >
         {(row, name) => (
           <div className="stack-tight grow">
-            <Line label={name} slot={field(row, "text")} maxLength={500} required />
+            <Line
+              label={name}
+              slot={field(row, "text")}
+              maxLength={limitOf("surveys.updateSurvey", "questions.text")}
+              required
+            />
             <Choice
               label={text("surveys.type")}
               slot={field(row, "type")}
@@ -161,7 +167,7 @@ function Questions({ slot }: { readonly slot: Slot<Edited[]> }) {
             {row.value.type !== "text" && (
               <TextField
                 label={text("surveys.options")}
-                name={`${row.path}.options`}
+                {...rows.field("options", slot.value.indexOf(row.value))}
                 rows={5}
                 value={row.value.lines}
                 onChange={field(row, "lines").set}

@@ -9,6 +9,9 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { text } from "../../ui/text.ts";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+
+const form = formFor("webhooks.createWebhook", ["eventTypes", "url"]);
 
 type Webhooks = ReadOutput<"webhooks.listWebhooks">;
 export type Webhook = Webhooks["webhooks"][number];
@@ -39,9 +42,7 @@ export function WebhookDialog({ webhook, events, onSecret, onClose }: WebhookDia
     return accessToken.id;
   }
 
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const { url = "" } = fields;
-    const eventTypes = events.map(({ type }) => type).filter((type) => type in fields);
+  async function save({ url, eventTypes }: ValuesOf<typeof form>, key: string) {
     const settings = {
       url,
       eventTypes,
@@ -53,6 +54,7 @@ export function WebhookDialog({ webhook, events, onSecret, onClose }: WebhookDia
 
   return (
     <FormDialog
+      form={form}
       title={text(webhook === null ? "webhooks.add" : "webhooks.edit")}
       submitLabel={text(webhook === null ? "webhooks.add" : "save")}
       draft={`webhook ${webhook?.webhookId ?? "new"}`}
@@ -60,11 +62,10 @@ export function WebhookDialog({ webhook, events, onSecret, onClose }: WebhookDia
       onClose={onClose}
     >
       <TextField
-        name="url"
+        {...form.field("url")}
         type="url"
         label={text("webhooks.url")}
         defaultValue={webhook?.url ?? ""}
-        isRequired
       />
       <div className="stack-tight">
         <Select
@@ -81,7 +82,12 @@ export function WebhookDialog({ webhook, events, onSecret, onClose }: WebhookDia
       <fieldset className="webhook-events">
         <legend className="field-label">{text("webhooks.events")}</legend>
         {events.map(({ type }) => (
-          <Checkbox key={type} name={type} defaultSelected={webhook?.eventTypes.includes(type) ?? false}>
+          <Checkbox
+            key={type}
+            {...form.field("eventTypes")}
+            value={type}
+            defaultSelected={webhook?.eventTypes.includes(type) ?? false}
+          >
             <span className="mono">{type}</span>
           </Checkbox>
         ))}

@@ -5,10 +5,12 @@ import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { lazyPart } from "../lazy-part.ts";
 import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assignees.ts";
 import { useOwnSections } from "./default-assign-to.ts";
+import type { FieldName } from "../../ui/forms/form-for.ts";
 
 const Editor = lazyPart(async () => (await import("./assign-editor.tsx")).AssignEditor);
 
 export interface AssignToFieldProps {
+  readonly name: FieldName;
   readonly courseId: string;
   /** Absent for a new activity. */
   readonly activityId?: string | undefined;
@@ -18,8 +20,8 @@ export interface AssignToFieldProps {
   readonly isAlwaysShown?: boolean;
 }
 
-/** Put it in a `Form`, and read it with `assignToIn`. */
-export function AssignToField({ courseId, activityId, dates = [], isAlwaysShown }: AssignToFieldProps) {
+/** Put it in a `Form`. It only gives a value if there is something to save. */
+export function AssignToField({ name, courseId, activityId, dates = [], isAlwaysShown }: AssignToFieldProps) {
   const course = useRead("courses.getCourse", { courseId }).data;
   const enabled = activityId !== undefined && course?.mayTeach === true;
   const loaded = useRead("courses.getAssignTo", { courseId, activityId: activityId ?? "" }, { enabled }).data;
@@ -27,9 +29,9 @@ export function AssignToField({ courseId, activityId, dates = [], isAlwaysShown 
   const saved = activityId === undefined ? (own ?? everyone) : loaded;
   // Empty until people change something, so that the form doesn't overwrite a colleague's changes.
   const [edited, setEdited] = useState("");
-  const { change, keeper } = useKeptField({ field: "assignTo", value: edited, onChange: setEdited });
+  const { change, keeper } = useKeptField({ field: name, value: edited, onChange: setEdited });
   const value = edited === "" ? saved : (JSON.parse(edited) as AssignTo);
-  const dateOf = (each: Assignee, name: DateName) => (dates.includes(name) ? each[name] : null);
+  const dateOf = (each: Assignee, date: DateName) => (dates.includes(date) ? each[date] : null);
   const sent = value?.assignees.map((each) => ({
     kind: each.kind,
     id: each.id,
@@ -41,7 +43,7 @@ export function AssignToField({ courseId, activityId, dates = [], isAlwaysShown 
     <>
       {keeper}
       {(edited !== "" || (own && saved === own)) && (
-        <input type="hidden" name="assignTo" value={JSON.stringify({ ...value, assignees: sent })} />
+        <input type="hidden" name={name} value={JSON.stringify({ ...value, assignees: sent })} />
       )}
       {course?.mayTeach &&
         value &&
@@ -55,13 +57,4 @@ export function AssignToField({ courseId, activityId, dates = [], isAlwaysShown 
         )}
     </>
   );
-}
-
-export interface AssignToInput {
-  readonly assignTo?: { everyoneElse: boolean; assignees: Omit<Assignee, "name">[] };
-}
-
-/** What to add to a command's input. It's empty if nothing was changed. */
-export function assignToIn({ assignTo }: Readonly<Record<string, string>>): AssignToInput {
-  return assignTo === undefined ? {} : { assignTo: JSON.parse(assignTo) };
 }

@@ -4,10 +4,11 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { text } from "../../ui/text.ts";
 import { fullDateTimeIn } from "./course-dates.ts";
 import { clockChangeAt, fieldOf, instantOf } from "./course-time.ts";
+import type { FieldName } from "../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 export interface CourseDateFieldProps {
-  readonly name: string;
+  readonly name: FieldName;
   readonly label: string;
   /** By default, the hint names the time zone. */
   readonly hint?: string;
@@ -20,7 +21,8 @@ export interface CourseDateFieldProps {
 export function CourseDateField({ name, label, hint, at, timeZone, isRequired }: CourseDateFieldProps) {
   const [field, setField] = useState(() => fieldOf(at, timeZone));
   const change = clockChangeAt(field, timeZone);
-  const meant = change === null ? null : instantOf(field, timeZone, at);
+  // Browsers allow years with six digits. The server explains that they're too late.
+  const meant = /^\d{5}/.test(field) ? Number.MAX_SAFE_INTEGER : instantOf(field, timeZone, at);
   const said =
     change === null || meant === null
       ? (hint ?? text("assignments.courseTime", { zone: timeZone }))
@@ -32,6 +34,7 @@ export function CourseDateField({ name, label, hint, at, timeZone, isRequired }:
       name={name}
       type="datetime-local"
       value={field}
+      data-sends={meant ?? ""}
       onChange={setField}
       isRequired={isRequired === true}
     />

@@ -19,12 +19,13 @@ import { text } from "../../ui/text.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { SourceArea } from "./source-area.tsx";
 import type { ImageStore, SurfaceHandle, SurfaceProps } from "./surface.ts";
+import type { FieldName } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./editor.css";
 
 export interface RichTextFieldProps {
   readonly label: string;
-  readonly name?: string;
+  readonly name?: FieldName;
   readonly hint?: string;
   /** The ids of other elements that screen readers read with the field. */
   readonly describedBy?: string;

@@ -5,6 +5,7 @@ import { Button, IconButton } from "../../ui/button.tsx";
 import { text } from "../../ui/text.ts";
 import { type CriterionDraft, type LevelDraft, newLevel } from "./rubric-draft.ts";
 import { nextCriterion, rubricFromTemplate, templates } from "./rubric-templates.ts";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import "./grading-messages.ts";
 import "./rubric-grid.css";
 
@@ -152,7 +153,7 @@ function CellFields<Cell extends CriterionDraft | LevelDraft>(props: CellFieldsP
         aria-label={name}
         placeholder={name}
         required
-        maxLength={200}
+        maxLength={limitOf("assignments.setRubric", "criteria.title")}
         value={cell.title}
         onChange={({ target }) => onChange({ ...cell, title: target.value })}
       />
@@ -162,7 +163,7 @@ function CellFields<Cell extends CriterionDraft | LevelDraft>(props: CellFieldsP
         aria-label={text("rubric.descriptionOf", { name })}
         placeholder={text("description")}
         rows={2}
-        maxLength={2_000}
+        maxLength={limitOf("assignments.setRubric", "criteria.description")}
         value={cell.description}
         onChange={({ target }) => onChange({ ...cell, description: target.value })}
       />

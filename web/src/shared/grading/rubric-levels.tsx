@@ -5,6 +5,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { text } from "../../ui/text.ts";
 import type { ChosenLevel } from "./grade-draft.ts";
 import { pointsText } from "./points-text.ts";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import "./grading-messages.ts";
 import "./grading.css";
 
@@ -68,7 +69,7 @@ export function RubricLevels({ rubric, chosen, isRequired, onChange, adviceFor }
             <TextField
               label={text("grading.note", { criterion: title })}
               rows={1}
-              maxLength={2_000}
+              maxLength={limitOf("assignments.gradeSubmission", "levels.note")}
               value={chosen[criterionId]?.note ?? ""}
               onChange={(note) =>
                 onChange({

@@ -1,13 +1,15 @@
 /** Reports a post or message to the people who teach the course. */
 import { useState } from "react";
 import type { CommandInput } from "../../client/contract.ts";
-import { useCommand } from "../../client/data.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { addMessages, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import reports from "../en/reports.json";
 import { FormDialog } from "../form-dialog.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+
+const form = formFor("moderation.reportContent", ["reason", "note"]);
 
 addMessages(reports);
 
@@ -18,7 +20,6 @@ declare module "../../ui/text.ts" {
 }
 
 type Reason = CommandInput<"moderation.reportContent">["reason"];
-const reasons: readonly Reason[] = ["abuse", "distress", "cheating", "spam", "other"];
 
 interface ReportDialogProps {
   readonly courseId: string;
@@ -29,28 +30,24 @@ interface ReportDialogProps {
 }
 
 export function ReportDialog({ courseId, kind, id, onClose }: ReportDialogProps) {
-  const { run } = useCommand("moderation.reportContent");
   const [reason, setReason] = useState<Reason>("abuse");
-  async function send({ note = "" }: Readonly<Record<string, string>>, key: string) {
-    await run({ courseId, kind, contentId: id, reason, note }, key);
-    toast(text("reporting.done"));
-  }
   return (
     <FormDialog
+      form={form}
       title={text("reporting.title")}
       submitLabel={text("reporting.send")}
       draft={`report:${id}`}
-      onSubmit={send}
+      given={{ courseId, kind, contentId: id }}
+      onDone={() => toast(text("reporting.done"))}
       onClose={onClose}
     >
       <Select
+        {...form.choice("reason", (value) => text(`reporting.reason.${value}`))}
         label={text("reporting.reason")}
-        name="reason"
-        options={reasons.map((value) => ({ value, label: text(`reporting.reason.${value}`) }))}
         value={reason}
         onChange={setReason}
       />
-      <TextField label={text("reporting.note")} name="note" rows={3} maxLength={500} />
+      <TextField {...form.field("note")} label={text("reporting.note")} rows={3} />
       <p className="soft">{text(reason === "distress" ? "reporting.hintDistress" : "reporting.hint")}</p>
     </FormDialog>
   );

@@ -9,25 +9,36 @@ import { Select as AriaSelect, SelectValue } from "react-aria-components/Select"
 import { Icon } from "../icon.tsx";
 import { FieldProblem } from "./fields.tsx";
 import { useKeptField } from "./kept-field.tsx";
+import type { FieldName } from "./form-for.ts";
 
 export interface SelectProps<Value extends string> {
   readonly label: string;
-  readonly name?: string;
+  readonly name?: FieldName;
   readonly options: readonly { readonly value: Value; readonly label: string }[];
-  readonly value: Value;
-  readonly onChange: (value: Value) => void;
+  readonly value?: Value;
+  /** Without `value`, it starts with this, or else with the first option. */
+  readonly defaultValue?: NoInfer<Value>;
+  readonly onChange?: (value: Value) => void;
 }
 
-export function Select<Value extends string>({ label, name, options, value, onChange }: SelectProps<Value>) {
+export function Select<Value extends string>(props: SelectProps<Value>) {
+  const { label, name, options } = props;
+  const [own, setOwn] = useState(props.defaultValue);
+  const value = props.value ?? own ?? options[0]?.value ?? ("" as Value);
   const { change: choose, keeper } = useKeptField({
     field: name ?? label,
     value,
-    onChange,
+    onChange(next) {
+      setOwn(next);
+      props.onChange?.(next);
+    },
     takes: (kept) => options.some((option) => option.value === kept),
   });
   return (
     <AriaSelect
       className="field"
+      // The hidden select has no value while its options are loading.
+      data-sends={value}
       {...(name === undefined ? {} : { name })}
       value={value}
       onChange={(key) => {
@@ -57,7 +68,9 @@ export function Select<Value extends string>({ label, name, options, value, onCh
 
 export interface CheckboxProps {
   readonly children: ReactNode;
-  readonly name?: string;
+  readonly name?: FieldName;
+  /** For one of several boxes that make a list: what it adds. */
+  readonly value?: string;
   readonly isSelected?: boolean;
   readonly defaultSelected?: boolean;
   readonly onChange?: (selected: boolean) => void;
@@ -71,21 +84,29 @@ export function Checkbox({
   defaultSelected = false,
   isSelected,
   onChange,
-  ...rest
+  name,
+  value: item,
 }: CheckboxProps) {
   const [own, setOwn] = useState(defaultSelected);
   const value = isSelected ?? own;
+  const field = [name, item].join(" ").trim() || (typeof children === "string" ? children : "");
   const { change, keeper } = useKeptField({
-    field: rest.name ?? (typeof children === "string" ? children : ""),
+    field,
     value,
     onChange(next) {
       setOwn(next);
       onChange?.(next);
     },
-    isKept: isKept && (rest.name !== undefined || typeof children === "string"),
+    isKept: isKept && field !== "",
   });
   return (
-    <AriaCheckbox {...rest} isSelected={value} onChange={change} value="yes" className="choice">
+    <AriaCheckbox
+      {...(name && { name })}
+      isSelected={value}
+      onChange={change}
+      value={item ?? "yes"}
+      className="choice"
+    >
       {keeper}
       <span className="choice-mark">
         <Icon name="check" />

@@ -15,8 +15,10 @@ import {
 import { Icon } from "../icon.tsx";
 import { text } from "../text.ts";
 import { useKeptField } from "./kept-field.tsx";
+import type { FieldName } from "./form-for.ts";
 
 export interface TextFieldProps extends Omit<AriaProps, "children" | "className"> {
+  readonly name?: FieldName;
   readonly label: string;
   readonly hint?: string;
   readonly placeholder?: string;
@@ -26,14 +28,26 @@ export interface TextFieldProps extends Omit<AriaProps, "children" | "className"
   readonly isCode?: boolean;
   /** False for confirmations, such as typing a name before deleting something. Secrets are never kept. */
   readonly isKept?: boolean;
+  /** Its name in the draft, for a row that can move. Default: the name, or else the label. */
+  readonly keptAs?: string;
 }
 
 export function TextField(props: TextFieldProps) {
-  const { label, hint, placeholder = "", rows, isCode, isKept = true, defaultValue = "", ...rest } = props;
+  const {
+    label,
+    hint,
+    placeholder = "",
+    rows,
+    isCode,
+    isKept = true,
+    keptAs,
+    defaultValue = "",
+    ...rest
+  } = props;
   const [own, setOwn] = useState(defaultValue);
   const value = rest.value ?? own;
   const { change, keeper } = useKeptField({
-    field: rest.name ?? label,
+    field: keptAs ?? rest.name ?? label,
     value,
     onChange(next) {
       setOwn(next);

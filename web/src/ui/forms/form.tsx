@@ -6,33 +6,39 @@ import { useEditing } from "../../client/live/editing.ts";
 import { Draft, hasDraft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
 import { PlainForm, type PlainFormProps } from "./plain-form.tsx";
+import { type Submission, submit } from "./submission.ts";
 
 /** Return this from `onSubmit` to keep the draft, if people must decide something first. */
 export const notSent = Symbol("not sent");
 
-export interface FormProps extends PlainFormProps {
+export type FormProps<Name, Values> = Submission<Name, Values> & {
   /** The name of the draft: the kind of form and the ids it's about. Null only for secrets and confirmations. */
   readonly draft: string | null;
   /** The version being edited. */
   readonly version?: number | undefined;
-}
+  /** Which field shows a refusal, by the refusal's code. */
+  readonly refusals?: Readonly<Record<string, NoInfer<keyof Values & string>>> | undefined;
+};
 
-export function Form({ draft, version, onSubmit, children }: FormProps) {
+export function Form<Name, Values>(
+  props: FormProps<Name, Values> & Pick<PlainFormProps<Values>, "children">,
+) {
+  const { form, draft, version, refusals, children } = props;
   useEditing(version !== undefined);
-  async function send(fields: Readonly<Record<string, string>>, newKey: string) {
+  async function send(values: Values, newKey: string, names: readonly string[]) {
     // A draft that is restored after a lost answer must not be posted again.
     const key = String((draft && draftOf(draft)[sentKeyField]) ?? newKey);
     const keepKey = (kept?: string) => draft && hasDraft(draft) && keepField(draft, sentKeyField, kept);
     keepKey(key);
-    const outcome = await onSubmit(fields, key).catch((error: unknown) => {
+    const outcome = await submit<Name, Values>(props, values, key).catch((error: unknown) => {
       if (isRefusal(error)) keepKey();
-      throw besideFields(error, Object.keys(fields));
+      throw besideFields(error, names, refusals);
     });
     if (outcome === notSent) keepKey();
     else if (draft !== null) forgetDraft(draft);
   }
   return (
-    <PlainForm onSubmit={send}>
+    <PlainForm form={form} onSubmit={send}>
       {(state) => (
         <Draft name={draft} version={version}>
           {children(state)}

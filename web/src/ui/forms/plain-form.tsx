@@ -13,10 +13,13 @@ import { Form as AriaForm } from "react-aria-components/Form";
 import { flushSync } from "react-dom";
 import { CallError, isRefusal } from "../../client/client.ts";
 import { ErrorNotice } from "../notice.tsx";
+import { entriesOf, valuesOf } from "./form-values.ts";
+import type { FormFor } from "./form-for.ts";
 
-export interface PlainFormProps {
-  /** Gets the fields by name, untrimmed. Throws if the call fails. */
-  readonly onSubmit: (fields: Readonly<Record<string, string>>, key: string) => Promise<unknown>;
+export interface PlainFormProps<Values> {
+  readonly form?: FormFor<unknown, Values> | undefined;
+  /** Gets the values, the command's key, and the names of the fields on the screen. Throws if the call fails. */
+  readonly onSubmit: (values: NoInfer<Values>, key: string, names: readonly string[]) => Promise<unknown>;
   readonly children: (state: { readonly isPending: boolean }) => ReactNode;
 }
 
@@ -24,7 +27,7 @@ export interface PlainFormProps {
 export const FieldErrorsContext = createContext<Readonly<Record<string, string>>>({});
 
 /** For signing in, because it keeps no draft. Use `Form` everywhere else. */
-export function PlainForm({ onSubmit, children }: PlainFormProps) {
+export function PlainForm<Values>({ form, onSubmit, children }: PlainFormProps<Values>) {
   const [error, setError] = useState<unknown>(null);
   const [isPending, setPending] = useState(false);
   const [names, setNames] = useState<readonly string[]>([]);
@@ -35,15 +38,15 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
   const [edited, setEdited] = useState<readonly string[]>([]);
   const validationErrors = useMemo(() => {
     const problems = error instanceof CallError ? error.problems : [];
-    const shown = problems.filter(({ field }) => !edited.includes(field));
+    const shown = problems.filter(({ field }) => names.includes(field) && !edited.includes(field));
     return Object.fromEntries(shown.map(({ field, message }) => [field, message]));
-  }, [error, edited]);
+  }, [error, names, edited]);
 
   // Buttons and shortcuts change fields too, but without an input event.
-  const form = useRef<HTMLFormElement>(null);
+  const element = useRef<HTMLFormElement>(null);
   const refused = useRef<FormData | null>(null);
   useEffect(() => {
-    const now = error === null || form.current === null ? null : new FormData(form.current);
+    const now = error === null || element.current === null ? null : new FormData(element.current);
     refused.current = now && (refused.current ?? now);
     const changed = Object.keys(validationErrors).filter(
       (name) => now?.get(name) !== refused.current?.get(name),
@@ -69,17 +72,16 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
   async function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault();
     if (isPending) return;
-    const data = new FormData(event.currentTarget);
-    const fields: Record<string, string> = {};
-    for (const [name, value] of data) if (typeof value === "string") fields[name] = value;
-    const summary = JSON.stringify(fields);
+    const entries = entriesOf(event.currentTarget);
+    const shown = entries.filter(({ showsErrors }) => showsErrors).map(({ name }) => name);
+    const summary = JSON.stringify(entries);
     if (action.current?.fields !== summary) action.current = { fields: summary, key: crypto.randomUUID() };
-    setNames(Object.keys(fields));
+    setNames(shown);
     setEdited([]);
     setPending(true);
     setError(null);
     try {
-      await onSubmit(fields, action.current.key);
+      await onSubmit(valuesOf(form?.rules ?? {}, entries) as Values, action.current.key, shown);
       action.current = null;
     } catch (failure) {
       if (isRefusal(failure)) action.current = null;
@@ -91,7 +93,7 @@ export function PlainForm({ onSubmit, children }: PlainFormProps) {
 
   return (
     <AriaForm
-      ref={form}
+      ref={element}
       className="stack"
       onSubmit={(event) => void submit(event)}
       render={(props) => <form {...props} onInput={noteEdit} onClickCapture={dropErrorOnSubmit} />}

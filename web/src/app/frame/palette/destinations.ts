@@ -10,6 +10,7 @@ import { useSettled } from "../../../ui/settled.ts";
 import { labelOf, text } from "../../../ui/text.ts";
 import { useMe } from "../me.ts";
 import { matching } from "./match.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/messages.ts";
 
 export interface Destination {
@@ -23,7 +24,7 @@ export interface Destination {
 const knownMax = 12;
 const foundMax = 8;
 const coursesAskedMax = 5;
-const bankSearchLengthMax = 100;
+const bankSearchLengthMax = limitOf("question-bank.listItems", "search");
 const pauseMs = 150;
 
 export function useDestinations(typed: string): Destination[] {

@@ -7,10 +7,11 @@ import { IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import { type Destination, useDestinations } from "./destinations.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./palette.css";
 
 const openEvent = "lyceum-open-palette";
-const typedLengthMax = 300;
+const typedLengthMax = limitOf("search.search", "text");
 
 export function openPalette(): void {
   dispatchEvent(new Event(openEvent));

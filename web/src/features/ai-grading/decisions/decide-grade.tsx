@@ -17,6 +17,9 @@ import { toast } from "../../../ui/toast.tsx";
 import { StateBadge } from "../task/answer-list.tsx";
 import { inBatches, type OpenAnswer, seenOf } from "../task/task.ts";
 import { useKeys } from "./keys.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("ai-grading.decideGrade", ["points", "feedback"]);
 
 type Level = NonNullable<OpenAnswer["grade"]>["levels"][number];
 
@@ -126,22 +129,18 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
               <>
                 {reasonsFor()}
                 <NumberField
-                  name="points"
+                  {...form.field("points")}
                   label={text("ai.pointsField", { max: pointsText(found.pointsMax) })}
-                  min={0}
                   max={found.pointsMax}
-                  step={0.01}
-                  isRequired
                   value={points}
                   onChange={setPoints}
                 />
               </>
             )}
             <RichTextField
-              name="feedback"
+              {...form.field("feedback")}
               label={text("ai.feedback")}
               rows={3}
-              maxLength={10_000}
               value={feedback}
               onChange={setFeedback}
             />

@@ -14,10 +14,14 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { FormDialogButton } from "../form-dialog-button.tsx";
 import { StartStep } from "../task/start-step.tsx";
 import { answerPath, inBatches, seenOf, type Task } from "../task/task.ts";
 import { TaskFrame } from "../task/task-frame.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialogButton } from "../../../shared/form-dialog.tsx";
+
+const lessonForm = formFor("materials.createPage", ["title"], { explanation: "text" });
+const feedbackForm = formFor("ai-grading.addFeedback", ["text"]);
 
 type Mistake = ReadOutput<"ai-grading.getMistakes">["mistakes"][number];
 
@@ -142,24 +146,23 @@ function AddFeedback({ task: { taskId }, mistake, id, wording }: MistakeProps) {
   const links = forStudents(mistake).map((each) => text("ai.readAgain", { link: linkTo(each) }));
   return (
     <FormDialogButton
+      form={feedbackForm}
       title={text("ai.addFeedback")}
       submitLabel={text("ai.addFeedbackTo", { count: chosen.length })}
       draft={`mistake-feedback:${id}`}
       onSubmit={async (fields) => {
         const count = await inBatches(chosen, (answers) =>
-          command("ai-grading.addFeedback", { taskId, answers, text: fields.text ?? "" }),
+          command("ai-grading.addFeedback", { taskId, answers, text: fields.text }),
         );
         await refresh();
         toast(text("ai.feedbackAdded", { count }));
       }}
     >
       <RichTextField
-        name="text"
+        {...feedbackForm.field("text")}
         label={text("ai.feedback")}
         hint={text("ai.addFeedbackHint")}
         rows={6}
-        maxLength={4_000}
-        isRequired
         autoFocus
         defaultValue={[wording.description, ...links].join("\n\n").trimEnd()}
       />
@@ -188,10 +191,11 @@ function DraftLesson({ task, mistake, id, wording }: MistakeProps) {
   const passages = forStudents(mistake).map((each) => `${each.text.replace(/^/gm, "> ")}\n\n${linkTo(each)}`);
   return (
     <FormDialogButton
+      form={lessonForm}
       title={text("ai.draftLesson")}
       submitLabel={text("ai.createDraft")}
       draft={`mistake-lesson:${id}`}
-      onSubmit={async ({ title = "", explanation = "" }, key) => {
+      onSubmit={async ({ title, explanation }, key) => {
         const parts = [
           text("ai.lesson.start", { title: task.title }),
           explanation,
@@ -206,15 +210,13 @@ function DraftLesson({ task, mistake, id, wording }: MistakeProps) {
       }}
     >
       <TextField
-        name="title"
+        {...lessonForm.field("title")}
         label={text("ai.lessonTitle")}
-        maxLength={200}
-        isRequired
         autoFocus
         defaultValue={wording.title}
       />
       <RichTextField
-        name="explanation"
+        {...lessonForm.field("explanation")}
         label={text("ai.explanation")}
         hint={text("ai.lessonHint")}
         rows={5}

@@ -1,36 +1,36 @@
 /** The notes and the model answer that proposals follow. */
-import { useCommand } from "../../../client/data.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
-import { FormDialogButton } from "../form-dialog-button.tsx";
 import type { Task } from "./task.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialogButton } from "../../../shared/form-dialog.tsx";
+
+const form = formFor("ai-grading.updateNotes", ["notes", "reference"]);
 
 export function EditNotes({ task }: { readonly task: Task }) {
-  const { run } = useCommand("ai-grading.updateNotes");
   const { taskId, version } = task;
   return (
     <FormDialogButton
+      form={form}
       title={text("ai.editNotes")}
       submitLabel={text("ai.saveNotes")}
       draft={`proposal-notes:${taskId}`}
       version={version}
-      onSubmit={({ notes = "", reference = "" }, key) => run({ taskId, version, notes, reference }, key)}
+      given={{ taskId, version }}
     >
       <TextField
-        name="notes"
+        {...form.field("notes")}
         label={text("ai.notes")}
         hint={text("ai.notesHint")}
         rows={5}
-        maxLength={4_000}
         defaultValue={task.notes}
         autoFocus
       />
       <TextField
-        name="reference"
+        {...form.field("reference")}
         label={text("ai.reference")}
         hint={text("ai.referenceHint")}
         rows={4}
-        maxLength={4_000}
         defaultValue={task.reference}
       />
       <p className="soft">{text("ai.notesEffect")}</p>

@@ -27,8 +27,9 @@ import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { NewAttachments, useNewAttachments } from "../attachments/new-attachments.tsx";
-import { SettingsFields, settingLabels, settingsSaid } from "./settings-fields.tsx";
+import { SettingsFields, settingLabels, settingsSaid, form } from "./settings-fields.tsx";
 import { type FoundRubric, startingCriteria, useSaveAssignment } from "./use-save-assignment.ts";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 import "../assignments.css";
 
@@ -124,8 +125,8 @@ function AssignmentForm({
     if (moreOptions.current !== null) moreOptions.current.open = true;
   }
 
-  async function submit(fields: Readonly<Record<string, string>>, key: string) {
-    const settings = settingsSaid(fields, timeZone, assignment);
+  async function submit(values: ValuesOf<typeof form>, key: string) {
+    const settings = settingsSaid(values);
     const published = publishes.current;
     const attachmentIds = newFiles.files.map(({ attachmentId }) => attachmentId);
     const saved = await warnBeforeLeaving(
@@ -159,6 +160,7 @@ function AssignmentForm({
   );
   const assignTo = (
     <AssignToField
+      {...form.field("assignTo")}
       courseId={courseId}
       activityId={assignment?.assignmentId}
       dates={["opensAt", "dueAt", "closesAt"]}
@@ -169,19 +171,18 @@ function AssignmentForm({
     ? places.assignment(courseId, assignment.assignmentId)
     : (moduleId === null ? places.assignments : places.contents)(courseId);
   return (
-    <Form draft={draft} version={assignment?.version} onSubmit={submit}>
+    <Form form={form} draft={draft} version={assignment?.version} onSubmit={submit}>
       {({ isPending }) => (
         <>
           <TextField
+            {...form.field("title")}
             label={text("title")}
-            name="title"
             defaultValue={assignment?.title ?? ""}
-            isRequired
             autoFocus={assignment === undefined}
           />
           <RichTextField
             label={text("assignments.instructions")}
-            name="instructions"
+            {...form.field("instructions")}
             defaultValue={assignment?.instructions ?? ""}
             rows={6}
             images={courseImages(courseId)}
@@ -193,7 +194,7 @@ function AssignmentForm({
           )}
           <div className="setting-pair">
             <CourseDateField
-              name="dueAt"
+              {...form.field("dueAt")}
               label={text("assignments.due")}
               hint={text("assignments.dueHint", { zone: timeZone })}
               at={assignment?.dueAt ?? null}
@@ -203,13 +204,10 @@ function AssignmentForm({
               label={text("assignments.points")}
               {...(gradedCount > 0 && { hint: text("assignments.pointsKept", { count: gradedCount }) })}
               {...(hasRubric && { hint: text("assignments.pointsFromRubric") })}
-              name="pointsMax"
-              min={0}
-              step={0.01}
+              {...form.field("pointsMax")}
               value={hasRubric ? String(bestOf(criteria)) : points}
               onChange={setPoints}
               isReadOnly={hasRubric}
-              isRequired
             />
           </div>
           {hasSections && assignTo}

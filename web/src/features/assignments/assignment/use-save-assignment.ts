@@ -46,7 +46,10 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
   const [preview, setPreview] = useState<(Pick<Settings, "dueAt" | "untilAt"> & DatesPreview) | null>(null);
 
   /** Shows what the change would do to students. Saving the same a second time confirms it. */
-  async function warns(before: Assignment, { dueAt, untilAt, groupSetId }: Settings): Promise<boolean> {
+  async function warns(
+    before: Assignment,
+    { dueAt = null, untilAt = null, groupSetId = null }: Settings,
+  ): Promise<boolean> {
     const { assignmentId } = before;
     if (groupSetId !== before.groupSetId && groupSetId !== hiding?.groupSetId) {
       const count = await countDraftsOf(assignmentId);

@@ -1,12 +1,10 @@
 /** Extensions of an assignment: extra time or attempts for one student or group. */
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Assignment, Extension } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
@@ -16,6 +14,10 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
+
+const form = formFor("assignments.grantExtension", ["dueAt", "untilAt", "extraAttempts", "reason"]);
 
 export interface ExtensionsDialogProps {
   readonly assignment: Assignment;
@@ -112,70 +114,56 @@ interface ExtensionFormProps {
 }
 
 function ExtensionForm({ assignment, extension, onDone }: ExtensionFormProps) {
-  const grant = useCommand("assignments.grantExtension");
   const owners = useOwners(assignment, extension);
   const [chosen, setChosen] = useState("");
   const ownerId = chosen === "" ? (owners[0]?.value ?? "") : chosen;
   const { assignmentId, groupSetId, timeZone } = assignment;
   const dueAt = extension === null ? assignment.dueAt : extension.dueAt;
   const untilAt = extension?.untilAt ?? null;
-
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const owner = groupSetId === null ? { studentId: ownerId } : { groupId: ownerId };
-    const { name } = await grant.run(
-      {
-        assignmentId,
-        ...owner,
-        dueAt: instantOf(fields.dueAt ?? "", timeZone, dueAt),
-        untilAt: instantOf(fields.untilAt ?? "", timeZone, untilAt),
-        extraAttempts: numberIn(fields.extraAttempts ?? "0"),
-        reason: fields.reason ?? "",
-        version: extension?.version ?? 0,
-      },
-      key,
-    );
-    toast(text("extensions.saved", { name }));
-    onDone();
-  }
+  const owner = groupSetId === null ? { studentId: ownerId } : { groupId: ownerId };
 
   return (
     <Form
+      form={form}
       draft={`extension:${assignmentId}:${extension?.extensionId ?? "new"}`}
       version={extension?.version}
-      onSubmit={save}
+      given={{ assignmentId, ...owner, version: extension?.version ?? 0 }}
+      onDone={({ name }) => {
+        toast(text("extensions.saved", { name }));
+        onDone();
+      }}
     >
       {({ isPending }) => (
         <>
           <Select label={text("extensions.who")} value={ownerId} onChange={setChosen} options={owners} />
           <CourseDateField
-            name="dueAt"
+            {...form.field("dueAt")}
             label={text("extensions.due")}
             hint={text("extensions.dueHint", { zone: timeZone })}
             at={dueAt}
             timeZone={timeZone}
           />
-          <CourseDateField name="untilAt" label={text("extensions.until")} at={untilAt} timeZone={timeZone} />
+          <CourseDateField
+            {...form.field("untilAt")}
+            label={text("extensions.until")}
+            at={untilAt}
+            timeZone={timeZone}
+          />
           <NumberField
+            {...form.field("extraAttempts")}
             label={text("extensions.attempts")}
-            name="extraAttempts"
-            min={0}
-            max={50}
             defaultValue={String(extension?.extraAttempts ?? 0)}
-            isRequired
           />
           <TextField
+            {...form.field("reason")}
             label={text("reason")}
             hint={text("onlyInstructors")}
-            name="reason"
             rows={2}
             defaultValue={extension?.reason ?? ""}
           />
-          <div className="dialog-actions">
-            <Button onPress={onDone}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending} isDisabled={ownerId === ""}>
-              {text("extensions.save")}
-            </Button>
-          </div>
+          <DialogActions isPending={isPending} isDisabled={ownerId === ""} onCancel={onDone}>
+            {text("extensions.save")}
+          </DialogActions>
         </>
       )}
     </Form>

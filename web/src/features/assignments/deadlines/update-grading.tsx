@@ -1,6 +1,5 @@
 /** Who grades an assignment, and how long students can request a regrade. */
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
@@ -11,10 +10,12 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/grading/grading-messages.ts";
 import "../assignments.css";
 
-const schemes = ["single", "double_blind", "second_reads_first"] as const;
+const form = formFor("assignments.updateGrading", ["firstGraders", "secondGraders", "workflow", "regradeRequestDays"]);
+
 const places = ["first", "second"] as const;
 type Grading = ReadOutput<"assignments.getGrading">;
 
@@ -49,28 +50,21 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
   const [takesRegradeRequests, setTakes] = useState(grading.regradeRequestDays !== null);
   const named = { first: grading.firstGraders, second: grading.secondGraders };
 
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const chosen = (place: "first" | "second") =>
-      staff
-        .filter(({ personId }) => fields[`${place}.${personId}`] !== undefined)
-        .map((each) => each.personId);
-    const graders =
-      workflow === "single" ? {} : { firstGraders: chosen("first"), secondGraders: chosen("second") };
-    const regradeRequestDays = takesRegradeRequests ? numberIn(fields.regradeRequestDays ?? "") : null;
-    await update.run({ assignmentId, version, workflow, ...graders, regradeRequestDays }, key);
+  async function save({ regradeRequestDays = null, ...values }: ValuesOf<typeof form>, key: string) {
+    await update.run({ assignmentId, version, regradeRequestDays, ...values }, key);
     toast(text("grading.settingsSaved"));
     onClose();
   }
 
   return (
-    <Form draft={`grading:${assignmentId}`} version={version} onSubmit={save}>
+    <Form form={form} draft={`grading:${assignmentId}`} version={version} onSubmit={save}>
       {({ isPending }) => (
         <>
           <Select
+            {...form.choice("workflow", (value) => text(`grading.scheme.${value}`))}
             label={text("grading.scheme")}
             value={workflow}
             onChange={setWorkflow}
-            options={schemes.map((value) => ({ value, label: text(`grading.scheme.${value}`) }))}
           />
           {workflow !== "single" &&
             places.map((place) => (
@@ -80,7 +74,8 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
                 {staff.map(({ personId, name }) => (
                   <Checkbox
                     key={personId}
-                    name={`${place}.${personId}`}
+                    {...form.field(`${place}Graders`)}
+                    value={personId}
                     defaultSelected={named[place].some((each) => each.personId === personId)}
                   >
                     {name}
@@ -93,11 +88,9 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
           </Checkbox>
           {takesRegradeRequests && (
             <NumberField
+              {...form.field("regradeRequestDays")}
               label={text("grading.regradeRequestDays")}
               hint={text("grading.regradeRequestDaysHint")}
-              name="regradeRequestDays"
-              min={1}
-              max={365}
               defaultValue={String(grading.regradeRequestDays ?? 14)}
               isRequired
             />

@@ -31,6 +31,7 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export interface GradeFormProps {
@@ -188,7 +189,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
         label={text("grading.feedback")}
         {...(isOpenCourse ? { hint: text("grading.feedbackHint") } : {})}
         rows={6}
-        maxLength={10_000}
+        maxLength={limitOf("assignments.gradeSubmission", "feedback")}
         value={shown.feedback}
         onChange={(feedback) => type({ feedback })}
       />
@@ -204,7 +205,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
         <TextField
           label={text("grading.reason")}
           hint={text("onlyInstructors")}
-          maxLength={2_000}
+          maxLength={limitOf("assignments.gradeSubmission", "reason")}
           value={shown.reason}
           onChange={(reason) => type({ reason })}
         />

@@ -1,11 +1,11 @@
 /** Ends anonymous grading. The reason stays on record. */
-import { useCommand } from "../../../client/data.ts";
-import { Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../../../shared/grading/grading-messages.ts";
+
+const form = formFor("assignments.showNames", ["reason"]);
 
 export interface ShowNamesDialogProps {
   readonly assignmentId: string;
@@ -13,26 +13,17 @@ export interface ShowNamesDialogProps {
 }
 
 export function ShowNamesDialog({ assignmentId, onClose }: ShowNamesDialogProps) {
-  const show = useCommand("assignments.showNames");
   return (
-    <Dialog title={text("grading.showNamesTitle")} isOpen onClose={onClose}>
-      <Form
-        draft={`show-names:${assignmentId}`}
-        onSubmit={async ({ reason = "" }, key) => {
-          await show.run({ assignmentId, reason }, key);
-          onClose();
-        }}
-      >
-        {({ isPending }) => (
-          <>
-            <p>{text("grading.showNamesText")}</p>
-            <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired />
-            <DialogActions isPending={isPending} onCancel={onClose}>
-              {text("grading.showNames")}
-            </DialogActions>
-          </>
-        )}
-      </Form>
-    </Dialog>
+    <FormDialog
+      form={form}
+      title={text("grading.showNamesTitle")}
+      onClose={onClose}
+      submitLabel={text("grading.showNames")}
+      draft={`show-names:${assignmentId}`}
+      given={{ assignmentId }}
+    >
+      <p>{text("grading.showNamesText")}</p>
+      <TextField {...form.field("reason")} label={text("reason")} />
+    </FormDialog>
   );
 }

@@ -13,15 +13,12 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
-export function RegradeRequestThread({
-  regradeRequest,
-  timeZone,
-}: {
-  readonly regradeRequest: RegradeRequest;
-  readonly timeZone: string;
-}) {
+const form = formFor("assignments.openRegradeRequest", ["reason"]);
+
+export function RegradeRequestThread({ regradeRequest, timeZone }: { readonly regradeRequest: RegradeRequest; readonly timeZone: string }) {
   return (
     <div className="stack-tight">
       <p className="faint">
@@ -80,7 +77,7 @@ export function AnswerRegradeRequest({
             label={text("regradeRequest.answer")}
             hint={text("regradeRequest.answerHint")}
             rows={3}
-            maxLength={2_000}
+            maxLength={limitOf("assignments.answerRegradeRequest", "answer")}
             value={said}
             onChange={setSaid}
             isRequired
@@ -128,7 +125,6 @@ export function OpenRegradeRequest({
   readonly until: number;
   readonly timeZone: string;
 }) {
-  const open = useCommand("assignments.openRegradeRequest");
   const draft = `regradeRequest:${submissionId}`;
   const [isAsking, setAsking] = useState(() => hasDraft(draft));
   if (!isAsking)
@@ -139,22 +135,14 @@ export function OpenRegradeRequest({
       </p>
     );
   return (
-    <Form
-      draft={draft}
-      onSubmit={async ({ reason = "" }, key) => {
-        await open.run({ submissionId, reason }, key);
-        toast(text("regradeRequest.sent"));
-      }}
-    >
+    <Form form={form} draft={draft} given={{ submissionId }} onDone={() => toast(text("regradeRequest.sent"))}>
       {({ isPending }) => (
         <>
           <RichTextField
+            {...form.field("reason")}
             label={text("regradeRequest.reason")}
             hint={text("regradeRequest.reasonHint")}
-            name="reason"
             rows={4}
-            maxLength={2_000}
-            isRequired
           />
           <div className="row">
             <Button onPress={() => setAsking(false)}>{text("cancel")}</Button>

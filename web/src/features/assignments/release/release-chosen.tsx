@@ -3,13 +3,15 @@ import { useState } from "react";
 import type { SubmissionListLine } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../../../shared/grading/grading-messages.ts";
+
+const form = formFor("assignments.hideGrades", ["reason"]);
 
 export interface ChosenBarProps {
   readonly assignmentId: string;
@@ -55,27 +57,22 @@ export function ChosenBar({ assignmentId, chosen, onDone }: ChosenBarProps) {
       >
         <p>{text("grading.releaseText", { count: graded.length })}</p>
       </ConfirmDialog>
-      <Dialog title={text("grading.hideTitle")} isOpen={open === "hide"} onClose={() => setOpen(null)}>
-        <Form
-          draft={`hide-grades:${assignmentId}`}
-          onSubmit={async ({ reason = "" }, key) => {
-            const { hidden } = await hide.run({ assignmentId, submissionIds: released, reason }, key);
-            toast(text("grading.hidden", { count: hidden }));
-            setOpen(null);
-            onDone();
-          }}
-        >
-          {({ isPending }) => (
-            <>
-              <p>{text("grading.hideText")}</p>
-              <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired />
-              <DialogActions isPending={isPending} onCancel={() => setOpen(null)}>
-                {text("grading.hide")}
-              </DialogActions>
-            </>
-          )}
-        </Form>
-      </Dialog>
+      <FormDialog
+        form={form}
+        title={text("grading.hideTitle")}
+        isOpen={open === "hide"}
+        onClose={() => setOpen(null)}
+        submitLabel={text("grading.hide")}
+        draft={`hide-grades:${assignmentId}`}
+        given={{ assignmentId, submissionIds: released }}
+        onDone={({ hidden }) => {
+          toast(text("grading.hidden", { count: hidden }));
+          onDone();
+        }}
+      >
+        <p>{text("grading.hideText")}</p>
+        <TextField {...form.field("reason")} label={text("reason")} isRequired />
+      </FormDialog>
     </div>
   );
 }

@@ -1,17 +1,17 @@
 /** The progress of the latest release, with a way to undo it. */
 import { useState } from "react";
-import { useCommand } from "../../../client/data.ts";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../../../shared/grading/grading-messages.ts";
+
+const form = formFor("assignments.hideGrades", ["reason"]);
 
 export interface ReleaseProgressProps {
   readonly assignmentId: string;
@@ -63,27 +63,18 @@ interface HideDialogProps {
 }
 
 function HideDialog({ assignmentId, releaseId, needsReason, onClose }: HideDialogProps) {
-  const hide = useCommand("assignments.hideGrades");
   return (
-    <Dialog title={text("grading.hideTitle")} isOpen onClose={onClose}>
-      <Form
-        draft={`hide-grades:${assignmentId}`}
-        onSubmit={async ({ reason = "" }, key) => {
-          const { hidden } = await hide.run({ assignmentId, releaseId, reason }, key);
-          toast(text("grading.hidden", { count: hidden }));
-          onClose();
-        }}
-      >
-        {({ isPending }) => (
-          <>
-            <p>{text("grading.hideText")}</p>
-            <TextField label={text("reason")} name="reason" maxLength={2_000} isRequired={needsReason} />
-            <DialogActions isPending={isPending} onCancel={onClose}>
-              {text("grading.hide")}
-            </DialogActions>
-          </>
-        )}
-      </Form>
-    </Dialog>
+    <FormDialog
+      form={form}
+      title={text("grading.hideTitle")}
+      onClose={onClose}
+      submitLabel={text("grading.hide")}
+      draft={`hide-grades:${assignmentId}`}
+      given={{ assignmentId, releaseId }}
+      onDone={({ hidden }) => toast(text("grading.hidden", { count: hidden }))}
+    >
+      <p>{text("grading.hideText")}</p>
+      <TextField {...form.field("reason")} label={text("reason")} isRequired={needsReason} />
+    </FormDialog>
   );
 }

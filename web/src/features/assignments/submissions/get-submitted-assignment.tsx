@@ -29,6 +29,7 @@ import { ShowNamesDialog } from "../grading/show-names.tsx";
 import { ChosenBar } from "../release/release-chosen.tsx";
 import { ReleaseGradesDialog } from "../release/release-grades.tsx";
 import { ReleaseProgress } from "../release/release-progress.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/grading/grading-messages.ts";
 import "../../../shared/grading/grading.css";
 
@@ -163,7 +164,7 @@ export function SubmissionsPage() {
             label={text("grading.search")}
             type="search"
             value={search}
-            maxLength={100}
+            maxLength={limitOf("assignments.listSubmissions", "search")}
             onChange={setSearch}
           />
         </div>

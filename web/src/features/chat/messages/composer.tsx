@@ -17,8 +17,9 @@ import type { RoomDetails } from "../chat-room.tsx";
 import { authorName } from "./message.tsx";
 import type { Outbox } from "./outbox.ts";
 import { useMentions } from "./use-mentions.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
-const textLengthMax = 4_000;
+const textLengthMax = limitOf("chat.postMessage", "text");
 const filesMax = 5;
 
 /** What the text in the field is for, if it isn't a plain new message. */

@@ -1,8 +1,7 @@
 /** The school's rule for direct messages. */
-import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
+import { useRead } from "../../../client/data.ts";
 import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
@@ -10,9 +9,10 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
-const rules = ["off", "with_staff", "everyone"] as const;
+const form = formFor("chat.updateChatSettings", ["directMessages"]);
 
 export function ChatSettingsPage() {
   const settings = useRead("chat.getChatSettings", {});
@@ -29,21 +29,14 @@ export function ChatSettingsPage() {
 }
 
 function SettingsForm({ settings }: { readonly settings: ReadOutput<"chat.getChatSettings"> }) {
-  const { run } = useCommand("chat.updateChatSettings");
-  const [directMessages, setDirectMessages] = useState(settings.directMessages);
-  async function submit(_fields: unknown, key: string) {
-    await run({ directMessages }, key);
-    toast(text("rooms.saved"));
-  }
   return (
-    <Form draft="chat-settings" onSubmit={submit}>
+    <Form form={form} draft="chat-settings" given={{}} onDone={() => toast(text("rooms.saved"))}>
       {({ isPending }) => (
         <div className="card prose stack">
           <Select
+            {...form.choice("directMessages", (value) => text(`rooms.rule.${value}`))}
             label={text("rooms.directRule")}
-            options={rules.map((value) => ({ value, label: text(`rooms.rule.${value}`) }))}
-            value={directMessages}
-            onChange={setDirectMessages}
+            defaultValue={settings.directMessages}
           />
           <div>
             <Button type="submit" look="primary" isPending={isPending}>

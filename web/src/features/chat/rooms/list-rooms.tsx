@@ -3,7 +3,7 @@ import { Link, useNavigate } from "@tanstack/react-router";
 import { type ReactNode, useId, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
+import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -13,6 +13,9 @@ import { Icon } from "../../../ui/icon.tsx";
 import { Avatar, Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { useOpenRoom } from "./use-open-room.ts";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("chat.createRoom", ["name"]);
 
 type List = ReadOutput<"chat.listRooms">;
 type Room = List["rooms"][number];
@@ -127,21 +130,20 @@ function RoomLink({ room, unread }: { readonly room: Room; readonly unread: numb
 
 function CreateRoomDialog({ onClose }: { readonly onClose: () => void }) {
   const { courseId } = useCourse();
-  const { run } = useCommand("chat.createRoom");
   const navigate = useNavigate();
-  async function submit({ name = "" }: Readonly<Record<string, string>>, key: string) {
-    const { roomId } = await run({ courseId, name }, key);
-    await navigate({ to: "/courses/$courseId/chat/$roomId", params: { courseId, roomId } });
-  }
   return (
     <FormDialog
+      form={form}
       title={text("rooms.add")}
       submitLabel={text("rooms.addSubmit")}
       draft={`chat-room:${courseId}`}
-      onSubmit={submit}
+      given={{ courseId }}
+      onDone={({ roomId }) =>
+        navigate({ to: "/courses/$courseId/chat/$roomId", params: { courseId, roomId } })
+      }
       onClose={onClose}
     >
-      <TextField label={text("rooms.name")} name="name" isRequired autoFocus />
+      <TextField {...form.field("name")} label={text("rooms.name")} autoFocus />
     </FormDialog>
   );
 }
@@ -154,18 +156,12 @@ function FindPersonDialog(props: {
   const [search, setSearch] = useState("");
   const found = useRead(
     "chat.findChatPeople",
-    { courseId, search: search.trim().slice(0, 100) },
+    { courseId, search: search.trim().slice(0, limitOf("chat.findChatPeople", "search")) },
     { live: false },
   );
   return (
     <Dialog title={text("rooms.write")} isOpen isLive onClose={props.onClose}>
-      <TextField
-        label={text("rooms.findPerson")}
-        name="search"
-        value={search}
-        onChange={setSearch}
-        autoFocus
-      />
+      <TextField label={text("rooms.findPerson")} value={search} onChange={setSearch} autoFocus />
       <div className="rooms-people">
         <Loaded of={found}>
           {({ people }) => (

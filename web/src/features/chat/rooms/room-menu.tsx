@@ -12,6 +12,9 @@ import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
 import { MutedStudentsDialog } from "./mute-student.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("chat.updateRoom", ["name"]);
 
 export function RoomMenu({ room, isBlocked }: Pick<RoomDetails, "room" | "isBlocked">) {
   const course = useCourse();
@@ -62,12 +65,13 @@ export function RoomMenu({ room, isBlocked }: Pick<RoomDetails, "room" | "isBloc
       {dialog === "muted" && <MutedStudentsDialog courseId={courseId} onClose={() => setDialog(null)} />}
       {dialog === "rename" && (
         <FormDialog
+          form={form}
           title={text("rooms.rename")}
           draft={`chat-room-name:${roomId}`}
-          onSubmit={async (fields, key) => void (await update.run({ roomId, name: fields.name ?? "" }, key))}
+          given={{ roomId }}
           onClose={() => setDialog(null)}
         >
-          <TextField label={text("rooms.name")} name="name" defaultValue={name} isRequired autoFocus />
+          <TextField {...form.field("name")} label={text("rooms.name")} defaultValue={name} autoFocus />
         </FormDialog>
       )}
       <ConfirmDialog

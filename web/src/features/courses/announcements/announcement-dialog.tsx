@@ -4,7 +4,7 @@ import { useState } from "react";
 import { CallError, command, read } from "../../../client/client.ts";
 import type { Announcement, Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
-import { AssignToField, assignToIn } from "../../../shared/assign/assign-to.tsx";
+import { AssignToField } from "../../../shared/assign/assign-to.tsx";
 import { AttachmentsField, useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { PageConflict } from "../../../shared/conflicts/page-conflict.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
@@ -19,7 +19,10 @@ import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
+
+const form = formFor("courses.postAnnouncement", ["title", "body", "assignTo"], { publishAt: "text" });
 
 export interface AnnouncementDialogProps {
   readonly course: Course;
@@ -83,10 +86,10 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
   const isSettled = announcement?.state === "posted";
   const isDraftCourse = course.state === "draft";
 
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
+  async function save({ assignTo }: ValuesOf<typeof form>, key: string) {
     const publishAt = isLater ? (instantOf(at, timeZone) ?? undefined) : undefined;
     if (begun === null) {
-      const input = { courseId, title, body, pinned: isPinned, fileIds: files.ids, ...assignToIn(fields) };
+      const input = { courseId, title, body, pinned: isPinned, fileIds: files.ids, assignTo };
       const made = await post.run({ ...input, ...(publishAt === undefined ? {} : { publishAt }) }, key);
       toast(
         made.state === "posted"
@@ -104,7 +107,7 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
         {
           announcementId: begun.announcementId,
           version: begun.version,
-          ...assignToIn(fields),
+          assignTo,
           ...(title === begun.title ? {} : { title }),
           ...(body === begun.body ? {} : { body }),
           ...(isPinned === begun.isPinned ? {} : { pinned: isPinned }),
@@ -134,7 +137,7 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
   }
 
   return (
-    <Form draft={draft} version={begun?.version} onSubmit={save}>
+    <Form form={form} draft={draft} version={begun?.version} onSubmit={save}>
       {({ isPending }) => (
         <>
           {theirs !== null && (
@@ -146,21 +149,18 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
             />
           )}
           <TextField
+            {...form.field("title")}
             label={text("announcements.title")}
-            name="title"
             value={title}
             onChange={setTitle}
-            maxLength={200}
-            isRequired
             autoFocus
           />
           <RichTextField
+            {...form.field("body")}
             label={text("announcements.body")}
-            name="body"
             value={body}
             onChange={setBody}
             rows={7}
-            maxLength={10_000}
             images={courseImages(courseId)}
           />
           <AttachmentsField of={files} />
@@ -182,9 +182,9 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
               </div>
               {isLater && (
                 <TextField
+                  {...form.field("publishAt")}
                   label={text("announcements.at")}
                   hint={text("announcements.atHint", { zone: timeZone })}
-                  name="publishAt"
                   type="datetime-local"
                   value={at}
                   onChange={setAt}
@@ -195,6 +195,7 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
             </div>
           )}
           <AssignToField
+            {...form.field("assignTo")}
             courseId={courseId}
             activityId={announcement?.announcementId}
             dates={announcement === null ? ["opensAt"] : []}

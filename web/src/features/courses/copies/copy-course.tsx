@@ -4,7 +4,7 @@ import { useState } from "react";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { CommandInput, Course, ReadOutput } from "../../../client/contract.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
+import { useRead } from "../../../client/data.ts";
 import { copyChoices } from "../../../shared/features.ts";
 import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
@@ -17,8 +17,11 @@ import { Notice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { labelOf, locale, type MessageKey, text } from "../../../ui/text.ts";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
+
+const form = formFor("courses.copyCourse", ["title", "code", "term", "shiftDays"]);
 
 type Choice = NonNullable<CommandInput<"courses.copyCourse">["choices"]>[number];
 type Preview = ReadOutput<"courses.previewCourseCopy">;
@@ -59,54 +62,44 @@ function Head({ course: { courseId, code, title } }: { readonly course: Course }
 function Wizard({ course }: { readonly course: Course }) {
   const { courseId } = course;
   const navigate = useNavigate();
-  const { run } = useCommand("courses.copyCourse");
   const [choices, setChoices] = useState<readonly Choice[]>(defaultChoices);
   const [days, setDays] = useState("364");
   const [keepWeekdays, setKeepWeekdays] = useState(true);
   const typedDays = numberIn(days);
-  const shiftDays = Number.isInteger(typedDays) && Math.abs(typedDays) <= 3_660 ? typedDays : 0;
+  const shiftDays =
+    Number.isInteger(typedDays) && Math.abs(typedDays) <= limitOf("courses.copyCourse", "shiftDays")
+      ? typedDays
+      : 0;
   // During an update, an older node would refuse a default that it doesn't know.
   const chosen = choices.join() === defaultChoices.join() ? {} : { choices: [...choices] };
   const plan = { courseId, ...chosen, shiftDays, keepWeekdays };
   const preview = useRead("courses.previewCourseCopy", plan);
 
-  async function start({ code = "", term = "", title = "" }: Record<string, string>, key: string) {
-    const copy = await run({ ...plan, code, term, title }, key);
-    await navigate({
-      to: "/courses/$courseId/copy",
-      params: { courseId },
-      search: { copy: copy.copyId },
-      replace: true,
-    });
-  }
-
   return (
-    <Form draft={`copy-course:${courseId}`} onSubmit={start}>
+    <Form
+      form={form}
+      draft={`copy-course:${courseId}`}
+      given={plan}
+      onDone={({ copyId }) =>
+        navigate({
+          to: "/courses/$courseId/copy",
+          params: { courseId },
+          search: { copy: copyId },
+          replace: true,
+        })
+      }
+    >
       {({ isPending }) => (
         <>
           <section className="section copy-form" aria-labelledby="new">
             <h2 id="new">{text("copy.new")}</h2>
-            <TextField
-              label={text("title")}
-              name="title"
-              defaultValue={course.title}
-              maxLength={200}
-              isRequired
-            />
+            <TextField {...form.field("title")} label={text("title")} defaultValue={course.title} />
             <div className="field-row">
+              <TextField {...form.field("code")} label={text("courses.code")} defaultValue={course.code} />
               <TextField
-                label={text("courses.code")}
-                name="code"
-                defaultValue={course.code}
-                maxLength={32}
-                isRequired
-              />
-              <TextField
+                {...form.field("term")}
                 label={text("courses.term")}
                 hint={text("courses.termHint")}
-                name="term"
-                maxLength={40}
-                isRequired
               />
             </div>
           </section>
@@ -116,7 +109,7 @@ function Wizard({ course }: { readonly course: Course }) {
               {allChoices.map((choice) => (
                 <Checkbox
                   key={choice}
-                  name={`copy.${choice}`}
+                  value={choice}
                   isSelected={choices.includes(choice)}
                   onChange={(isChosen) =>
                     setChoices((before) =>
@@ -134,15 +127,11 @@ function Wizard({ course }: { readonly course: Course }) {
             <h2 id="dates">{text("copy.dates")}</h2>
             <div className="copy-form stack">
               <NumberField
+                {...form.field("shiftDays")}
                 label={text("copy.shiftDays")}
                 hint={text("copy.shiftHint")}
-                name="shiftDays"
-                min={-3_660}
-                max={3_660}
-                step={1}
                 value={days}
                 onChange={setDays}
-                isRequired
               />
               <Checkbox isSelected={keepWeekdays} onChange={setKeepWeekdays}>
                 {text("copy.keepWeekdays")}

@@ -5,18 +5,20 @@ import { CallError, read } from "../../../client/client.ts";
 import type { Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
-import { Button } from "../../../ui/button.tsx";
-import { Dialog } from "../../../ui/dialog.tsx";
 import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form, notSent } from "../../../ui/forms/form.tsx";
+import { notSent } from "../../../ui/forms/form.tsx";
 import { languageOptions } from "../../../ui/language-names.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../course-pages.css";
 import "../messages.ts";
+
+const form = formFor("courses.updateCourse", ["title", "code", "term", "summary", "timeZone", "language"]);
 
 type Fields = Pick<Course, "title" | "code" | "term" | "summary" | "timeZone" | "language">;
 
@@ -27,11 +29,7 @@ export interface UpdateCourseDialogProps {
 }
 
 export function UpdateCourseDialog({ course, isOpen, onClose }: UpdateCourseDialogProps) {
-  return (
-    <Dialog title={text("course.edit")} isOpen={isOpen} onClose={onClose}>
-      <CourseForm course={course} onClose={onClose} />
-    </Dialog>
-  );
+  return isOpen && <CourseForm course={course} onClose={onClose} />;
 }
 
 function CourseForm({ course, onClose }: { readonly course: Course; readonly onClose: () => void }) {
@@ -58,7 +56,6 @@ function CourseForm({ course, onClose }: { readonly course: Course; readonly onC
       }
       await run({ courseId, version: now.version, ...changes });
     }
-    onClose();
     toast(text("course.saved"));
     return undefined;
   }
@@ -69,52 +66,43 @@ function CourseForm({ course, onClose }: { readonly course: Course; readonly onC
   }
 
   const field = (name: Exclude<keyof Fields, "language">) => ({
-    name,
+    ...form.field(name),
     value: values[name],
     onChange: (value: string) => setValues((before) => ({ ...before, [name]: value })),
   });
   return (
-    <Form draft={`course:${course.courseId}`} version={begun.version} onSubmit={save}>
-      {({ isPending }) => (
-        <>
-          {theirs !== null && (
-            <Conflict
-              theirs={theirs}
-              course={begun}
-              onKeepMine={() => setTheirs(null)}
-              onUseTheirs={takeTheirs}
-            />
-          )}
-          <TextField label={text("title")} {...field("title")} maxLength={200} isRequired />
-          <div className="field-row">
-            <TextField label={text("courses.code")} {...field("code")} maxLength={32} isRequired />
-            <TextField label={text("courses.term")} {...field("term")} maxLength={40} isRequired />
-          </div>
-          <RichTextField label={text("description")} {...field("summary")} rows={5} maxLength={4000} />
-          <TextField
-            label={text("timeZone")}
-            hint={text("settings.timeZoneHint")}
-            {...field("timeZone")}
-            maxLength={64}
-            isRequired
-          />
-          <Select
-            label={text("settings.language")}
-            name="language"
-            options={languageOptions()}
-            value={values.language}
-            onChange={(language) => setValues((before) => ({ ...before, language }))}
-          />
-          <p className="field-hint">{text("settings.languageHint")}</p>
-          <div className="dialog-actions">
-            <Button onPress={onClose}>{text("cancel")}</Button>
-            <Button type="submit" look="primary" isPending={isPending} isDisabled={theirs !== null}>
-              {text("save")}
-            </Button>
-          </div>
-        </>
+    <FormDialog
+      title={text("course.edit")}
+      onClose={onClose}
+      canSubmit={theirs === null}
+      draft={`course:${course.courseId}`}
+      version={begun.version}
+      onSubmit={save}
+    >
+      {theirs !== null && (
+        <Conflict
+          theirs={theirs}
+          course={begun}
+          onKeepMine={() => setTheirs(null)}
+          onUseTheirs={takeTheirs}
+        />
       )}
-    </Form>
+      <TextField label={text("title")} {...field("title")} />
+      <div className="field-row">
+        <TextField label={text("courses.code")} {...field("code")} />
+        <TextField label={text("courses.term")} {...field("term")} />
+      </div>
+      <RichTextField label={text("description")} {...field("summary")} rows={5} />
+      <TextField label={text("timeZone")} hint={text("settings.timeZoneHint")} {...field("timeZone")} />
+      <Select
+        {...form.field("language")}
+        label={text("settings.language")}
+        options={languageOptions()}
+        value={values.language}
+        onChange={(language) => setValues((before) => ({ ...before, language }))}
+      />
+      <p className="field-hint">{text("settings.languageHint")}</p>
+    </FormDialog>
   );
 }
 

@@ -7,17 +7,19 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh, useCommand, usePages } from "../../../client/data.ts";
 import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { GroupSet } from "./list-groups.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+
+const form = formFor("courses.renameGroup", ["name"]);
 
 type Group = ReadOutput<"courses.listGroups">["items"][number];
 type Person = Group["members"][number];
@@ -216,36 +218,28 @@ function GroupDialogs({ groupSetId, groups, open, onClose }: GroupDialogsProps) 
   const removing = open?.kind === "remove" ? open.group : null;
   const latest = groups.find(({ groupId }) => groupId === removing?.groupId) ?? removing;
 
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const name = fields.name ?? "";
+  async function save({ name }: ValuesOf<typeof form>, key: string) {
     if (renaming === null) await add({ groupSetId, name }, key);
     else await rename({ groupId: renaming.groupId, name }, key);
-    onClose();
   }
 
   return (
     <>
-      <Dialog
+      <FormDialog
+        form={form}
         title={text(renaming === null ? "groups.add" : "rename")}
         isOpen={open?.kind === "add" || renaming !== null}
         onClose={onClose}
+        draft={`group:${renaming?.groupId ?? `new:${groupSetId}`}`}
+        onSubmit={save}
       >
-        <Form draft={`group:${renaming?.groupId ?? `new:${groupSetId}`}`} onSubmit={save}>
-          {({ isPending }) => (
-            <>
-              <TextField
-                label={text("groups.name")}
-                name="name"
-                defaultValue={renaming?.name ?? ""}
-                maxLength={80}
-                isRequired
-                autoFocus
-              />
-              <DialogActions isPending={isPending} onCancel={onClose} />
-            </>
-          )}
-        </Form>
-      </Dialog>
+        <TextField
+          {...form.field("name")}
+          label={text("groups.name")}
+          defaultValue={renaming?.name ?? ""}
+          autoFocus
+        />
+      </FormDialog>
       <ConfirmDialog
         title={text("groups.removeTitle", { name: removing?.name ?? "" })}
         isOpen={removing !== null}

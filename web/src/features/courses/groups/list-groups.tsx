@@ -5,14 +5,14 @@ import type { Course, ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../course-pages.css";
 import { GroupDesk } from "./group-desk.tsx";
-import { GroupSetForm } from "./group-set-form.tsx";
+import { GroupSetDialog } from "./group-set-dialog.tsx";
 import "../messages.ts";
 import { UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { MyGroups } from "./my-groups.tsx";
@@ -78,17 +78,17 @@ function GroupSets({ course, sets }: { readonly course: Course; readonly sets: r
       ) : (
         <GroupDesk key={set.groupSetId} set={set} />
       )}
-      <Dialog title={text("groups.createSet")} isOpen={open === "create"} onClose={close}>
-        <GroupSetForm
+      {open === "create" && (
+        <GroupSetDialog
           courseId={course.courseId}
           set={null}
           onClose={close}
           onSaved={({ groupSetId }) => setChosenId(groupSetId)}
         />
-      </Dialog>
-      <Dialog title={set?.name ?? ""} isOpen={open === "update"} onClose={close}>
-        <GroupSetForm courseId={course.courseId} set={set} onClose={close} onSaved={() => undefined} />
-      </Dialog>
+      )}
+      {open === "update" && (
+        <GroupSetDialog courseId={course.courseId} set={set} onClose={close} onSaved={() => undefined} />
+      )}
       <ConfirmDialog
         title={text("groups.removeSetTitle", { name: set?.name ?? "" })}
         isOpen={open === "remove"}

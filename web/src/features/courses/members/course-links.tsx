@@ -3,7 +3,6 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { dayMs } from "../../../../../src/base/time-units.ts";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import type { Course, ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
@@ -11,7 +10,6 @@ import { CopyField } from "../../../shared/copy-field.tsx";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { useSections } from "../../../shared/course/section-filter.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
@@ -24,8 +22,11 @@ import { Badge, DateTime } from "../../../ui/elements.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
+
+const form = formFor("courses.createCourseLink", ["label", "role", "sectionId", "expiresAt", "usesMax"]);
 
 type CourseLink = ReadOutput<"courses.listCourseLinks">["items"][number];
 type Open =
@@ -34,7 +35,6 @@ type Open =
   | { readonly kind: "shown"; readonly label: string; readonly address: string }
   | null;
 
-const roles = ["student", "teaching_assistant", "observer"] as const;
 const daysDefault = 14;
 
 export function CourseLinks({
@@ -206,71 +206,40 @@ interface LinkFormProps {
 
 function LinkForm({ courseId, onClose, onMade }: LinkFormProps) {
   const { timeZone } = useCourse();
-  const { run } = useCommand("courses.createCourseLink");
-  const [role, setRole] = useState<(typeof roles)[number]>("student");
+  const [role, setRole] = useState<NonNullable<ValuesOf<typeof form>["role"]>>("student");
   const sections = useSections(courseId).map((each) => ({ value: each.sectionId, label: each.name }));
-  const [sectionId, setSectionId] = useState("none");
-
-  async function make(fields: Readonly<Record<string, string>>, key: string) {
-    const expiresAt = instantOf(fields.expiresAt ?? "", timeZone);
-    const { link, address } = await run(
-      {
-        courseId,
-        role,
-        ...(sectionId === "none" ? {} : { sectionId }),
-        label: fields.label ?? "",
-        ...(expiresAt === null ? {} : { expiresAt }),
-        usesMax: fields.usesMax === undefined || fields.usesMax === "" ? null : numberIn(fields.usesMax),
-      },
-      key,
-    );
-    onMade(link.label, address);
-  }
 
   return (
-    <Form draft={`course-link:${courseId}`} onSubmit={make}>
+    <Form
+      form={form}
+      draft={`course-link:${courseId}`}
+      given={{ courseId }}
+      onDone={({ link, address }) => onMade(link.label, address)}
+    >
       {({ isPending }) => (
         <>
-          <TextField
-            label={text("name")}
-            hint={text("links.labelHint")}
-            name="label"
-            maxLength={80}
-            isRequired
-            autoFocus
-          />
+          <TextField {...form.field("label")} label={text("name")} hint={text("links.labelHint")} autoFocus />
           <Select
+            {...form.choice("role", (value) => text(`courseRole.${value}`))}
             label={text("role")}
-            name="role"
-            options={roles.map((value) => ({ value, label: text(`courseRole.${value}`) }))}
             value={role}
             onChange={setRole}
           />
           <p className="faint">{text(`people.may.${role}`)}</p>
           {sections.length > 0 && (
             <Select
+              {...form.field("sectionId")}
               label={text("sections.section")}
-              name="sectionId"
-              options={[{ value: "none", label: text("sections.none") }, ...sections]}
-              value={sectionId}
-              onChange={setSectionId}
+              options={[{ value: "", label: text("sections.none") }, ...sections]}
             />
           )}
           <CourseDateField
+            {...form.field("expiresAt")}
             label={text("links.expires")}
-            name="expiresAt"
             at={Date.now() + daysDefault * dayMs}
             timeZone={timeZone}
-            isRequired
           />
-          <NumberField
-            label={text("links.usesMax")}
-            hint={text("unlimited")}
-            name="usesMax"
-            min={1}
-            max={5_000}
-            step={1}
-          />
+          <NumberField {...form.field("usesMax")} label={text("links.usesMax")} hint={text("unlimited")} />
           <DialogActions isPending={isPending} onCancel={onClose}>
             {text("links.make")}
           </DialogActions>

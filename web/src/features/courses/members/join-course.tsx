@@ -10,8 +10,11 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
+
+const form = formFor("courses.joinCourse", ["joinCode"]);
 
 export interface JoinCourseDialogProps {
   readonly isOpen: boolean;
@@ -56,10 +59,10 @@ function JoinForm({ code = "", onJoined, children }: JoinFormProps) {
   const { run } = useCommand("courses.joinCourse");
   const navigate = useNavigate();
 
-  async function join(fields: Readonly<Record<string, string>>, key: string) {
-    const course = await run({ joinCode: fields.joinCode ?? "" }, key).catch((error: unknown) => {
+  async function join(fields: ValuesOf<typeof form>, key: string) {
+    const course = await run(fields, key).catch((error: unknown) => {
       throw error instanceof CallError && error.code === "unknown_join_code"
-        ? refusedField(error, "joinCode", text("join.unknown"))
+        ? refusedField(error, form.field("joinCode"), text("join.unknown"))
         : error;
     });
     onJoined?.();
@@ -68,19 +71,17 @@ function JoinForm({ code = "", onJoined, children }: JoinFormProps) {
   }
 
   return (
-    <Form draft={`join-course:${code}`} onSubmit={join}>
+    <Form form={form} draft={`join-course:${code}`} onSubmit={join}>
       {({ isPending }) => (
         <>
           <TextField
+            {...form.field("joinCode")}
             label={text("join.code")}
-            name="joinCode"
             defaultValue={code}
             placeholder="ABCD-2345"
             autoComplete="off"
             spellCheck="false"
-            maxLength={40}
             isCode
-            isRequired
             autoFocus
           />
           {children(

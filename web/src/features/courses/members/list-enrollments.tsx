@@ -21,6 +21,7 @@ import { CourseLinks } from "./course-links.tsx";
 import { EnrollPersonDialog } from "./enroll-person.tsx";
 import { EnrollmentTable } from "./enrollment-table.tsx";
 import { JoinCodeCard } from "./renew-join-code.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
 
@@ -117,7 +118,7 @@ function PeopleTab({ course: found }: { readonly course: Course }) {
           <TextField
             label={text("people.search")}
             type="search"
-            maxLength={200}
+            maxLength={limitOf("courses.listEnrollments", "search")}
             value={search}
             onChange={setSearch}
           />

@@ -2,14 +2,15 @@
 import { useState } from "react";
 import type { Outline } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
-import { Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../messages.ts";
+
+const form = formFor("courses.updateModule", ["title"]);
 
 type Heading = Outline["headings"][number];
 type Module = Outline["modules"][number];
@@ -57,29 +58,16 @@ export function OutlineActions({ outline, heading, module }: OutlineActionsProps
   return (
     <>
       <Menu label={text("actionsFor", { name: thing.title })} actions={actions} />
-      <Dialog title={text("rename")} isOpen={isRenaming} onClose={() => setRenaming(false)}>
-        <Form
-          draft={`outline:${module?.moduleId ?? heading?.headingId}`}
-          onSubmit={async ({ title = "" }, key) => {
-            await change.update({ title }, key);
-            setRenaming(false);
-          }}
-        >
-          {({ isPending }) => (
-            <>
-              <TextField
-                label={text("title")}
-                name="title"
-                defaultValue={thing.title}
-                maxLength={200}
-                isRequired
-                autoFocus
-              />
-              <DialogActions isPending={isPending} onCancel={() => setRenaming(false)} />
-            </>
-          )}
-        </Form>
-      </Dialog>
+      <FormDialog
+        form={form}
+        title={text("rename")}
+        isOpen={isRenaming}
+        onClose={() => setRenaming(false)}
+        draft={`outline:${module?.moduleId ?? heading?.headingId}`}
+        onSubmit={(values, key) => change.update(values, key)}
+      >
+        <TextField {...form.field("title")} label={text("title")} defaultValue={thing.title} autoFocus />
+      </FormDialog>
     </>
   );
 }

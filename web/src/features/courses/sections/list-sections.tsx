@@ -9,7 +9,10 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
+
+const form = formFor("courses.createSection", ["name"]);
 
 type Section = ReadOutput<"courses.listSections">["items"][number];
 
@@ -80,11 +83,12 @@ export function SectionDialog({ courseId, section, onClose }: SectionDialogProps
   const { run: rename } = useCommand("courses.renameSection");
   return (
     <FormDialog
+      form={form}
       title={text(section === undefined ? "sections.add" : "rename")}
       submitLabel={text("save")}
       draft={`section:${section?.sectionId ?? courseId}`}
       onClose={onClose}
-      onSubmit={async ({ name = "" }, key) => {
+      onSubmit={async ({ name }, key) => {
         await (section === undefined
           ? create({ courseId, name }, key)
           : rename({ sectionId: section.sectionId, name }, key));
@@ -92,12 +96,10 @@ export function SectionDialog({ courseId, section, onClose }: SectionDialogProps
       }}
     >
       <TextField
+        {...form.field("name")}
         label={text("name")}
         hint={text("sections.nameHint")}
-        name="name"
         defaultValue={section?.name ?? ""}
-        maxLength={80}
-        isRequired
         autoFocus
       />
     </FormDialog>

@@ -1,6 +1,5 @@
 /** Lets admins see and limit how much space courses use. */
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
@@ -14,8 +13,11 @@ import { bytesText, EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
+
+const form = formFor("courses.setStorageLimit", [], { gigabytes: "number" });
 
 type Entry = ReadOutput<"courses.listCourseStorage">["items"][number];
 /** Changes the default limit if `entry` is null. */
@@ -128,16 +130,17 @@ function LimitDialog({ changed, onClose }: { readonly changed: Changed; readonly
       onClose={onClose}
     >
       <Form
+        form={form}
         draft={`storage:${entry?.course.courseId ?? "school"}`}
-        onSubmit={({ gigabytes = "" }, key) => set(Math.round(numberIn(gigabytes) * gigabyte), key)}
+        onSubmit={({ gigabytes }, key) => set(Math.round(gigabytes * gigabyte), key)}
       >
         {({ isPending }) => (
           <>
             <NumberField
+              {...form.field("gigabytes")}
               label={text("storage.gigabytes")}
-              name="gigabytes"
               min={0}
-              max={1_000_000}
+              max={limitOf("courses.setStorageLimit", "bytesMax") / gigabyte}
               step={0.01}
               defaultValue={String(bytesMax / gigabyte)}
               isRequired

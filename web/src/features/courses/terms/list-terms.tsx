@@ -6,16 +6,18 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { dayText } from "../../../shared/dates/day-text.ts";
 import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { Badge, EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../messages.ts";
+
+const form = formFor("courses.createTerm", ["name", "firstDay", "lastDay", "isCurrent"]);
 
 type Terms = ReadOutput<"courses.listTerms">;
 type Term = Terms["items"][number];
@@ -142,53 +144,41 @@ function TermDialog({ edited, onClose }: { readonly edited: Edited; readonly onC
   const { term } = edited;
   const create = useCommand("courses.createTerm");
   const update = useCommand("courses.updateTerm");
-  const [isCurrent, setCurrent] = useState(term?.isCurrent ?? false);
   const title = term === null ? text("terms.add") : text("terms.edit", { name: term.name });
 
-  async function save({ name = "", firstDay = "", lastDay = "" }: Record<string, string>, key: string) {
-    const fields = { name, firstDay, lastDay, isCurrent };
+  async function save(fields: ValuesOf<typeof form>, key: string) {
     if (term === null) await create.run(fields, key);
     else await update.run({ termId: term.termId, version: term.version, ...fields }, key);
-    onClose();
     toast(text("terms.saved"));
   }
 
   return (
-    <Dialog title={title} isOpen onClose={onClose}>
-      <Form draft={`term:${term?.termId ?? `new:${edited.name}`}`} version={term?.version} onSubmit={save}>
-        {({ isPending }) => (
-          <>
-            <TextField
-              label={text("name")}
-              name="name"
-              defaultValue={edited.name}
-              maxLength={40}
-              isRequired
-              autoFocus
-            />
-            <div className="field-row">
-              <TextField
-                label={text("terms.firstDay")}
-                name="firstDay"
-                type="date"
-                defaultValue={term?.firstDay ?? ""}
-                isRequired
-              />
-              <TextField
-                label={text("terms.lastDay")}
-                name="lastDay"
-                type="date"
-                defaultValue={term?.lastDay ?? ""}
-                isRequired
-              />
-            </div>
-            <Checkbox isSelected={isCurrent} onChange={setCurrent}>
-              {text("terms.current")}
-            </Checkbox>
-            <DialogActions isPending={isPending} onCancel={onClose} />
-          </>
-        )}
-      </Form>
-    </Dialog>
+    <FormDialog
+      form={form}
+      title={title}
+      onClose={onClose}
+      draft={`term:${term?.termId ?? `new:${edited.name}`}`}
+      version={term?.version}
+      onSubmit={save}
+    >
+      <TextField {...form.field("name")} label={text("name")} defaultValue={edited.name} autoFocus />
+      <div className="field-row">
+        <TextField
+          {...form.field("firstDay")}
+          label={text("terms.firstDay")}
+          type="date"
+          defaultValue={term?.firstDay ?? ""}
+        />
+        <TextField
+          {...form.field("lastDay")}
+          label={text("terms.lastDay")}
+          type="date"
+          defaultValue={term?.lastDay ?? ""}
+        />
+      </div>
+      <Checkbox {...form.field("isCurrent")} defaultSelected={term?.isCurrent ?? false}>
+        {text("terms.current")}
+      </Checkbox>
+    </FormDialog>
   );
 }

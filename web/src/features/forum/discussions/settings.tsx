@@ -3,6 +3,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { text } from "../../../ui/text.ts";
+import type { FieldName } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 export type ForumSettings = ReadOutput<"forum.getForumSettings">;
@@ -19,10 +20,8 @@ export function useCategoryName(courseId: string, categoryId: string | null): st
   return data?.categories.find((category) => category.categoryId === categoryId)?.name ?? null;
 }
 
-/** A select needs a value for "no category". */
-const none = "none";
-
 interface CategorySelectProps {
+  readonly name?: FieldName;
   readonly courseId: string;
   readonly value: string | undefined;
   readonly onChange: (categoryId: string | undefined) => void;
@@ -31,19 +30,19 @@ interface CategorySelectProps {
 }
 
 /** Hidden if the course has no categories. */
-export function CategorySelect({ courseId, value, onChange, noneLabel }: CategorySelectProps) {
+export function CategorySelect({ courseId, value, onChange, noneLabel, ...field }: CategorySelectProps) {
   const { categories } = useForumSettings(courseId);
   if (categories.length === 0) return null;
   return (
     <Select
       label={text("forum.category")}
-      name="categoryId"
+      {...field}
       options={[
-        { value: none, label: noneLabel ?? text("forum.noCategory") },
+        { value: "", label: noneLabel ?? text("forum.noCategory") },
         ...categories.map(({ categoryId, name }) => ({ value: categoryId, label: name })),
       ]}
-      value={value ?? none}
-      onChange={(chosen) => onChange(chosen === none ? undefined : chosen)}
+      value={value ?? ""}
+      onChange={(chosen) => onChange(chosen || undefined)}
     />
   );
 }

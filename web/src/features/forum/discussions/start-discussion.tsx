@@ -2,15 +2,13 @@
 
 import { Link, useNavigate, useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { AssignToField, assignToIn } from "../../../shared/assign/assign-to.tsx";
+import { AssignToField } from "../../../shared/assign/assign-to.tsx";
 import { AttachmentsField } from "../../../shared/attachments/attachments-field.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
@@ -23,8 +21,21 @@ import { useAttachments } from "../attachments.tsx";
 import { CourseCrumbs } from "../crumbs.tsx";
 import { forumPath, post } from "../post.ts";
 import { CategorySelect, useForumSettings } from "./settings.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 import "../forum.css";
+
+const form = formFor("forum.startDiscussion", [
+  "categoryId",
+  "poll.options",
+  "poll.isMultiple",
+  "grading.pointsMax",
+  "grading.dueAt",
+  "title",
+  "body",
+  "assignTo",
+  "anonymous",
+]);
 
 export function StartDiscussionPage() {
   const { courseId = "" } = useParams({ strict: false });
@@ -56,28 +67,22 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
   const [hasPoll, setHasPoll] = useState(false);
   const [isGraded, setGraded] = useState(false);
 
-  async function start(fields: Readonly<Record<string, string>>, key: string) {
-    const { title = "", body = "", options = "", pointsMax = "", dueAt = "" } = fields;
-    const poll = {
-      options: options.split("\n").filter((option) => option.trim() !== ""),
-      isMultiple: "isMultiple" in fields,
-    };
+  async function start(
+    { options, isMultiple, pointsMax, dueAt, ...values }: ValuesOf<typeof form>,
+    key: string,
+  ) {
     const started = await post({
       operation: "forum.startDiscussion",
       input: {
         courseId,
-        title,
-        body,
-        categoryId,
-        anonymous: "anonymous" in fields,
+        ...values,
         attachmentIds: files.ids,
-        ...assignToIn(fields),
-        ...(hasPoll && { poll }),
-        ...(isGraded && { grading: { pointsMax: numberIn(pointsMax), dueAt: instantOf(dueAt, timeZone) } }),
+        ...(hasPoll && { poll: { options, isMultiple } }),
+        ...(isGraded && { grading: { pointsMax, dueAt } }),
       },
       key,
-      title,
-      text: body,
+      title: values.title,
+      text: values.body,
       path: forumPath(courseId),
     });
     if (started === null)
@@ -91,26 +96,30 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
   }
 
   return (
-    <Form draft={draft} onSubmit={start}>
+    <Form form={form} draft={draft} onSubmit={start}>
       {({ isPending }) => (
         <>
-          <TextField label={text("title")} name="title" maxLength={200} autoComplete="off" isRequired />
-          <RichTextField label={text("edit.body")} name="body" rows={6} maxLength={10_000} isRequired />
+          <TextField {...form.field("title")} label={text("title")} autoComplete="off" />
+          <RichTextField {...form.field("body")} label={text("edit.body")} rows={6} />
           <AttachmentsField of={files} />
-          <CategorySelect courseId={courseId} value={categoryId} onChange={setCategoryId} />
+          <CategorySelect
+            {...form.field("categoryId")}
+            courseId={courseId}
+            value={categoryId}
+            onChange={setCategoryId}
+          />
           <Checkbox isSelected={hasPoll} onChange={setHasPoll}>
             {text("discussion.addPoll")}
           </Checkbox>
           {hasPoll && (
             <div className="thread-option stack">
               <TextField
+                {...form.field("options")}
                 label={text("discussion.options")}
                 hint={text("discussion.optionsHint")}
-                name="options"
                 rows={4}
-                isRequired
               />
-              <Checkbox name="isMultiple">{text("discussion.isMultiple")}</Checkbox>
+              <Checkbox {...form.field("isMultiple")}>{text("discussion.isMultiple")}</Checkbox>
             </div>
           )}
           {mayTeach && (
@@ -121,20 +130,23 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
           {isGraded && (
             <div className="thread-option stack">
               <p className="soft">{text("discussion.gradedHint")}</p>
-              <NumberField
-                label={text("discussion.points")}
-                name="pointsMax"
-                defaultValue="10"
-                min={0}
-                max={10_000}
-                step={0.01}
-                isRequired
+              <NumberField {...form.field("pointsMax")} label={text("discussion.points")} defaultValue="10" />
+              <CourseDateField
+                {...form.field("dueAt")}
+                label={text("discussion.due")}
+                at={null}
+                timeZone={timeZone}
               />
-              <CourseDateField label={text("discussion.due")} name="dueAt" at={null} timeZone={timeZone} />
             </div>
           )}
-          <AssignToField courseId={courseId} dates={isGraded ? ["opensAt", "dueAt", "closesAt"] : []} />
-          {!mayTeach && allowsAnonymous && <Checkbox name="anonymous">{text("ask.anonymous")}</Checkbox>}
+          <AssignToField
+            {...form.field("assignTo")}
+            courseId={courseId}
+            dates={isGraded ? ["opensAt", "dueAt", "closesAt"] : []}
+          />
+          {!mayTeach && allowsAnonymous && (
+            <Checkbox {...form.field("anonymous")}>{text("ask.anonymous")}</Checkbox>
+          )}
           <div className="row">
             <Button type="submit" look="primary" isPending={isPending} isDisabled={files.isBusy}>
               {text("discussion.submit")}

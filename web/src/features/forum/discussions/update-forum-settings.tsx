@@ -1,6 +1,5 @@
 /** Lets instructors edit the categories, and decide whether students can be anonymous. */
 import { useState } from "react";
-import { useCommand } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
@@ -8,9 +7,12 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { ForumSettings } from "./settings.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
-const categoriesMax = 20;
+const form = formFor("forum.updateForumSettings", ["allowsAnonymous"]);
+
+const categoriesMax = limitOf("forum.updateForumSettings", "categories.length");
 
 interface SettingsDialogProps {
   readonly courseId: string;
@@ -19,43 +21,40 @@ interface SettingsDialogProps {
 }
 
 export function ForumSettingsDialog({ courseId, settings, onClose }: SettingsDialogProps) {
-  const { run } = useCommand("forum.updateForumSettings");
   const [newCount, setNewCount] = useState(settings.categories.length < categoriesMax ? 1 : 0);
   const rows: { readonly categoryId?: string; readonly name: string }[] = [
     ...settings.categories,
     ...Array.from({ length: newCount }, () => ({ name: "" })),
   ];
-  const fields = rows.map((row, at) => ({
-    ...row,
-    field: `category-${row.categoryId ?? at}`,
-    number: at + 1,
-  }));
+  const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
+  const fields = rows.map(({ categoryId, name }, at) => {
+    const id = categoryId ?? String(at);
+    return { id, categoryId, name: typed[id] ?? name };
+  });
 
-  async function save(typed: Readonly<Record<string, string>>, key: string) {
-    const categories = fields
-      .map(({ categoryId, field }) => ({ categoryId, name: typed[field]?.trim() ?? "" }))
-      .filter(({ name }) => name !== "");
-    const allowsAnonymous = typed.allowsAnonymous !== undefined;
-    await run({ courseId, version: settings.version, allowsAnonymous, categories }, key);
-    toast(text("forum.settingsSaved"));
-  }
+  const categories = fields.flatMap(({ categoryId, name }) =>
+    name.trim() === "" ? [] : { categoryId, name: name.trim() },
+  );
   return (
     <FormDialog
+      form={form}
       title={text("forum.settings")}
       draft={`forum-settings:${courseId}`}
-      onSubmit={save}
+      given={{ courseId, version: settings.version, categories }}
+      onDone={() => toast(text("forum.settingsSaved"))}
       onClose={onClose}
     >
-      <Checkbox name="allowsAnonymous" defaultSelected={settings.allowsAnonymous}>
+      <Checkbox {...form.field("allowsAnonymous")} defaultSelected={settings.allowsAnonymous}>
         {text("forum.allowsAnonymous")}
       </Checkbox>
-      {fields.map(({ field, name, number }) => (
+      {fields.map(({ id, name }, at) => (
         <TextField
-          key={field}
-          label={text("forum.categoryNumber", { number })}
-          name={field}
-          defaultValue={name}
-          maxLength={40}
+          key={id}
+          label={text("forum.categoryNumber", { number: at + 1 })}
+          keptAs={`category ${id}`}
+          value={name}
+          onChange={(next) => setTyped((before) => ({ ...before, [id]: next }))}
+          maxLength={limitOf("forum.updateForumSettings", "categories.name")}
         />
       ))}
       <p className="field-hint">{text("forum.categoriesHint")}</p>

@@ -4,7 +4,6 @@ import { useState } from "react";
 import { CallError } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
@@ -13,13 +12,8 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamePath, hostPath } from "../paths.ts";
-import {
-  defaultSettings,
-  readPolls,
-  type Settings,
-  SettingsFields,
-  usedSettings,
-} from "./settings-fields.tsx";
+import { defaultSettings, type Settings, SettingsFields, usedSettings, form } from "./settings-fields.tsx";
+import { PollFields, pollOf, type TypedPoll } from "./poll-fields.tsx";
 import "../messages.ts";
 
 type Source = { readonly quizId: string } | { readonly itemIds: string[] } | { readonly replayOf: string };
@@ -58,6 +52,7 @@ export function CreateGame({
   const { history } = useRouter();
   const create = useCommand("games.createGame");
   const [chosen, setChosen] = useState(first);
+  const [polls, setPolls] = useState<readonly TypedPoll[]>([]);
   const [picked, pick] = useState<string | null>(null);
   const pages = usePages("quizzes.listQuizzes", { courseId }, { enabled: given === undefined }).data?.pages;
   const quizzes = pages?.flatMap(({ items }) => items).filter(({ itemCount }) => itemCount > 0) ?? [];
@@ -72,25 +67,14 @@ export function CreateGame({
   const revealsExam = wasWarned || (preview?.upcomingExams.length ?? 0) > 0;
   return (
     <FormDialog
+      form={form}
       title={(given && preview?.title) ?? text("games.new")}
       submitLabel={text(revealsExam ? "games.anyway" : isHomework ? "games.assign" : "games.create")}
       draft={`game:new:${courseId}`}
       onClose={onClose}
       onSubmit={async (fields, key) => {
-        const title = fields.title?.trim() ?? "";
-        const game = await create.run(
-          {
-            courseId,
-            ...source,
-            ...(title === "" ? {} : { title }),
-            settings,
-            polls: readPolls(fields),
-            closesAt: instantOf(fields.closesAt ?? "", timeZone),
-            isGraded: "isGraded" in fields,
-            revealsExam,
-          },
-          key,
-        );
+        const input = { courseId, ...source, ...fields, settings, polls: polls.map(pollOf), revealsExam };
+        const game = await create.run(input, key);
         if (isHomework) history.push(gamePath(game));
         else onLive(game);
       }}
@@ -110,13 +94,17 @@ export function CreateGame({
         </div>
       )}
       {preview !== undefined && <Preview preview={preview} />}
-      {!("quizId" in source || "replayOf" in source) && <TextField label={text("title")} name="title" />}
+      {!("quizId" in source || "replayOf" in source) && (
+        <TextField label={text("title")} {...form.field("title")} isRequired={false} />
+      )}
       <SettingsFields
         settings={settings}
         onChange={(changes) => setChosen((before) => ({ ...before, ...changes }))}
         timeZone={timeZone}
         needsPolls={given === undefined && pages !== undefined && quizId === onlyPolls}
-      />
+      >
+        <PollFields polls={polls} onChange={setPolls} />
+      </SettingsFields>
     </FormDialog>
   );
 }

@@ -5,7 +5,6 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { ActionsMenu } from "../../../shared/actions-menu.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
@@ -16,6 +15,9 @@ import { toast } from "../../../ui/toast.tsx";
 import type { Game } from "../game-types.ts";
 import { gamesPath } from "../paths.ts";
 import { CreateGame } from "./create-game.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("games.updateGame", ["title", "closesAt", "isGraded"]);
 
 export function GameActions({ game }: { readonly game: Game }) {
   const { history } = useRouter();
@@ -64,29 +66,27 @@ export function GameActions({ game }: { readonly game: Game }) {
 
 function UpdateGame({ game, onClose }: { readonly game: Game; readonly onClose: () => void }) {
   const { gameId, courseId, version, closesAt, isPractice } = game;
-  const update = useCommand("games.updateGame");
   const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone;
   if (timeZone === undefined) return null;
   return (
     <FormDialog
+      form={form}
       title={text("games.edit")}
       draft={`game:${gameId}`}
       onClose={onClose}
-      onSubmit={(fields, key) => {
-        const changes = {
-          title: fields.title ?? "",
-          isGraded: "isGraded" in fields,
-          closesAt: instantOf(fields.closesAt ?? "", timeZone, closesAt),
-        };
-        return update.run({ gameId, version, ...changes }, key);
-      }}
+      given={{ gameId, version }}
     >
-      <TextField label={text("title")} name="title" defaultValue={game.title} isRequired />
+      <TextField {...form.field("title")} label={text("title")} defaultValue={game.title} />
       {game.settings.pace === "homework" && (
-        <CourseDateField name="closesAt" label={text("games.closesAt")} at={closesAt} timeZone={timeZone} />
+        <CourseDateField
+          {...form.field("closesAt")}
+          label={text("games.closesAt")}
+          at={closesAt}
+          timeZone={timeZone}
+        />
       )}
       {!isPractice && (
-        <Checkbox name="isGraded" defaultSelected={game.isGraded}>
+        <Checkbox {...form.field("isGraded")} defaultSelected={game.isGraded}>
           {text("games.isGraded")}
         </Checkbox>
       )}

@@ -1,15 +1,15 @@
 /** The fields for the rules of a new game, and how to read them. */
-import { useState } from "react";
+import type { ReactNode } from "react";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+export const form = formFor("games.createGame", ["title", "closesAt", "isGraded"]);
+const settingsForm = formFor("games.createGame", ["settings.pace", "settings.scoring"]);
 
 export type Settings = Game["settings"];
-type PollType = "poll" | "word_cloud";
-type Fields = Readonly<Record<string, string>>;
 
 export const defaultSettings: Settings = {
   pace: "host",
@@ -33,53 +33,34 @@ export function usedSettings(settings: Settings): Settings {
     : settings;
 }
 
-/** The polls and word clouds in a submitted form. Only polls have options. */
-export function readPolls(fields: Fields) {
-  const polls = [];
-  for (let at = 0; `polls.${at}.text` in fields; at++) {
-    const lines = fields[`polls.${at}.options`]?.split("\n").map((line) => line.trim());
-    polls.push({
-      type: lines === undefined ? ("word_cloud" as const) : ("poll" as const),
-      text: fields[`polls.${at}.text`] ?? "",
-      options: lines?.filter((line) => line !== "") ?? [],
-      isFirst: `polls.${at}.isFirst` in fields,
-    });
-  }
-  return polls;
-}
-
 interface SettingsFieldsProps {
   readonly settings: Settings;
   readonly onChange: (changes: Partial<Settings>) => void;
   readonly timeZone: string;
   /** Opens the part with the polls. */
   readonly needsPolls: boolean;
+  /** The polls. */
+  readonly children: ReactNode;
 }
 
-export function SettingsFields({ settings, onChange, timeZone, needsPolls }: SettingsFieldsProps) {
+export function SettingsFields({ settings, onChange, timeZone, needsPolls, children }: SettingsFieldsProps) {
   const { pace, scoring, seconds, countdownSeconds, teamCount } = settings;
   const isLive = pace !== "homework";
   const secondsText = (count: number) => text("games.seconds", { count });
   return (
     <>
       <Select
+        {...settingsForm.choice("pace", (value) => text(`games.pace.${value}`))}
         label={text("games.pace")}
         value={pace}
         onChange={(chosen) => onChange({ pace: chosen })}
-        options={(["host", "timer", "homework"] as const).map((value) => ({
-          value,
-          label: text(`games.pace.${value}`),
-        }))}
       />
       <div className="game-fields">
         <Select
+          {...settingsForm.choice("scoring", (value) => text(`games.scoring.${value}`))}
           label={text("games.scoring")}
           value={scoring}
           onChange={(chosen) => onChange({ scoring: chosen })}
-          options={(["speed", "gentle", "accuracy"] as const).map((value) => ({
-            value,
-            label: text(`games.scoring.${value}`),
-          }))}
         />
         <NumberSelect
           label={text("games.time")}
@@ -91,7 +72,12 @@ export function SettingsFields({ settings, onChange, timeZone, needsPolls }: Set
       </div>
       {seconds !== null && <p className="faint">{text("games.timeHint")}</p>}
       {!isLive && (
-        <CourseDateField name="closesAt" label={text("games.closesAt")} at={null} timeZone={timeZone} />
+        <CourseDateField
+          {...form.field("closesAt")}
+          label={text("games.closesAt")}
+          at={null}
+          timeZone={timeZone}
+        />
       )}
       <details className="game-more" open={needsPolls}>
         <summary>{text("games.more")}</summary>
@@ -122,14 +108,14 @@ export function SettingsFields({ settings, onChange, timeZone, needsPolls }: Set
               </Checkbox>
             </>
           )}
-          <Checkbox name="isGraded">{text("games.isGraded")}</Checkbox>
+          <Checkbox {...form.field("isGraded")}>{text("games.isGraded")}</Checkbox>
           <Checkbox
             isSelected={settings.simulatedPlayers > 0}
             onChange={(isOn) => onChange({ simulatedPlayers: isOn ? simulatedCount : 0 })}
           >
             {text("games.simulated")}
           </Checkbox>
-          <PollFields />
+          {children}
         </div>
       </details>
     </>
@@ -157,36 +143,5 @@ function NumberSelect({ label, numbers, value, describe, onChange }: NumberSelec
       value={String(value)}
       onChange={(chosen) => onChange(Number(chosen))}
     />
-  );
-}
-
-function PollFields() {
-  const [polls, setPolls] = useState<readonly { readonly key: number; readonly type: PollType }[]>([]);
-  const add = (type: PollType) => setPolls([...polls, { key: (polls.at(-1)?.key ?? 0) + 1, type }]);
-  return (
-    <>
-      {polls.map(({ key, type }, at) => (
-        <div key={key} className="card stack-tight">
-          <TextField label={text(`games.${type}`)} name={`polls.${at}.text`} isRequired autoFocus />
-          {type === "poll" && (
-            <TextField label={text("games.pollOptions")} name={`polls.${at}.options`} rows={3} isRequired />
-          )}
-          <div className="row row-apart">
-            <Checkbox name={`polls.${at}.isFirst`}>{text("games.pollFirst")}</Checkbox>
-            <Button look="quiet" onPress={() => setPolls(polls.filter((other) => other.key !== key))}>
-              {text("games.removePoll")}
-            </Button>
-          </div>
-        </div>
-      ))}
-      <div className="row">
-        <Button icon="plus" onPress={() => add("poll")}>
-          {text("games.addPoll")}
-        </Button>
-        <Button icon="plus" onPress={() => add("word_cloud")}>
-          {text("games.addWordCloud")}
-        </Button>
-      </div>
-    </>
   );
 }

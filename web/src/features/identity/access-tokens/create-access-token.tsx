@@ -12,6 +12,9 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { type ChosenLimits, TokenLimitsFields } from "./token-limits.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.createAccessToken", ["name", "oauthClient"]);
 
 const daysOffered = ["7", "30", "90", "365"] as const;
 type End = (typeof daysOffered)[number] | "date";
@@ -85,15 +88,14 @@ function CreateForm({ onCreated, onCancel }: CreateFormProps) {
   const [rights, setRights] = useState<Rights>("all");
   const [limits, setLimits] = useState<ChosenLimits>({ areas: [], courseIds: [] });
 
-  async function submit(fields: Readonly<Record<string, string>>) {
+  async function submit(fields: ValuesOf<typeof form>) {
     // The form's key doesn't cover these choices, so it can't be used here.
     const made = await create.run({
-      name: fields.name ?? "",
+      ...fields,
       ...(end === "date"
         ? { expiresAt: new Date(`${lastDay}T23:59:59`).getTime() }
         : { expiresInDays: Number(end) }),
       readOnly: rights === "read",
-      oauthClient: "oauthClient" in fields,
       areas: [...limits.areas],
       courseIds: [...limits.courseIds],
     });
@@ -101,16 +103,14 @@ function CreateForm({ onCreated, onCancel }: CreateFormProps) {
   }
 
   return (
-    <Form draft="access-token" onSubmit={submit}>
+    <Form form={form} draft="access-token" onSubmit={submit}>
       {({ isPending }) => (
         <>
           <TextField
+            {...form.field("name")}
             label={text("name")}
             hint={text("tokens.nameHint")}
-            name="name"
             autoComplete="off"
-            maxLength={200}
-            isRequired
           />
           <Select
             label={text("tokens.may")}
@@ -143,7 +143,7 @@ function CreateForm({ onCreated, onCancel }: CreateFormProps) {
               isRequired
             />
           )}
-          <Checkbox name="oauthClient">{text("tokens.oauthClient")}</Checkbox>
+          <Checkbox {...form.field("oauthClient")}>{text("tokens.oauthClient")}</Checkbox>
           <DialogActions isPending={isPending} onCancel={onCancel}>
             {text("tokens.create")}
           </DialogActions>

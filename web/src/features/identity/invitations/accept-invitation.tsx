@@ -11,10 +11,12 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
-import { besideField } from "../field-problems.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { NewPassword } from "../passwords/new-password.tsx";
 import { deviceKey } from "../sessions/sign-in.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.acceptInvitation", ["password"], { email: "text" });
 
 type Invitation = CommandOutput<"identity.getInvitation">;
 
@@ -88,13 +90,10 @@ function AcceptForm({ token, invitation }: AcceptFormProps) {
   const { schoolName, name, email, expiresAt } = invitation;
   const until = new Intl.DateTimeFormat(locale, { dateStyle: "long" }).format(expiresAt);
 
-  async function accept(fields: Readonly<Record<string, string>>, key: string) {
-    const input = { invitationToken: token, password: fields.password ?? "" };
+  async function accept(fields: ValuesOf<typeof form>, key: string) {
+    const input = { invitationToken: token, password: fields.password };
     try {
-      const signedIn = await besideField(
-        { weak_password: "password" },
-        command("identity.acceptInvitation", input, key),
-      );
+      const signedIn = await command("identity.acceptInvitation", input, key);
       // The account uses two-step sign-in, so people must sign in with their new password.
       if (signedIn.session === null) {
         location.replace("/sign-in");
@@ -113,19 +112,19 @@ function AcceptForm({ token, invitation }: AcceptFormProps) {
     <>
       <h1>{text("invitation.welcome", { school: schoolName, name })}</h1>
       <p className="soft">{text("invitation.lead", { until })}</p>
-      <Form draft={null} onSubmit={accept}>
+      <Form form={form} refusals={{ weak_password: "password" }} draft={null} onSubmit={accept}>
         {({ isPending }) => (
           <>
             <TextField
+              {...form.field("email")}
               label={text("invitation.email")}
               hint={text("invitation.emailHint")}
-              name="email"
               type="email"
               autoComplete="username"
               value={email}
               isReadOnly
             />
-            <NewPassword label={text("signIn.password")} name="password" email={email} />
+            <NewPassword {...form.field("password")} label={text("signIn.password")} email={email} />
             <Button type="submit" look="primary" isPending={isPending}>
               {text("invitation.submit")}
             </Button>

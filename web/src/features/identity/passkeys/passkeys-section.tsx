@@ -10,14 +10,17 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { Badge, DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { besideField } from "../field-problems.ts";
 import { CurrentPassword } from "../passwords/current-password.tsx";
 import { deviceName } from "../sessions/device-name.ts";
 import { RecoveryCodes } from "../two-step/recovery-codes.tsx";
 import { rememberPasskey } from "./passkey-sign-in.ts";
 import { makePasskey, unusableBecause } from "./passkeys.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "./passkey-messages.ts";
 import "../two-step/second-step-messages.ts";
+
+const addForm = formFor("identity.addPasskey", ["name"], { password: "text" });
+const removeForm = formFor("identity.removePasskey", ["currentPassword"]);
 
 type Passkey = ReadOutput<"identity.getSignInMethods">["passkeys"][number];
 type Open = { readonly kind: "add" } | { readonly kind: "remove"; readonly passkey: Passkey } | null;
@@ -92,7 +95,7 @@ function AddDialog({ onClose }: { readonly onClose: () => void }) {
   const [codes, setCodes] = useState<readonly string[] | null>(null);
   const device = deviceName(navigator.userAgent);
 
-  async function make({ password = "", name = "" }: Readonly<Record<string, string>>) {
+  async function make({ password, name }: ValuesOf<typeof addForm>) {
     // Use a new key each time, because a challenge only works once.
     const begun = await begin.run({ currentPassword: password }, crypto.randomUUID());
     const made = await makePasskey(begun);
@@ -109,27 +112,22 @@ function AddDialog({ onClose }: { readonly onClose: () => void }) {
       {codes !== null ? (
         <RecoveryCodes codes={codes} onDone={onClose} />
       ) : (
-        <Form
-          draft="new-passkey"
-          onSubmit={(fields) => besideField({ wrong_password: "password" }, make(fields))}
-        >
+        <Form form={addForm} draft="new-passkey" refusals={{ wrong_password: "password" }} onSubmit={make}>
           {({ isPending }) => (
             <>
               <p>{text("passkey.addLead")}</p>
               <TextField
+                {...addForm.field("name")}
                 label={text("name")}
                 hint={text("passkey.nameHint")}
-                name="name"
                 autoComplete="off"
-                maxLength={200}
                 defaultValue={
                   device === null || device.system === null
                     ? ""
                     : text("passkey.defaultName", { browser: device.browser, system: device.system })
                 }
-                isRequired
               />
-              <CurrentPassword label={text("signIn.password")} name="password" />
+              <CurrentPassword {...addForm.field("password")} label={text("signIn.password")} />
               <Actions
                 isPending={isPending}
                 onClose={onClose}
@@ -145,26 +143,22 @@ function AddDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function RemoveDialog({ passkey, onClose }: { readonly passkey: Passkey; readonly onClose: () => void }) {
-  const remove = useCommand("identity.removePasskey");
-
-  async function takeOff(currentPassword: string, key: string) {
-    await remove.run({ passkeyId: passkey.id, currentPassword }, key);
-    toast(text("passkey.removed"));
-    onClose();
-  }
-
   return (
     <Dialog title={text("passkey.removeTitle", { name: passkey.name })} isOpen onClose={onClose}>
       <Form
+        form={removeForm}
         draft={null}
-        onSubmit={({ password = "" }, key) =>
-          besideField({ wrong_password: "password" }, takeOff(password, key))
-        }
+        refusals={{ wrong_password: "currentPassword" }}
+        given={{ passkeyId: passkey.id }}
+        onDone={() => {
+          toast(text("passkey.removed"));
+          onClose();
+        }}
       >
         {({ isPending }) => (
           <>
             <p>{text("passkey.removeLead")}</p>
-            <CurrentPassword label={text("signIn.password")} name="password" />
+            <CurrentPassword {...removeForm.field("currentPassword")} label={text("signIn.password")} />
             <Actions isPending={isPending} onClose={onClose} look="danger" action={text("remove")} />
           </>
         )}

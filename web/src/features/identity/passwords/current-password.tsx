@@ -2,6 +2,7 @@
 import { useRead } from "../../../client/data.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
+import type { FieldProps } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 /** Most people have one, so that's the answer while it loads. */
@@ -9,9 +10,9 @@ export function useHasPassword(): boolean {
   return useRead("identity.listExternalIdentities", {}).data?.hasPassword ?? true;
 }
 
-export function CurrentPassword({ label, name }: { readonly label: string; readonly name: string }) {
+export function CurrentPassword(props: FieldProps & { readonly label: string }) {
   if (useHasPassword())
-    return <TextField label={label} name={name} type="password" autoComplete="current-password" isRequired />;
+    return <TextField {...props} type="password" autoComplete="current-password" isRequired />;
   return (
     <p className="soft">
       {text("changePassword.recentSignIn")}{" "}

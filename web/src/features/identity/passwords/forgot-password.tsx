@@ -8,7 +8,10 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/gate/gate-messages.ts";
+
+const form = formFor("identity.requestPasswordReset", ["email"]);
 
 export function ForgotPasswordPage() {
   const [school, setSchool] = useState<School | null>(null);
@@ -23,7 +26,7 @@ export function ForgotPasswordPage() {
     document.title = `${title} · ${school?.name || "Lyceum"}`;
   }, [title, school]);
 
-  async function ask({ email = "" }: Readonly<Record<string, string>>, key: string) {
+  async function ask({ email }: ValuesOf<typeof form>, key: string) {
     await command("identity.requestPasswordReset", { email }, key);
     setAsked(email);
   }
@@ -37,15 +40,14 @@ export function ForgotPasswordPage() {
         (asked === null ? (
           <>
             <p className="soft">{text("forgot.lead")}</p>
-            <Form draft="forgot-password" onSubmit={ask}>
+            <Form form={form} draft="forgot-password" onSubmit={ask}>
               {({ isPending }) => (
                 <>
                   <TextField
+                    {...form.field("email")}
                     label={text("signIn.email")}
-                    name="email"
                     type="email"
                     autoComplete="username"
-                    isRequired
                   />
                   <Button type="submit" look="primary" isPending={isPending}>
                     {text("forgot.submit")}

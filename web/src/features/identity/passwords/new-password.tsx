@@ -4,11 +4,11 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
-import { passwordLengthMax, passwordLengthMin, strengthOf } from "./password-strength.ts";
+import { passwordLengthMin, strengthOf } from "./password-strength.ts";
+import type { FieldProps } from "../../../ui/forms/form-for.ts";
 
-export interface NewPasswordProps {
+export interface NewPasswordProps extends FieldProps {
   readonly label: string;
-  readonly name: string;
   /** The email address, which can't be the password. */
   readonly email: string;
 }
@@ -27,7 +27,7 @@ const tones = {
   strong: "good",
 } as const;
 
-export function NewPassword({ label, name, email }: NewPasswordProps) {
+export function NewPassword({ email, ...field }: NewPasswordProps) {
   const [password, setPassword] = useState("");
   const [isShown, setShown] = useState(false);
   const strength = strengthOf(password, email);
@@ -40,18 +40,15 @@ export function NewPassword({ label, name, email }: NewPasswordProps) {
   return (
     <div className="stack-tight">
       <TextField
-        label={label}
-        name={name}
+        {...field}
         type={isShown ? "text" : "password"}
         autoComplete="new-password"
         autoCorrect="off"
         spellCheck="false"
-        maxLength={passwordLengthMax}
         hint={text("password.advice")}
         value={password}
         onChange={setPassword}
         validate={problemOf}
-        isRequired
       />
       <div className="row row-apart">
         <span role="status">

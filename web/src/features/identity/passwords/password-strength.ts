@@ -3,7 +3,6 @@
  * common passwords, because it has the list.
  */
 export const passwordLengthMin = 8;
-export const passwordLengthMax = 256;
 const goodLength = 12;
 const strongLength = 16;
 

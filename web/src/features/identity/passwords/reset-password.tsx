@@ -9,9 +9,11 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { besideField } from "../field-problems.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { NewPassword } from "./new-password.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.resetPassword", ["password"], { email: "text" });
 
 type Opened = CommandOutput<"identity.getPasswordReset">;
 
@@ -36,12 +38,9 @@ function Reset({ token }: { readonly token: string }) {
   }, [token]);
   useEffect(open, [open]);
 
-  async function choose({ password = "" }: Readonly<Record<string, string>>, key: string) {
+  async function choose({ password }: ValuesOf<typeof form>, key: string) {
     try {
-      await besideField(
-        { weak_password: "password" },
-        command("identity.resetPassword", { resetToken: token, password }, key),
-      );
+      await command("identity.resetPassword", { resetToken: token, password }, key);
       setDone(true);
     } catch (failure) {
       if (!isAboutLink(failure)) throw failure;
@@ -85,18 +84,18 @@ function Reset({ token }: { readonly token: string }) {
       ) : (
         <>
           <p className="soft">{text("reset.lead", { name: opened.name })}</p>
-          <Form draft={null} onSubmit={choose}>
+          <Form form={form} refusals={{ weak_password: "password" }} draft={null} onSubmit={choose}>
             {({ isPending }) => (
               <>
                 <TextField
+                  {...form.field("email")}
                   label={text("signIn.email")}
-                  name="email"
                   type="email"
                   autoComplete="username"
                   value={opened.email}
                   isReadOnly
                 />
-                <NewPassword label={text("password.new")} name="password" email={opened.email} />
+                <NewPassword {...form.field("password")} label={text("password.new")} email={opened.email} />
                 <Button type="submit" look="primary" isPending={isPending}>
                   {text("reset.submit")}
                 </Button>

@@ -9,9 +9,11 @@ import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
-import { besideField } from "../field-problems.ts";
 import { InvitationLink } from "../invitations/invitation-link.tsx";
 import { RoleChoices } from "./role-choices.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.addPerson", ["name", "email"]);
 
 interface Added {
   readonly person: Person;
@@ -52,14 +54,14 @@ function AddForm({ onAdded, onCancel }: AddFormProps) {
   const { sendsMail } = useMe().school;
   const [byMail, setByMail] = useState(true);
 
-  async function submit(fields: Readonly<Record<string, string>>) {
+  async function submit(fields: ValuesOf<typeof form>) {
     if (chosen.length === 0) return;
-    const { name = "", email = "" } = fields;
-    const { person, invitation, invitationLink } = await besideField(
-      { email_taken: "email" },
-      // The form's key doesn't cover the roles, so it can't be used here.
-      add.run({ name, email, roles: [...chosen], byMail: sendsMail && byMail }),
-    );
+    // The form's key doesn't cover the roles, so it can't be used here.
+    const { person, invitation, invitationLink } = await add.run({
+      ...fields,
+      roles: [...chosen],
+      byMail: sendsMail && byMail,
+    });
     onAdded({
       person,
       link: invitationLink,
@@ -69,18 +71,11 @@ function AddForm({ onAdded, onCancel }: AddFormProps) {
   }
 
   return (
-    <Form draft="new-person" onSubmit={submit}>
+    <Form form={form} refusals={{ email_taken: "email" }} draft="new-person" onSubmit={submit}>
       {({ isPending }) => (
         <>
-          <TextField label={text("name")} name="name" autoComplete="off" maxLength={200} isRequired />
-          <TextField
-            label={text("signIn.email")}
-            name="email"
-            type="email"
-            autoComplete="off"
-            maxLength={254}
-            isRequired
-          />
+          <TextField {...form.field("name")} label={text("name")} autoComplete="off" />
+          <TextField {...form.field("email")} label={text("signIn.email")} type="email" autoComplete="off" />
           <RoleChoices chosen={chosen} onChange={setChosen} />
           {sendsMail && (
             <Checkbox isSelected={byMail} onChange={setByMail}>

@@ -20,6 +20,7 @@ import { readPeopleAddress, roleFilters, signInFilters, stateFilters } from "./p
 import "./people.css";
 import { ReissueInvitationDialog } from "../invitations/reissue-invitation.tsx";
 import { PeopleTable } from "./people-table.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
 /** The open dialog, and whom it's about. */
 type Step = { readonly kind: "deactivate" | "invite"; readonly person: Person } | { readonly kind: "add" };
@@ -80,7 +81,7 @@ export function PeoplePage() {
         <TextField
           label={text("person.search")}
           type="search"
-          maxLength={200}
+          maxLength={limitOf("identity.listPeople", "search")}
           value={search}
           onChange={setSearch}
         />

@@ -19,7 +19,7 @@ export function RoleChoices({ chosen, onChange }: RoleChoicesProps) {
         <Checkbox
           key={role}
           isSelected={chosen.includes(role)}
-          name={`role.${role}`}
+          value={role}
           onChange={(isChosen) =>
             onChange((before) => roles.filter((each) => (each === role ? isChosen : before.includes(each))))
           }

@@ -1,33 +1,28 @@
 /** The name that a person goes by. */
 
 import { useMe } from "../../../app/frame/me.ts";
-import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.setPreferredName", ["preferredName"]);
 
 export function PreferredNameForm() {
   const { person } = useMe();
-  const { run } = useCommand("identity.setPreferredName");
-
-  async function save({ preferredName = "" }: Readonly<Record<string, string>>) {
-    await run({ preferredName: preferredName.trim() || null });
-    toast(text("account.nameSaved"));
-  }
 
   return (
-    <Form draft="preferred-name" onSubmit={save}>
+    <Form form={form} draft="preferred-name" given={{}} onDone={() => toast(text("account.nameSaved"))}>
       {({ isPending }) => (
         <>
           <TextField
+            {...form.field("preferredName")}
             label={text("account.preferredName")}
             hint={text("account.preferredNameHint", { name: person.sortName })}
-            name="preferredName"
             defaultValue={person.name}
             autoComplete="name"
-            maxLength={80}
           />
           <div>
             <Button type="submit" isPending={isPending}>

@@ -14,7 +14,10 @@ import { Table } from "../../../ui/table.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import type { PersonDetails } from "../people/get-person.tsx";
 import { ExportButton } from "./export-person.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "./person-data-messages.ts";
+
+const form = formFor("identity.erasePerson", ["confirmEmail"]);
 
 type Erasure = ReadOutput<"identity.getErasure">;
 
@@ -146,26 +149,19 @@ function ConfirmErasure({
   readonly onBegun: () => void;
   readonly onClose: () => void;
 }) {
-  const erase = useCommand("identity.erasePerson");
   const [typed, setTyped] = useState("");
   return (
-    <Form
-      draft={null}
-      onSubmit={async () => {
-        await erase.run({ erasureId, confirmEmail: typed });
-        onBegun();
-      }}
-    >
+    <Form form={form} draft={null} given={{ erasureId }} onDone={() => onBegun()}>
       {({ isPending }) => (
         <>
           <Notice tone="warm" title={text("data.eraseWarning")} />
           <TextField
+            {...form.field("confirmEmail")}
             label={text("data.confirmEmail")}
             hint={text("data.confirmHint", { email: person.email })}
             value={typed}
             onChange={setTyped}
             isKept={false}
-            isRequired
             autoComplete="off"
             type="email"
           />

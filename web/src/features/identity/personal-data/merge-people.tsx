@@ -14,6 +14,7 @@ import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
 import { type MergeAddress, readMergeAddress } from "./merge-address.ts";
 import { MergePreview } from "./merge-preview.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 import "../people/people.css";
 import "../people/people-messages.ts";
@@ -80,7 +81,7 @@ function OtherAccount({ one, onChoose }: OtherAccountProps) {
       <TextField
         label={text("person.search")}
         type="search"
-        maxLength={200}
+        maxLength={limitOf("identity.listPeople", "search")}
         value={search}
         onChange={setSearch}
       />

@@ -12,6 +12,7 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Avatar, Badge } from "../../../ui/elements.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
 type Preview = ReadOutput<"identity.previewMerge">;
 type Share = Preview["shares"][number];
@@ -168,7 +169,7 @@ function Confirm({
         onChange={setTyped}
         isKept={false}
         autoComplete="off"
-        maxLength={200}
+        maxLength={limitOf("identity.mergePeople", "confirmName")}
         isRequired
       />
       <ErrorNotice error={merge.error} />

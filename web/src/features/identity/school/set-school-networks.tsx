@@ -7,13 +7,16 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
+
+const form = formFor("identity.setSchoolNetworks", ["networks"]);
 
 export function SchoolNetworks() {
   const stored = useRead("identity.getSchoolNetworks", {});
   const set = useCommand("identity.setSchoolNetworks");
-  async function save({ networks = "" }: Readonly<Record<string, string>>, key: string) {
-    await set.run({ networks: networks.split(/[\s,]+/).filter(Boolean) }, key);
+  async function save({ networks }: ValuesOf<typeof form>, key: string) {
+    await set.run({ networks: networks.flatMap((line) => line.split(/[\s,]+/)).filter(Boolean) }, key);
     toast(text("school.saved"));
   }
   return (
@@ -22,11 +25,11 @@ export function SchoolNetworks() {
       <Loaded of={stored}>
         {({ networks, address, isInside }) => (
           <div className="card prose">
-            <Form draft="school-networks" onSubmit={save}>
+            <Form form={form} draft="school-networks" onSubmit={save}>
               {({ isPending }) => (
                 <>
                   <TextField
-                    name="networks"
+                    {...form.field("networks")}
                     label={text("networks.field")}
                     hint={text("networks.hint")}
                     rows={3}

@@ -11,10 +11,12 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { besideField } from "../field-problems.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { NewPassword } from "../passwords/new-password.tsx";
 import { deviceKey } from "../sessions/sign-in.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.setUpSchool", ["schoolName", "name", "email", "password"]);
 
 export function SetUpPage() {
   const token = useAddressToken();
@@ -57,16 +59,12 @@ function SetUpForm({ token }: { readonly token: string }) {
   const [email, setEmail] = useState("");
   const [invalid, setInvalid] = useState<string | null>(null);
 
-  async function setUp(fields: Readonly<Record<string, string>>, key: string) {
+  async function setUp(fields: ValuesOf<typeof form>, key: string) {
     setInvalid(null);
-    const { schoolName = "", name = "", password = "" } = fields;
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-    const input = { setUpToken: token, schoolName, name, email, password, timeZone, language };
+    const input = { setUpToken: token, ...fields, timeZone, language };
     try {
-      const signedIn = await besideField(
-        { weak_password: "password" },
-        command("identity.setUpSchool", input, key),
-      );
+      const signedIn = await command("identity.setUpSchool", input, key);
       localStorage.setItem(deviceKey, signedIn.deviceToken);
       // Replace the page, so that the back button doesn't return to a used link.
       location.replace("/");
@@ -84,35 +82,25 @@ function SetUpForm({ token }: { readonly token: string }) {
           <p>{invalid}</p>
         </Notice>
       )}
-      <Form draft="set-up-school" onSubmit={setUp}>
+      <Form form={form} refusals={{ weak_password: "password" }} draft="set-up-school" onSubmit={setUp}>
         {({ isPending }) => (
           <>
             <TextField
+              {...form.field("schoolName")}
               label={text("setUp.schoolName")}
               hint={text("setUp.schoolNameHint")}
-              name="schoolName"
               autoComplete="organization"
-              maxLength={200}
-              isRequired
             />
+            <TextField {...form.field("name")} label={text("setUp.name")} autoComplete="name" />
             <TextField
-              label={text("setUp.name")}
-              name="name"
-              autoComplete="name"
-              maxLength={200}
-              isRequired
-            />
-            <TextField
+              {...form.field("email")}
               label={text("setUp.email")}
-              name="email"
               type="email"
               autoComplete="username"
-              maxLength={254}
               value={email}
               onChange={setEmail}
-              isRequired
             />
-            <NewPassword label={text("signIn.password")} name="password" email={email} />
+            <NewPassword {...form.field("password")} label={text("signIn.password")} email={email} />
             <Button type="submit" look="primary" isPending={isPending}>
               {text("setUp.submit")}
             </Button>

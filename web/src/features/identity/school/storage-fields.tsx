@@ -4,6 +4,9 @@ import { numberIn } from "../../../../../src/base/typed-number.ts";
 import type { School } from "../../../client/contract.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.updateSchool", ["questionBytesMax", "tutorBytesMax", "attemptBytesMax"]);
 
 const gigabyte = 1_000_000_000;
 
@@ -36,15 +39,13 @@ export function StorageFields({ texts, onChange }: StorageFieldsProps) {
       {storageFields.map((field) => (
         <NumberField
           key={field}
-          name={field}
+          {...form.field(field)}
           label={text(`school.storage.${field}`)}
           hint={text(`school.storage.${field}Hint`)}
-          min={0}
-          max={1_000}
+          max={(form.field(field).max ?? Infinity) / gigabyte}
           step={0.01}
           value={texts[field]}
           onChange={(typed) => onChange({ ...texts, [field]: typed })}
-          isRequired
         />
       ))}
     </>

@@ -25,6 +25,9 @@ import "../messages.ts";
 import "../two-step/second-step-messages.ts";
 import { KeysSection } from "./rotate-keys.tsx";
 import { SchoolNetworks } from "./set-school-networks.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.updateSchool", ["name", "twoStepRequiredFor"]);
 
 const adminPages = [
   { to: "/integrations", title: "nav.integrations", hint: "school.integrationsHint" },
@@ -40,7 +43,6 @@ const adminPages = [
   { to: "/jobs", title: "school.jobs", hint: "school.jobsHint" },
   { to: "/audit", title: "school.audit", hint: "school.auditHint" },
 ] as const;
-const requirements = ["nobody", "admins", "teachers"] as const;
 
 export function SchoolPage() {
   const school = useRead("identity.getSchool", {});
@@ -166,13 +168,11 @@ function Settings({ school, onReload }: SettingsProps) {
           {({ isPending }) => (
             <>
               <TextField
+                {...form.field("name")}
                 label={text("school.name")}
-                name="name"
                 autoComplete="off"
-                maxLength={200}
                 value={name}
                 onChange={setName}
-                isRequired
               />
               <Checkbox isSelected={mayCreate} onChange={setMayCreate}>
                 {text("school.instructorsCreate")}
@@ -191,8 +191,8 @@ function Settings({ school, onReload }: SettingsProps) {
               />
               <p className="field-hint">{text("school.timeZoneHint")}</p>
               <Select
+                {...form.choice("twoStepRequiredFor", (value) => text(`twoStep.for.${value}`))}
                 label={text("twoStep.requiredFor")}
-                options={requirements.map((value) => ({ value, label: text(`twoStep.for.${value}`) }))}
                 value={twoStep}
                 onChange={setTwoStep}
               />

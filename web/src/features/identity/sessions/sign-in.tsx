@@ -11,6 +11,9 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
 import type { SignInOption } from "./sign-in-choices.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.signIn", ["email", "password"]);
 
 /** Loaded when needed, because most people have no second step and the sign-in page should stay small. */
 const SecondStep = lazyPart(async () => (await import("../two-step/second-step.tsx")).SecondStep);
@@ -82,11 +85,11 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
     }
   }
 
-  async function signIn(fields: Readonly<Record<string, string>>, key: string) {
+  async function signIn(fields: ValuesOf<typeof form>, key: string) {
     const deviceToken = localStorage.getItem(deviceKey);
     const signedIn = await command(
       "identity.signIn",
-      { email, password: fields.password ?? "", ...(deviceToken === null ? {} : { deviceToken }) },
+      { ...fields, ...(deviceToken === null ? {} : { deviceToken }) },
       key,
     );
     const { secondStep, challengeToken } = signedIn;
@@ -114,24 +117,22 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
       {school !== null && !school.isSetUp && <Notice tone="warm">{text("signIn.notSetUp")}</Notice>}
       {school !== null && school.closedSince !== null && <Notice tone="warm">{text("signIn.closed")}</Notice>}
       {options.length > 0 && <ProviderLinks options={options} next={next} />}
-      <PlainForm onSubmit={signIn}>
+      <PlainForm form={form} onSubmit={signIn}>
         {({ isPending }) => (
           <>
             <TextField
+              {...form.field("email")}
               label={text("signIn.email")}
-              name="email"
               type="email"
               autoComplete="username webauthn"
               value={email}
               onChange={setEmail}
-              isRequired
             />
             <TextField
+              {...form.field("password")}
               label={text("signIn.password")}
-              name="password"
               type="password"
               autoComplete="current-password"
-              isRequired
             />
             <Button type="submit" look={options.length === 0 ? "primary" : "plain"} isPending={isPending}>
               {text("signIn.title")}

@@ -8,8 +8,10 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { besideField } from "../field-problems.ts";
 import { useHasPassword } from "../passwords/current-password.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("identity.unlockPrivateData", ["currentPassword"]);
 
 export function UnlockSection() {
   const { person, isLocked } = useMe();
@@ -19,10 +21,7 @@ export function UnlockSection() {
   if (!isLocked) return null;
 
   async function unlock(input: Parameters<typeof command.run>[0], key: string) {
-    await besideField(
-      { wrong_password: "password", password_untrusted: "password" },
-      command.run(input, key),
-    );
+    await command.run(input, key);
     toast(text("unlock.done"));
   }
 
@@ -33,14 +32,16 @@ export function UnlockSection() {
       <div className="card prose stack">
         {hasPassword && (
           <Form
+            form={form}
+            refusals={{ wrong_password: "currentPassword", password_untrusted: "currentPassword" }}
             draft={null}
-            onSubmit={({ password = "" }, key) => unlock({ currentPassword: password }, key)}
+            onSubmit={unlock}
           >
             {({ isPending }) => (
               <>
                 <TextField
+                  {...form.field("currentPassword")}
                   label={text("unlock.password")}
-                  name="password"
                   type="password"
                   autoComplete="current-password"
                   isRequired

@@ -11,8 +11,11 @@ import { text } from "../../../ui/text.ts";
 import { answerWithPasskey } from "../passkeys/passkeys.ts";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 import { TotpQr } from "./totp-qr.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "./second-step-messages.ts";
 import "./second-step.css";
+
+const form = formFor("identity.completeSignIn", ["code"]);
 
 type SignedIn = CommandOutput<"identity.signIn">;
 
@@ -33,8 +36,8 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
   const [error, setError] = useState<unknown>(null);
   const { passkey: request } = step;
 
-  async function complete(fields: Readonly<Record<string, string>>, key: string) {
-    const done = await command("identity.completeSignIn", { challengeToken, code: fields.code ?? "" }, key);
+  async function complete(fields: ValuesOf<typeof form>, key: string) {
+    const done = await command("identity.completeSignIn", { challengeToken, code: fields.code }, key);
     if (done.recoveryCodes === null) onSignedIn(done.deviceToken);
     else setCodes({ list: done.recoveryCodes, deviceToken: done.deviceToken });
   }
@@ -69,16 +72,15 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
         </Button>
       )}
       {step.mustEnroll ? <RequiredEnrollment challengeToken={challengeToken} /> : <p>{text(lead)}</p>}
-      <PlainForm onSubmit={complete}>
+      <PlainForm form={form} onSubmit={complete}>
         {({ isPending }) => (
           <>
             <TextField
+              {...form.field("code")}
               label={text(step.mustEnroll ? "secondStep.firstCode" : "secondStep.code")}
               {...(step.mustEnroll ? {} : { hint: text("secondStep.codeHint") })}
-              name="code"
               autoComplete="one-time-code"
               isCode
-              isRequired
               autoFocus
             />
             <Button type="submit" look="primary" isPending={isPending}>

@@ -10,11 +10,14 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { besideField } from "../field-problems.ts";
 import { CurrentPassword } from "../passwords/current-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 import { TotpSecret } from "./second-step.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "./second-step-messages.ts";
+
+const codeForm = formFor("identity.confirmTotp", ["code"]);
+const passwordForm = formFor("identity.beginTotp", ["currentPassword"]);
 
 type Asking = "setUp" | "remove" | "renew";
 
@@ -59,16 +62,8 @@ interface StepProps {
 
 function SetUpDialog({ onClose }: StepProps) {
   const begin = useCommand("identity.beginTotp");
-  const confirm = useCommand("identity.confirmTotp");
   const [begun, setBegun] = useState<CommandOutput<"identity.beginTotp"> | null>(null);
   const [codes, setCodes] = useState<readonly string[] | null>(null);
-
-  async function turnOn(fields: Readonly<Record<string, string>>, key: string) {
-    const enrollmentId = begun?.enrollmentId ?? "";
-    const done = await confirm.run({ enrollmentId, code: fields.code ?? "" }, key);
-    setCodes(done.recoveryCodes);
-    toast(text("twoStep.isOn"));
-  }
 
   return (
     <Dialog title={text(codes === null ? "twoStep.setUp" : "recovery.title")} isOpen onClose={onClose}>
@@ -84,16 +79,23 @@ function SetUpDialog({ onClose }: StepProps) {
         <div className="stack">
           <p>{text("twoStep.scanLead")}</p>
           <TotpSecret uri={begun.uri} secret={begun.secret} />
-          <Form draft={null} onSubmit={turnOn}>
+          <Form
+            form={codeForm}
+            draft={null}
+            given={{ enrollmentId: begun.enrollmentId }}
+            onDone={({ recoveryCodes }) => {
+              setCodes(recoveryCodes);
+              toast(text("twoStep.isOn"));
+            }}
+          >
             {({ isPending }) => (
               <>
                 <TextField
+                  {...codeForm.field("code")}
                   label={text("secondStep.firstCode")}
-                  name="code"
                   autoComplete="one-time-code"
                   inputMode="numeric"
                   isCode
-                  isRequired
                 />
                 <Button type="submit" look="primary" isPending={isPending}>
                   {text("secondStep.confirm")}
@@ -153,15 +155,15 @@ interface PasswordFormProps {
 function PasswordForm({ lead, action, onPassword }: PasswordFormProps) {
   return (
     <Form
+      form={passwordForm}
       draft={null}
-      onSubmit={({ password = "" }, key) =>
-        besideField({ wrong_password: "password" }, onPassword(password, key))
-      }
+      refusals={{ wrong_password: "currentPassword" }}
+      onSubmit={({ currentPassword }, key) => onPassword(currentPassword, key)}
     >
       {({ isPending }) => (
         <>
           <p>{lead}</p>
-          <CurrentPassword label={text("signIn.password")} name="password" />
+          <CurrentPassword {...passwordForm.field("currentPassword")} label={text("signIn.password")} />
           <Button type="submit" look="primary" isPending={isPending}>
             {action}
           </Button>

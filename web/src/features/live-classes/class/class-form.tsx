@@ -2,18 +2,23 @@
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { minuteMs } from "../../../../../src/base/time-units.ts";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { AssignToField, assignToIn } from "../../../shared/assign/assign-to.tsx";
+import { AssignToField } from "../../../shared/assign/assign-to.tsx";
 import { NoVideoNotice } from "../../../shared/course/no-video.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor(
+  "live-classes.createClass",
+  ["title", "startsAt", "weeks", "assignTo", "description", "meetingUrl"],
+  { minutes: "number" },
+);
 
 const quarterHourMs = 15 * minuteMs;
 
@@ -33,26 +38,23 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
   const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone;
   if (timeZone === undefined) return null;
 
-  const save = async (fields: Readonly<Record<string, string>>, key: string) => {
-    const startsAt = instantOf(fields.startsAt ?? "", timeZone, edited?.startsAt) ?? 0;
+  const save = async ({ minutes, meetingUrl = "", ...values }: ValuesOf<typeof form>, key: string) => {
     const details = {
-      title: fields.title ?? "",
-      description: fields.description ?? "",
-      meetingUrl: fields.meetingUrl ?? "",
-      ...assignToIn(fields),
+      ...values,
+      meetingUrl,
       isInRoom: where === "room",
-      startsAt,
-      endsAt: startsAt + numberIn(fields.minutes ?? "") * minuteMs,
+      endsAt: values.startsAt + minutes * minuteMs,
     };
     if (edited !== null)
       return update.run({ classId: edited.classId, version: edited.version, ...details }, key);
-    const { items } = await create.run({ courseId, ...details, weeks: numberIn(fields.weeks ?? "1") }, key);
+    const { items } = await create.run({ courseId, ...details }, key);
     if (items[0] !== undefined && items.length === 1) history.push(classPath(items[0]));
     return items;
   };
 
   return (
     <FormDialog
+      form={form}
       title={text(edited === null ? "live-classes.new" : "live-classes.edit")}
       submitLabel={text(edited === null ? "live-classes.schedule" : "save")}
       draft={`class:${edited?.classId ?? `new:${courseId}`}`}
@@ -60,11 +62,9 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
       onSubmit={save}
     >
       <TextField
+        {...form.field("title")}
         label={text("title")}
-        name="title"
-        maxLength={200}
         defaultValue={edited?.title ?? ""}
-        isRequired
         autoFocus
       />
       {(edited === null || edited.state === "scheduled") && (
@@ -79,16 +79,15 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         />
       )}
       <CourseDateField
+        {...form.field("startsAt")}
         label={text("live-classes.starts")}
-        name="startsAt"
         at={edited?.startsAt ?? soon}
         timeZone={timeZone}
-        isRequired
       />
       <div className="field-row">
         <NumberField
+          {...form.field("minutes")}
           label={text("live-classes.minutes")}
-          name="minutes"
           min={1}
           max={12 * 60}
           defaultValue={String(
@@ -98,34 +97,31 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         />
         {edited === null && (
           <NumberField
+            {...form.field("weeks")}
             label={text("live-classes.weeks")}
             hint={text("live-classes.weeksHint")}
-            name="weeks"
-            min={1}
-            max={53}
             defaultValue="1"
-            isRequired
           />
         )}
       </div>
       <AssignToField
+        {...form.field("assignTo")}
         courseId={courseId}
         activityId={edited?.classId}
         dates={edited === null ? ["opensAt"] : []}
       />
       <TextField
+        {...form.field("description")}
         label={text("live-classes.description")}
-        name="description"
         rows={3}
-        maxLength={4_000}
         defaultValue={edited?.description ?? ""}
       />
       {where === "online" && <NoVideoNotice courseId={courseId} />}
       {where === "online" && (
         <TextField
+          {...form.field("meetingUrl")}
           label={text("live-classes.meetingUrl")}
           hint={text("live-classes.meetingUrlHint")}
-          name="meetingUrl"
           inputMode="url"
           defaultValue={edited?.meetingUrl ?? ""}
         />

@@ -8,6 +8,9 @@ import { text } from "../../../ui/text.ts";
 import { PollBars } from "../after/poll-bars.tsx";
 import type { ClassRoom } from "../classes.ts";
 import { useClass } from "./class-context.ts";
+import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("live-classes.class.openPoll", ["question", "options"]);
 
 export function Poll({ poll }: { readonly poll: NonNullable<ClassRoom["view"]["poll"]> }) {
   const { me, send } = useClass();
@@ -51,37 +54,33 @@ export function Poll({ poll }: { readonly poll: NonNullable<ClassRoom["view"]["p
 
 export function OpenPoll({ onClose }: { readonly onClose: () => void }) {
   const { liveClass, send } = useClass();
-  async function open({ question = "", options = "" }: Readonly<Record<string, string>>) {
-    const lines = options.split("\n").filter((line) => line.trim() !== "");
-    if (lines.length < 2 || lines.length > 8 || lines.some((line) => line.length > 100)) {
+  async function open({ question, options }: ValuesOf<typeof form>) {
+    const isTooMuch =
+      options.length > limitOf("live-classes.class.openPoll", "options.length") ||
+      options.some((option) => option.length > limitOf("live-classes.class.openPoll", "options"));
+    if (options.length < 2 || isTooMuch) {
       const problems = [{ field: "options", message: text("live-classes.poll.optionsProblem") }];
       throw new CallError({ status: 400, code: "invalid_input", message: "", requestId: null, problems });
     }
-    const refusal = await send("openPoll", { question, options: lines.map((line) => line.trim()) });
+    const refusal = await send("openPoll", { question, options });
     if (refusal !== null) throw new CallError({ status: 400, ...refusal, requestId: null });
   }
   return (
     <FormDialog
+      form={form}
       title={text("live-classes.poll.new")}
       submitLabel={text("live-classes.poll.open")}
       draft={`class-poll:${liveClass.classId}`}
       onSubmit={open}
       onClose={onClose}
     >
+      <TextField {...form.field("question")} label={text("live-classes.poll.question")} autoFocus />
       <TextField
-        label={text("live-classes.poll.question")}
-        name="question"
-        maxLength={300}
-        isRequired
-        autoFocus
-      />
-      <TextField
+        {...form.field("options")}
         label={text("live-classes.poll.options")}
         hint={text("live-classes.poll.optionsHint")}
-        name="options"
         rows={4}
         defaultValue={text("live-classes.poll.yesNo")}
-        isRequired
       />
     </FormDialog>
   );

@@ -5,6 +5,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import { useClass } from "./class-context.ts";
 import { useQuestionReport } from "./report-question.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
 export function Questions() {
   const { view, me, send } = useClass();
@@ -80,7 +81,7 @@ function Ask() {
       <TextField
         label={text("live-classes.question.yours")}
         hint={text("live-classes.question.hint")}
-        maxLength={300}
+        maxLength={limitOf("live-classes.class.ask", "text")}
         value={typed}
         onChange={setTyped}
         autoComplete="off"

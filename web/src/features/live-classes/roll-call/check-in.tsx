@@ -10,6 +10,9 @@ import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { LiveClass } from "../classes.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("live-classes.checkIn", ["code"]);
 
 export function MyAttendance({ liveClass: { classId, isInRoom } }: { readonly liveClass: LiveClass }) {
   const mine = useRead("live-classes.getMyAttendance", { classId });
@@ -45,22 +48,22 @@ function CheckIn({ classId }: { readonly classId: string }) {
   return (
     <div ref={around} className="class-lobby">
       <Form
+        form={form}
         draft={null}
-        onSubmit={({ code = "" }, key) =>
+        onSubmit={({ code }, key) =>
           checkIn.run({ classId, code: asciiDigits(code).replace(/\D/g, "") }, key)
         }
       >
         {({ isPending }) => (
           <>
             <TextField
+              {...form.field("code")}
               label={text("live-classes.code.label")}
-              name="code"
               defaultValue={scanned}
               inputMode="numeric"
               autoComplete="off"
               onFocus={({ target }) => target.select()}
               isCode
-              isRequired
             />
             <Button type="submit" look="primary" isPending={isPending}>
               {text("live-classes.code.checkIn")}

@@ -2,7 +2,6 @@
 import { useEffect, useState } from "react";
 import { command } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand } from "../../../client/data.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -11,7 +10,20 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { linesIn } from "../typed-lists.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("lti.savePlatform", [
+  "issuer",
+  "clientId",
+  "authUrl",
+  "tokenUrl",
+  "tokenAudience",
+  "name",
+  "isEnabled",
+  "trustsEmail",
+  "jwksUrl",
+  "deploymentIds",
+]);
 
 export type Platform = ReadOutput<"lti.listRegistrations">["platforms"][number];
 
@@ -48,43 +60,20 @@ interface PlatformDialogProps {
 }
 
 export function PlatformDialog({ platform, onClose }: PlatformDialogProps) {
-  const { run } = useCommand("lti.savePlatform");
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const { name = "", issuer = "", clientId = "", authUrl = "", tokenUrl = "", jwksUrl = "" } = fields;
-    const input = {
-      ...(platform && { platformId: platform.platformId, version: platform.version }),
-      name,
-      issuer,
-      clientId,
-      authUrl,
-      tokenUrl,
-      jwksUrl,
-      tokenAudience: fields.tokenAudience || null,
-      deploymentIds: linesIn(fields.deploymentIds),
-      trustsEmail: "trustsEmail" in fields,
-      isEnabled: "isEnabled" in fields,
-    };
-    await run(input, key);
-  }
   return (
     <FormDialog
+      form={form}
       title={platform?.name ?? text("lti.platforms.add")}
       draft={`lti-platform ${platform?.platformId ?? "new"}`}
-      onSubmit={save}
+      given={{ platformId: platform?.platformId, version: platform?.version }}
       onClose={onClose}
     >
-      <TextField
-        name="name"
-        label={text("lti.name")}
-        defaultValue={platform?.name ?? ""}
-        maxLength={200}
-        isRequired
-      />
+      <TextField {...form.field("name")} label={text("lti.name")} defaultValue={platform?.name ?? ""} />
       <div className="stack-tight">
-        <Checkbox name="isEnabled" defaultSelected={platform?.isEnabled ?? true}>
+        <Checkbox {...form.field("isEnabled")} defaultSelected={platform?.isEnabled ?? true}>
           {text("lti.platforms.isEnabled")}
         </Checkbox>
-        <Checkbox name="trustsEmail" defaultSelected={platform?.trustsEmail ?? false}>
+        <Checkbox {...form.field("trustsEmail")} defaultSelected={platform?.trustsEmail ?? false}>
           {text("lti.platforms.trustsEmail")}
         </Checkbox>
         <p className="field-hint">{text("lti.platforms.trustsEmailHint")}</p>
@@ -92,21 +81,19 @@ export function PlatformDialog({ platform, onClose }: PlatformDialogProps) {
       {(["issuer", "clientId", "authUrl", "tokenUrl", "tokenAudience"] as const).map((name) => (
         <TextField
           key={name}
-          name={name}
+          {...form.field(name)}
           label={text(`lti.platforms.${name}`)}
           defaultValue={platform?.[name] ?? ""}
-          isRequired={name !== "tokenAudience"}
         />
       ))}
       <TextField
-        name="jwksUrl"
+        {...form.field("jwksUrl")}
         type="url"
         label={text("lti.jwksUrl")}
         defaultValue={platform?.jwksUrl ?? ""}
-        isRequired
       />
       <TextField
-        name="deploymentIds"
+        {...form.field("deploymentIds")}
         label={text("lti.platforms.deploymentIds")}
         hint={text("lti.platforms.deploymentHint")}
         rows={2}

@@ -8,30 +8,47 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
-import { linesIn, parametersIn } from "../typed-lists.ts";
+import { parametersIn } from "../custom-parameters.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor(
+  "lti.saveTool",
+  [
+    "isEnabled",
+    "sharesIdentity",
+    "sendsGrades",
+    "readsMembers",
+    "loginUrl",
+    "launchUrl",
+    "deepLinkUrl",
+    "name",
+    "redirectUrls",
+    "jwksUrl",
+  ],
+  { custom: "list" },
+);
+const registrationForm = formFor("lti.beginToolRegistration", ["registrationUrl"]);
 
 export type Tool = ReadOutput<"lti.listRegistrations">["tools"][number];
 
 export function AddToolDialog({ onClose }: { readonly onClose: () => void }) {
-  const { run } = useCommand("lti.beginToolRegistration");
   const [isByHand, setByHand] = useState(false);
   if (isByHand) return <ToolDialog tool={null} onClose={onClose} />;
   return (
     <FormDialog
+      form={registrationForm}
       title={text("lti.tools.add")}
       submitLabel={text("lti.tools.register")}
       draft={null}
       onClose={onClose}
-      onSubmit={async ({ registrationUrl = "" }, key) =>
-        location.assign((await run({ registrationUrl }, key)).url)
-      }
+      given={{}}
+      onDone={({ url }) => location.assign(url)}
     >
       <TextField
-        name="registrationUrl"
+        {...registrationForm.field("registrationUrl")}
         type="url"
         label={text("lti.tools.registrationUrl")}
         hint={text("lti.tools.registrationHint")}
-        isRequired
       />
       <div>
         <Button look="link" onPress={() => setByHand(true)}>
@@ -46,38 +63,21 @@ const permissions = ["isEnabled", "sharesIdentity", "sendsGrades", "readsMembers
 
 export function ToolDialog({ tool, onClose }: { readonly tool: Tool | null; readonly onClose: () => void }) {
   const { run } = useCommand("lti.saveTool");
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const { name = "", loginUrl = "", launchUrl = "", jwksUrl = "" } = fields;
-    const input = {
-      ...(tool && { toolId: tool.toolId, version: tool.version }),
-      name,
-      loginUrl,
-      launchUrl,
-      jwksUrl,
-      deepLinkUrl: fields.deepLinkUrl || null,
-      redirectUrls: linesIn(fields.redirectUrls),
-      custom: parametersIn(fields.custom),
-      ...Object.fromEntries(permissions.map((permission) => [permission, permission in fields])),
-    };
-    await run(input, key);
+  async function save({ custom, ...values }: ValuesOf<typeof form>, key: string) {
+    await run({ toolId: tool?.toolId, version: tool?.version, ...values, custom: parametersIn(custom) }, key);
   }
   return (
     <FormDialog
+      form={form}
       title={tool?.name ?? text("lti.tools.add")}
       draft={`lti-tool ${tool?.toolId ?? "new"}`}
       onSubmit={save}
       onClose={onClose}
     >
-      <TextField
-        name="name"
-        label={text("lti.name")}
-        defaultValue={tool?.name ?? ""}
-        maxLength={200}
-        isRequired
-      />
+      <TextField {...form.field("name")} label={text("lti.name")} defaultValue={tool?.name ?? ""} />
       <div className="stack-tight">
         {permissions.map((name) => (
-          <Checkbox key={name} name={name} defaultSelected={tool?.[name] ?? name === "isEnabled"}>
+          <Checkbox key={name} {...form.field(name)} defaultSelected={tool?.[name] ?? name === "isEnabled"}>
             {text(`lti.tools.${name}`)}
           </Checkbox>
         ))}
@@ -85,29 +85,27 @@ export function ToolDialog({ tool, onClose }: { readonly tool: Tool | null; read
       {(["loginUrl", "launchUrl", "deepLinkUrl"] as const).map((name) => (
         <TextField
           key={name}
-          name={name}
+          {...form.field(name)}
           type="url"
           label={text(`lti.tools.${name}`)}
           defaultValue={tool?.[name] ?? ""}
-          isRequired={name !== "deepLinkUrl"}
         />
       ))}
       <TextField
-        name="redirectUrls"
+        {...form.field("redirectUrls")}
         label={text("lti.tools.redirectUrls")}
         hint={text("lti.tools.redirectHint")}
         rows={2}
         defaultValue={tool?.redirectUrls.join("\n") ?? ""}
       />
       <TextField
-        name="jwksUrl"
+        {...form.field("jwksUrl")}
         type="url"
         label={text("lti.jwksUrl")}
         defaultValue={tool?.jwksUrl ?? ""}
-        isRequired
       />
       <TextField
-        name="custom"
+        {...form.field("custom")}
         label={text("lti.tools.custom")}
         hint={text("lti.tools.customHint")}
         rows={2}

@@ -11,7 +11,10 @@ import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
+
+const form = formFor("courses.createCourse", ["code", "term"]);
 
 interface StepProps {
   readonly launchId: string;
@@ -53,7 +56,7 @@ function Connect({ launchId, arrival }: StepProps) {
   const [chosen, setChosen] = useState(newCourse);
   const { contextTitle: title, platformName: platform } = arrival;
 
-  async function submit({ code = "", term = "" }: Readonly<Record<string, string>>, key: string) {
+  async function submit({ code, term }: ValuesOf<typeof form>, key: string) {
     const courseId = chosen === newCourse ? (await create.run({ code, term, title }, key)).courseId : chosen;
     // If connecting fails, trying again must not create another course.
     setChosen(courseId);
@@ -69,7 +72,7 @@ function Connect({ launchId, arrival }: StepProps) {
       <div className="prose">
         <Paged of={courses}>
           {(items) => (
-            <PlainForm onSubmit={submit}>
+            <PlainForm form={form} onSubmit={submit}>
               {({ isPending }) => (
                 <>
                   <Select
@@ -89,12 +92,11 @@ function Connect({ launchId, arrival }: StepProps) {
                   {chosen === newCourse && (
                     <>
                       <TextField
-                        name="code"
+                        {...form.field("code")}
                         label={text("lti.arrival.code")}
                         defaultValue={arrival.contextLabel}
-                        isRequired
                       />
-                      <TextField name="term" label={text("lti.arrival.term")} isRequired />
+                      <TextField {...form.field("term")} label={text("lti.arrival.term")} />
                     </>
                   )}
                   <div>

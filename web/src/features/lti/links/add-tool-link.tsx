@@ -8,7 +8,10 @@ import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
-import { parametersIn } from "../typed-lists.ts";
+import { parametersIn } from "../custom-parameters.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("lti.addToolLink", ["title", "url"], { custom: "list" });
 
 interface AddLinkProps {
   readonly courseId: string;
@@ -25,13 +28,14 @@ export function AddLinkDialog({ courseId, tools, onClose }: AddLinkProps) {
   const tool = tools.find((each) => each.toolId === toolId);
   const isChoosing = tool?.hasDeepLinking === true && !isByHand && !isLimited;
 
-  async function submit({ title = "", url, custom }: Readonly<Record<string, string>>, key: string) {
+  async function submit({ title, url, custom }: ValuesOf<typeof form>, key: string) {
     if (isChoosing) location.assign((await choose.run({ courseId, toolId }, key)).url);
-    else await add.run({ courseId, toolId, title, url: url || null, custom: parametersIn(custom) }, key);
+    else await add.run({ courseId, toolId, title, url, custom: parametersIn(custom) }, key);
   }
 
   return (
     <FormDialog
+      form={form}
       title={text("lti.links.add")}
       submitLabel={text(isChoosing ? "lti.links.choose" : "lti.links.addLink")}
       draft={`lti-link new ${courseId}`}
@@ -55,10 +59,15 @@ export function AddLinkDialog({ courseId, tools, onClose }: AddLinkProps) {
         </>
       ) : (
         <>
-          <TextField name="title" label={text("lti.links.title")} maxLength={200} isRequired />
-          <TextField name="url" type="url" label={text("lti.links.url")} hint={text("lti.links.urlHint")} />
+          <TextField {...form.field("title")} label={text("lti.links.title")} />
           <TextField
-            name="custom"
+            {...form.field("url")}
+            type="url"
+            label={text("lti.links.url")}
+            hint={text("lti.links.urlHint")}
+          />
+          <TextField
+            {...form.field("custom")}
             label={text("lti.tools.custom")}
             hint={text("lti.tools.customHint")}
             rows={2}

@@ -18,6 +18,9 @@ import "../lti.css";
 import "../messages.ts";
 import { AddLinkDialog } from "./add-tool-link.tsx";
 import { gradeText, type ToolLink } from "./begin-launch.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("lti.updateToolLink", ["title"]);
 
 export function ToolsPage() {
   const course = useCourse();
@@ -121,18 +124,13 @@ function LinkActions({ link }: { readonly link: ToolLink }) {
       />
       {isRenaming && (
         <FormDialog
+          form={form}
           title={text("lti.links.rename")}
           draft={`lti-link ${linkId}`}
           onClose={() => setRenaming(false)}
-          onSubmit={({ title = "" }, key) => run({ linkId, version, title }, key)}
+          given={{ linkId, version }}
         >
-          <TextField
-            name="title"
-            label={text("lti.links.title")}
-            defaultValue={name}
-            maxLength={200}
-            isRequired
-          />
+          <TextField {...form.field("title")} label={text("lti.links.title")} defaultValue={name} />
         </FormDialog>
       )}
     </>

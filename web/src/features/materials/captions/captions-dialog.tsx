@@ -14,6 +14,7 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 export interface CaptionsDialogProps {
@@ -88,7 +89,7 @@ function Captions({ material }: { readonly material: Material }) {
           hint={text("captions.languageHint")}
           value={language}
           onChange={setLanguage}
-          maxLength={20}
+          maxLength={limitOf("materials.addCaptions", "language")}
           isRequired
         />
         <TextField
@@ -96,7 +97,7 @@ function Captions({ material }: { readonly material: Material }) {
           hint={text("captions.labelHint", { label: languageName(language) })}
           value={label}
           onChange={setLabel}
-          maxLength={60}
+          maxLength={limitOf("materials.addCaptions", "label")}
         />
       </Draft>
       <UploadField

@@ -13,7 +13,10 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { TranscriptEditor } from "./save-transcript.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("materials.startTranscript", ["language", "terms"]);
 
 type Drafting = ReadOutput<"materials.getTranscript"> & { readonly materialId: string };
 
@@ -80,11 +83,8 @@ function Start({ server, transcript, materialId }: Drafting) {
       />
     );
   }
-  const start = ({ language = "", terms = "" }: Readonly<Record<string, string>>, key: string) =>
-    run(
-      { materialId, terms, ...(language.trim() === "" ? {} : { language: language.trim().toLowerCase() }) },
-      key,
-    );
+  const start = ({ language, terms }: ValuesOf<typeof form>, key: string) =>
+    run({ materialId, terms, language: language?.trim().toLowerCase() }, key);
   return (
     <div className="stack prose">
       {transcript?.problem ? (
@@ -99,21 +99,20 @@ function Start({ server, transcript, materialId }: Drafting) {
           <p>{text("transcript.hostedHint")}</p>
         </Notice>
       )}
-      <Form draft={`transcribe:${materialId}`} onSubmit={start}>
+      <Form form={form} draft={`transcribe:${materialId}`} onSubmit={start}>
         {({ isPending }) => (
           <>
             <TextField
-              name="language"
+              {...form.field("language")}
+              isRequired={false}
               label={text("transcript.language")}
               hint={text("transcript.languageHint")}
-              maxLength={3}
             />
             <TextField
-              name="terms"
+              {...form.field("terms")}
               label={text("transcript.terms")}
               hint={text("transcript.termsHint")}
               defaultValue={transcript?.terms ?? ""}
-              maxLength={500}
               rows={3}
             />
             <div>

@@ -19,6 +19,7 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 import "./messages.ts";
 import "./captions.css";
@@ -32,7 +33,7 @@ interface EditorProps {
 /** The corrected texts, by the position of their cue. */
 type Corrections = Readonly<Record<string, string>>;
 
-const cueLengthMax = 300;
+const cueLengthMax = limitOf("materials.saveTranscript", "corrections.text");
 /** A long lecture has thousands of cues, and typing must stay quick. */
 const cuesAtFirst = 150;
 
@@ -112,14 +113,14 @@ function Editor(props: EditorProps) {
           label={text("transcript.find")}
           value={find}
           onChange={setFind}
-          maxLength={100}
+          maxLength={cueLengthMax}
           isKept={false}
         />
         <TextField
           label={text("transcript.replaceWith")}
           value={replacement}
           onChange={setReplacement}
-          maxLength={100}
+          maxLength={cueLengthMax}
           isKept={false}
         />
         <Button isDisabled={find === "" || cues.length === 0} onPress={replaceAll}>
@@ -195,7 +196,7 @@ function Actions(props: EditorProps & { readonly corrections: Corrections }) {
             label={text("transcript.language")}
             value={language}
             onChange={setLanguage}
-            maxLength={3}
+            maxLength={limitOf("materials.saveTranscript", "language")}
             isRequired
           />
         )}

@@ -17,7 +17,10 @@ import { titleOfModule } from "./module-card.tsx";
 import { PlaceAssignmentDialog } from "./place-assignment.tsx";
 import { MaterialReleaseDialog } from "./set-material-release.tsx";
 import type { Contents } from "./use-contents.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
+
+const form = formFor("materials.addLink", ["title", "url"]);
 
 interface DialogsProps {
   readonly dialog: OpenDialog;
@@ -76,7 +79,7 @@ function AddDialog({ courseId, kind, moduleId, onClose }: AddDialogProps) {
   const page = useCommand("materials.createPage");
   const heading = useCommand("courses.createHeading");
   const module = useCommand("courses.createModule");
-  async function add({ title = "", url = "" }: Readonly<Record<string, string>>, key: string) {
+  async function add({ title, url }: ValuesOf<typeof form>, key: string) {
     if (kind === "link") await link.run({ courseId, moduleId, title, url }, key);
     else if (kind === "heading") await heading.run({ courseId, title }, key);
     else if (kind === "module") showModule((await module.run({ courseId, title }, key)).moduleId);
@@ -87,6 +90,7 @@ function AddDialog({ courseId, kind, moduleId, onClose }: AddDialogProps) {
   }
   return (
     <FormDialog
+      form={form}
       title={text(`add.${kind}`)}
       submitLabel={text("add.create")}
       draft={`new-${kind}:${courseId}`}
@@ -94,15 +98,9 @@ function AddDialog({ courseId, kind, moduleId, onClose }: AddDialogProps) {
       onClose={onClose}
     >
       {(kind === "module" || kind === "heading") && <p className="soft">{text(`add.${kind}Hint`)}</p>}
-      <TextField label={text("title")} name="title" maxLength={200} isRequired autoFocus />
+      <TextField {...form.field("title")} label={text("title")} autoFocus />
       {kind === "link" && (
-        <TextField
-          label={text("add.url")}
-          name="url"
-          hint={text("add.urlHint")}
-          maxLength={2000}
-          isRequired
-        />
+        <TextField {...form.field("url")} label={text("add.url")} hint={text("add.urlHint")} />
       )}
     </FormDialog>
   );

@@ -1,17 +1,17 @@
 /** Edits a material's title, description and visibility. */
 
 import type { Material } from "../../../client/contract.ts";
-import { useCommand } from "../../../client/data.ts";
 import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
-import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../messages.ts";
+
+const form = formFor("materials.updateMaterial", ["title", "description", "published"]);
 
 export interface UpdateMaterialDialogProps {
   /** Null while the dialog is closed. */
@@ -20,56 +20,28 @@ export interface UpdateMaterialDialogProps {
 }
 
 export function UpdateMaterialDialog({ material, onClose }: UpdateMaterialDialogProps) {
-  const update = useCommand("materials.updateMaterial");
-
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    if (!material) return;
-    const { materialId, version } = material;
-    const title = fields.title ?? "";
-    await update.run(
-      {
-        materialId,
-        version,
-        title,
-        description: fields.description ?? "",
-        published: fields.published === "yes",
-      },
-      key,
-    );
-    onClose();
-    toast(text("materials.saved", { title }));
-  }
-
+  if (material === null) return null;
   return (
-    <Dialog title={text("materials.editTitle")} isOpen={material !== null} onClose={onClose}>
-      {material && (
-        <Form draft={`material:${material.materialId}`} version={material.version} onSubmit={save}>
-          {({ isPending }) => (
-            <>
-              <TextField
-                label={text("title")}
-                name="title"
-                defaultValue={material.title}
-                maxLength={200}
-                isRequired
-                autoFocus
-              />
-              <RichTextField
-                label={text("description")}
-                name="description"
-                defaultValue={material.description}
-                maxLength={4_000}
-                rows={4}
-                images={courseImages(material.courseId)}
-              />
-              <Checkbox name="published" defaultSelected={material.state === "published"}>
-                {text("materials.isPublished")}
-              </Checkbox>
-              <DialogActions isPending={isPending} onCancel={onClose} />
-            </>
-          )}
-        </Form>
-      )}
-    </Dialog>
+    <FormDialog
+      form={form}
+      title={text("materials.editTitle")}
+      onClose={onClose}
+      draft={`material:${material.materialId}`}
+      version={material.version}
+      given={{ materialId: material.materialId, version: material.version }}
+      onDone={({ title }) => toast(text("materials.saved", { title }))}
+    >
+      <TextField {...form.field("title")} label={text("title")} defaultValue={material.title} autoFocus />
+      <RichTextField
+        {...form.field("description")}
+        label={text("description")}
+        defaultValue={material.description}
+        rows={4}
+        images={courseImages(material.courseId)}
+      />
+      <Checkbox {...form.field("published")} defaultSelected={material.state === "published"}>
+        {text("materials.isPublished")}
+      </Checkbox>
+    </FormDialog>
   );
 }

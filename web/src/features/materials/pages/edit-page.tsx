@@ -17,6 +17,7 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
 import "../../../shared/messages.ts";
@@ -197,7 +198,7 @@ function Editor({ material, saved, begun }: EditorProps) {
         value={source}
         onChange={write}
         rows={20}
-        maxLength={200_000}
+        maxLength={limitOf("materials.savePage", "text")}
         marksOptional={false}
         images={{ add: addImage, url: imageUrlOf(images) }}
       />

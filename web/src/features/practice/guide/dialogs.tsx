@@ -1,5 +1,4 @@
 /** Writing a term, and splitting a topic. */
-import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
@@ -8,6 +7,10 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import type { MappedSkill } from "../../skills/map/skill-dialog.tsx";
 import type { Term } from "./use-changes.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const termForm = formFor("practice.saveTerm", ["term", "definition"]);
+const splitForm = formFor("skills.splitSkill", ["sectionId"]);
 
 interface TermDialogProps {
   /** The term to edit, or the topic to add one to. */
@@ -19,31 +22,28 @@ export function TermDialog({ of, onClose }: TermDialogProps) {
   const { courseId } = useCourse();
   const { run } = useCommand("practice.saveTerm");
   const [old, which] = "termId" in of ? [of, { termId: of.termId }] : [null, of];
-  async function save({ term = "", definition = "" }: Readonly<Record<string, string>>, key: string) {
+  async function save({ term, definition }: ValuesOf<typeof termForm>, key: string) {
     await run({ courseId, ...which, term, definition: definition.replaceAll(/\s+/g, " ") }, key);
   }
   return (
     <FormDialog
+      form={termForm}
       title={text(old === null ? "guide.addTerm" : "guide.editTerm")}
       draft={`term:${courseId}:${Object.values(which).join()}`}
       onSubmit={save}
       onClose={onClose}
     >
       <TextField
-        name="term"
+        {...termForm.field("term")}
         label={text("guide.term")}
         defaultValue={old?.term ?? ""}
-        maxLength={80}
         autoFocus
-        isRequired
       />
       <TextField
-        name="definition"
+        {...termForm.field("definition")}
         label={text("guide.definition")}
         defaultValue={old?.definition ?? ""}
-        maxLength={600}
         rows={4}
-        isRequired
       />
     </FormDialog>
   );
@@ -56,24 +56,19 @@ export function SplitDialog({
   readonly skill: MappedSkill;
   readonly onClose: () => void;
 }) {
-  const { run } = useCommand("skills.splitSkill");
-  const [sectionId, setSectionId] = useState(sections[0]?.id ?? "");
-  async function split(_fields: unknown, key: string) {
-    await run({ skillId, sectionId }, key);
-  }
   return (
     <FormDialog
+      form={splitForm}
       title={text("guide.split")}
       submitLabel={text("guide.split")}
       draft={`split:${skillId}`}
-      onSubmit={split}
+      given={{ skillId }}
       onClose={onClose}
     >
       <Select
+        {...splitForm.field("sectionId")}
         label={text("guide.splitAt")}
         options={sections.map(({ id, title }) => ({ value: id, label: title }))}
-        value={sectionId}
-        onChange={setSectionId}
       />
     </FormDialog>
   );

@@ -9,6 +9,7 @@ import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { Footer, Screen, StepHeading, Waiting } from "../screen.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
 type Profile = NonNullable<ReadOutput<"practice.getProfile">["profile"]>;
 
@@ -38,7 +39,7 @@ const topics = [
 ] as const;
 /** As many as the server accepts. */
 const interestsMax = 8;
-const interestLengthMax = 40;
+const interestLengthMax = limitOf("practice.setProfile", "interests");
 
 export function GoalsPage() {
   const read = useRead("practice.getProfile", {});

@@ -1,6 +1,5 @@
 /** Writes to students, or records that someone talked to them. The suggested words never label anyone. */
 import { useState } from "react";
-import { useCommand } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
@@ -9,8 +8,11 @@ import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Decision } from "../dashboard/list-decisions.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "../dashboard/dashboard.css";
 import "../dashboard/messages.ts";
+
+const form = formFor("progress.recordIntervention", ["title", "body"]);
 
 const actions = ["message", "conversation"] as const;
 
@@ -45,7 +47,6 @@ export function ContactDialog({
   about: { topic, subject, students },
   onClose,
 }: ContactDialogProps) {
-  const { run } = useCommand("progress.recordIntervention");
   const [action, setAction] = useState<(typeof actions)[number]>("message");
   const [leftOut, setLeftOut] = useState<readonly string[]>([]);
   const studentIds = students.map(({ personId }) => personId).filter((id) => !leftOut.includes(id));
@@ -53,19 +54,14 @@ export function ContactDialog({
   const template = topic === "missing_work" || topic === "unopened_module" ? topic : "needs_help";
   const title = subject?.title ?? "";
 
-  async function send(fields: Readonly<Record<string, string>>, key: string) {
-    const message = action === "message" ? { title: fields.title ?? "", body: fields.body ?? "" } : {};
-    const ofSubject = subject === null ? {} : { subjectId: subject.subjectId };
-    await run({ courseId, action, topic, studentIds, ...ofSubject, ...message }, key);
-    toast(text(`contact.done.${action}`, { count }));
-  }
-
   return (
     <FormDialog
+      form={form}
       title={text("contact.title", { count: students.length, name: students[0]?.name ?? "" })}
       draft={`contact:${courseId}:${subject?.subjectId ?? students[0]?.personId}`}
       submitLabel={text(`contact.submit.${action}`, { count })}
-      onSubmit={send}
+      given={{ courseId, action, topic, studentIds, subjectId: subject?.subjectId }}
+      onDone={() => toast(text(`contact.done.${action}`, { count }))}
       onClose={onClose}
     >
       <div>
@@ -81,7 +77,7 @@ export function ContactDialog({
           {students.map(({ personId, name }) => (
             <Checkbox
               key={personId}
-              name={`student-${personId}`}
+              value={personId}
               isSelected={!leftOut.includes(personId)}
               onChange={(isIn) =>
                 setLeftOut((ids) => (isIn ? ids.filter((id) => id !== personId) : [...ids, personId]))
@@ -95,20 +91,19 @@ export function ContactDialog({
       {action === "message" ? (
         <>
           <TextField
+            {...form.field("title")}
             label={text("contact.subject")}
-            name="title"
-            defaultValue={text(`contact.template.${template}.title`, { title }).slice(0, 200)}
-            maxLength={200}
-            isRequired
+            defaultValue={text(`contact.template.${template}.title`, { title }).slice(
+              0,
+              form.field("title").maxLength,
+            )}
           />
           <TextField
+            {...form.field("body")}
             label={text("contact.body")}
-            name="body"
             defaultValue={text(`contact.template.${template}.body`, { title })}
             hint={text("contact.bodyHint")}
             rows={5}
-            maxLength={5_000}
-            isRequired
           />
         </>
       ) : (

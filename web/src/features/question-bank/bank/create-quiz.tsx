@@ -10,7 +10,10 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ListedItem } from "../item-types.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("quizzes.createQuiz", ["title"], { preset: "text" });
 
 /** What differs from the server's defaults. */
 const presets = {
@@ -47,11 +50,12 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
   const parts = slots.length === 0 ? [] : [{ slots }];
   return (
     <FormDialog
+      form={form}
       title={text("quiz.create")}
       submitLabel={text("quiz.create")}
       draft={`quiz:new:${courseId}`}
       onClose={onClose}
-      onSubmit={async ({ title = "" }, key) => {
+      onSubmit={async ({ title }, key) => {
         if (isSurvey) {
           const survey = await createSurvey.run(
             { courseId, title, isAnonymous: preset === "anonymous" },
@@ -63,10 +67,10 @@ export function CreateQuiz({ courseId, items = [], suggestedTitle = "", onClose 
         router.history.push(quizPath({ courseId, quizId }));
       }}
     >
-      <TextField label={text("title")} name="title" defaultValue={suggestedTitle} isRequired autoFocus />
+      <TextField {...form.field("title")} label={text("title")} defaultValue={suggestedTitle} autoFocus />
       <Select
+        {...form.field("preset")}
         label={text("quiz.preset")}
-        name="preset"
         value={preset}
         onChange={setPreset}
         options={(items.length === 0 && !isLimited ? allTypes : quizTypes).map((value) => ({

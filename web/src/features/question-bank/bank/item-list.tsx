@@ -18,6 +18,7 @@ import { StoredSummary } from "../item-summary.tsx";
 import { ItemTitle } from "../item-title.tsx";
 import type { ItemPool, ListedItem } from "../item-types.ts";
 import { PoolFields } from "./pool-fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 export type Filter = ItemPool & { readonly search: string; readonly isArchived: boolean };
@@ -72,7 +73,7 @@ export function ItemList(props: ItemListProps) {
       <TextField
         type="search"
         label={text("bank.search")}
-        maxLength={100}
+        maxLength={limitOf("question-bank.listItems", "search")}
         value={filter.search}
         onChange={(search) => onFilter({ ...filter, search })}
       />

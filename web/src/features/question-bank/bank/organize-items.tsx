@@ -1,16 +1,14 @@
 /** Changes the category, tags or difficulty of several questions. */
 import { useState } from "react";
 import { useRead } from "../../../client/data.ts";
-import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { field, type Slot } from "../editor/slot.ts";
 import { Names } from "../editor/slot-fields.tsx";
 import { difficulties, type ListedItem } from "../item-types.ts";
 import { organize } from "./in-batches.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "./messages.ts";
 
 export interface OrganizeDialogProps {
@@ -39,54 +37,50 @@ export function OrganizeDialog({ courseId, items, onDone, onClose }: OrganizeDia
     });
     toast(text("bank.changed", { count: items.length }));
     onDone();
-    onClose();
   }
 
   return (
-    <Dialog title={text("bank.organize")} isOpen onClose={onClose}>
-      {/* No draft: it would be applied to the next selection. */}
-      <Form draft={null} onSubmit={save}>
-        {({ isPending }) => (
-          <>
-            <Names
-              label={text("bank.moveTo")}
-              hint={text("bank.categoryHint")}
-              placeholder={same}
-              separator=" / "
-              suggestions={bank?.categories.map(({ path }) => path.join(" / ")) ?? []}
-              slot={field(slot, "category")}
-              data-unkept=""
-            />
-            <Names
-              label={text("bank.addTags")}
-              hint={text("bank.tagsHint")}
-              separator=","
-              suggestions={bank?.tags ?? []}
-              slot={field(slot, "addTags")}
-              data-unkept=""
-            />
-            <Names
-              label={text("bank.removeTags")}
-              separator=","
-              suggestions={[...new Set(items.flatMap(({ tags }) => tags))]}
-              slot={field(slot, "removeTags")}
-              data-unkept=""
-            />
-            <Select<typeof difficulty>
-              label={text("bank.difficulty")}
-              value={difficulty}
-              onChange={setDifficulty}
-              options={[
-                { value: "same", label: same },
-                ...difficulties.map((each) => ({ value: each, label: text(`bank.difficulty.${each}`) })),
-              ]}
-            />
-            <DialogActions isPending={isPending} onCancel={onClose}>
-              {text("bank.change", { count: items.length })}
-            </DialogActions>
-          </>
-        )}
-      </Form>
-    </Dialog>
+    <FormDialog
+      title={text("bank.organize")}
+      onClose={onClose}
+      submitLabel={text("bank.change", { count: items.length })}
+      // A draft would be applied to the next selection.
+      draft={null}
+      onSubmit={save}
+    >
+      <Names
+        label={text("bank.moveTo")}
+        hint={text("bank.categoryHint")}
+        placeholder={same}
+        separator=" / "
+        suggestions={bank?.categories.map(({ path }) => path.join(" / ")) ?? []}
+        slot={field(slot, "category")}
+        data-unkept=""
+      />
+      <Names
+        label={text("bank.addTags")}
+        hint={text("bank.tagsHint")}
+        separator=","
+        suggestions={bank?.tags ?? []}
+        slot={field(slot, "addTags")}
+        data-unkept=""
+      />
+      <Names
+        label={text("bank.removeTags")}
+        separator=","
+        suggestions={[...new Set(items.flatMap(({ tags }) => tags))]}
+        slot={field(slot, "removeTags")}
+        data-unkept=""
+      />
+      <Select<typeof difficulty>
+        label={text("bank.difficulty")}
+        value={difficulty}
+        onChange={setDifficulty}
+        options={[
+          { value: "same", label: same },
+          ...difficulties.map((each) => ({ value: each, label: text(`bank.difficulty.${each}`) })),
+        ]}
+      />
+    </FormDialog>
   );
 }

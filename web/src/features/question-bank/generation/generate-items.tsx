@@ -17,7 +17,10 @@ import { ModelNotice, useHasChatModel } from "../../language-models/get-course-m
 import { BankPath } from "../bank/bank-path.tsx";
 import { GenerationList } from "./list-generations.tsx";
 import type { Generation } from "./review-draft.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+const form = formFor("question-bank.generateItems", ["topic", "count", "usesModel"]);
 
 export function GeneratePage() {
   const { courseId = "" } = useParams({ strict: false });
@@ -64,41 +67,28 @@ function GenerateForm({ courseId, like }: { readonly courseId: string; readonly 
   const [wantsModel, setWantsModel] = useState(true);
   const [wasSent, setSent] = useState(false);
 
-  async function generate({ topic = "", count }: Readonly<Record<string, string>>) {
+  async function generate(values: ValuesOf<typeof form>) {
     setSent(true);
     if (materialIds.length === 0) return notSent;
-    const { generationId } = await run({
-      courseId,
-      materialIds,
-      count: Number(count),
-      usesModel: hasModel && wantsModel,
-      ...(topic.trim() !== "" && { topic }),
-    });
+    const { generationId } = await run({ courseId, materialIds, usesModel: false, ...values });
     return history.push(`/courses/${courseId}/question-bank/generate/${generationId}`);
   }
 
   return (
-    <Form draft={`generate-items:${courseId}`} onSubmit={generate}>
+    <Form form={form} draft={`generate-items:${courseId}`} onSubmit={generate}>
       {({ isPending }) => (
         <>
           <MaterialPicker courseId={courseId} value={materialIds} onChange={setMaterialIds} />
           <TextField
-            name="topic"
+            {...form.field("topic")}
+            isRequired={false}
             label={text("generation.topic")}
             hint={text("generation.topicHint")}
             defaultValue={like?.topic ?? ""}
-            maxLength={100}
           />
-          <NumberField
-            name="count"
-            label={text("generation.count")}
-            defaultValue="10"
-            min={1}
-            max={50}
-            isRequired
-          />
+          <NumberField {...form.field("count")} label={text("generation.count")} defaultValue="10" />
           {hasModel && (
-            <Checkbox name="usesModel" isSelected={wantsModel} onChange={setWantsModel}>
+            <Checkbox {...form.field("usesModel")} isSelected={wantsModel} onChange={setWantsModel}>
               {text("generation.usesModel")}
             </Checkbox>
           )}

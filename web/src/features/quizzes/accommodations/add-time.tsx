@@ -1,7 +1,5 @@
 /** Gives the whole class back the time that an outage took. */
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
-import { useCommand } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
@@ -9,19 +7,16 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { hasAttempts, useQuiz } from "../quiz/quiz-context.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "../results/messages.ts";
+
+const form = formFor("quizzes.addTime", ["minutes"]);
 
 export function AddTime() {
   const quiz = useQuiz();
   const { quizId, review, rules } = quiz;
-  const add = useCommand("quizzes.addTime");
   const [isOpen, setOpen] = useState(false);
   if (!hasAttempts(quiz) || (rules.timeLimitMinutes === null && rules.closesAt === null)) return null;
-
-  async function save({ minutes = "" }: Readonly<Record<string, string>>, key: string) {
-    const { reopened } = await add.run({ quizId, minutes: numberIn(minutes) }, key);
-    toast(reopened === 0 ? text("addTime.saved") : text("addTime.reopened", { count: reopened }));
-  }
 
   return (
     <>
@@ -30,20 +25,22 @@ export function AddTime() {
       </Button>
       {isOpen && (
         <FormDialog
+          form={form}
           title={text("addTime.title")}
           submitLabel={text("addTime.go")}
           draft={`add-time:${quizId}`}
-          onSubmit={save}
+          given={{ quizId }}
+          onDone={({ reopened }) =>
+            toast(reopened === 0 ? text("addTime.saved") : text("addTime.reopened", { count: reopened }))
+          }
           onClose={() => setOpen(false)}
         >
           <p className="soft">{text("addTime.hint")}</p>
           {review.answers && <Notice tone="warm">{text("addTime.seen")}</Notice>}
           <NumberField
-            name="minutes"
+            {...form.field("minutes")}
             label={text("addTime.minutes")}
             hint={text("addTime.minutesHint")}
-            min={0}
-            isRequired
             autoFocus
           />
         </FormDialog>

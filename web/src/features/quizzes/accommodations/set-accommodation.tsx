@@ -1,11 +1,9 @@
 /** Gives a student more time or attempts. The form starts with what they already have. */
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
+import { useRead } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -15,7 +13,16 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "../quiz/messages.ts";
+
+const form = formFor("quizzes.setAccommodation", [
+  "timeFactor",
+  "extraMinutes",
+  "extraAttempts",
+  "opensAt",
+  "closesAt",
+]);
 
 export type Accommodation = ReadOutput<"quizzes.listAccommodations">["items"][number];
 type Student = Pick<Accommodation, "studentId" | "name">;
@@ -86,7 +93,6 @@ function ChooseStudent({
 
 function Fields({ scope, student: { studentId, name }, onClose }: Props & { readonly student: Student }) {
   const { courseId, quizId, timeZone } = scope;
-  const set = useCommand("quizzes.setAccommodation");
   const found = useRead("quizzes.listAccommodations", {
     courseId,
     studentId,
@@ -96,26 +102,13 @@ function Fields({ scope, student: { studentId, name }, onClose }: Props & { read
   const own = found.data.items.find((each) => each.quizId === quizId);
   const { opensAt = null, closesAt = null } = own ?? {};
   const typed = (field: "timeFactor" | "extraMinutes" | "extraAttempts") => ({
-    name: field,
+    ...form.field(field),
+    isRequired: false,
     label: text(`accommodation.${field}`),
     defaultValue: String(own?.[field] || ""),
   });
 
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const number = (field: string) => numberIn(fields[field]?.trim() || "0");
-    const { warnings } = await set.run(
-      {
-        courseId,
-        quizId,
-        studentId,
-        timeFactor: number("timeFactor") || null,
-        extraMinutes: number("extraMinutes"),
-        extraAttempts: number("extraAttempts"),
-        opensAt: instantOf(fields.opensAt ?? "", timeZone, opensAt),
-        closesAt: instantOf(fields.closesAt ?? "", timeZone, closesAt),
-      },
-      key,
-    );
+  function confirm({ warnings }: { readonly warnings: readonly string[] }) {
     const saved = text("accommodation.saved", { name });
     if (warnings.length === 0) toast(saved);
     else toast(`${saved}. ${warnings.join(" ")}`, undefined, { stays: true });
@@ -123,26 +116,28 @@ function Fields({ scope, student: { studentId, name }, onClose }: Props & { read
 
   return (
     <FormDialog
+      form={form}
       key={JSON.stringify(own)}
       title={text("accommodation.title", { name })}
       draft={`accommodation:${quizId ?? courseId}:${studentId}`}
-      onSubmit={save}
+      given={{ courseId, quizId, studentId }}
+      onDone={confirm}
       onClose={onClose}
     >
       <p className="soft">{text(quizId === null ? "accommodation.forCourse" : "accommodation.forQuiz")}</p>
-      <NumberField {...typed("timeFactor")} hint={text("accommodation.factorHint")} min={1} step={0.01} />
-      <NumberField {...typed("extraMinutes")} min={0} />
-      <NumberField {...typed("extraAttempts")} min={0} />
+      <NumberField {...typed("timeFactor")} hint={text("accommodation.factorHint")} />
+      <NumberField {...typed("extraMinutes")} />
+      <NumberField {...typed("extraAttempts")} />
       {quizId !== null && (
         <>
           <CourseDateField
-            name="opensAt"
+            {...form.field("opensAt")}
             label={text("accommodation.opensAt")}
             at={opensAt}
             timeZone={timeZone}
           />
           <CourseDateField
-            name="closesAt"
+            {...form.field("closesAt")}
             label={text("accommodation.closesAt")}
             at={closesAt}
             timeZone={timeZone}

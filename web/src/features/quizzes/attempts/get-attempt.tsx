@@ -4,7 +4,7 @@ import { Navigate, useParams } from "@tanstack/react-router";
 import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { readQuery, useCommand } from "../../../client/data.ts";
+import { readQuery } from "../../../client/data.ts";
 import { useRoom } from "../../../client/rooms/use-room.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -19,6 +19,9 @@ import type { Sitting } from "./sitting.ts";
 import { jumpTo, Overview, overviewId } from "./submit-attempt.tsx";
 import { queueOf, tab } from "./this-tab.ts";
 import { type AttemptClock, Timer } from "./timer.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("quizzes.resumeAttempt", ["password"]);
 
 export function AttemptPage() {
   const params = useParams({ from: "/frame/column/courses/$courseId/quizzes/$quizId/take/$attemptId" });
@@ -73,17 +76,16 @@ function Elsewhere({
   readonly attemptId: string;
   readonly needsPassword: boolean;
 }) {
-  const resume = useCommand("quizzes.resumeAttempt");
   return (
     <div className="card prose">
-      <Form draft={null} onSubmit={({ password = "" }, key) => resume.run({ attemptId, tab, password }, key)}>
+      <Form form={form} draft={null} given={{ attemptId, tab }}>
         {({ isPending }) => (
           <>
             <div role="alert" className="stack-tight">
               <h2>{text("take.elsewhere")}</h2>
               <p>{text("take.elsewhereHint")}</p>
             </div>
-            {needsPassword && <PasswordField />}
+            {needsPassword && <PasswordField {...form.field("password")} />}
             <div>
               <Button type="submit" look="primary" isPending={isPending}>
                 {text("take.moveHere")}

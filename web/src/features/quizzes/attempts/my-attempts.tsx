@@ -6,17 +6,18 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { DateTime, dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
 import { OpenExamBrowser, QuitExamBrowser } from "../exams/exam-browser.tsx";
 import { tab } from "./this-tab.ts";
+import { formFor, type FieldProps } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "./messages.ts";
+
+const form = formFor("quizzes.startAttempt", ["password"]);
 
 type Mine = ReadOutput<"quizzes.getMyAttempts">;
 type QuizAddress = Readonly<Record<"courseId" | "quizId", string>>;
@@ -116,37 +117,34 @@ function StartDialog({
 }) {
   const { start } = useStartAttempt(place);
   return (
-    <Dialog title={text("take.startTitle")} isOpen onClose={onClose}>
-      <Form draft={null} onSubmit={({ password }, key) => start(password, key)}>
-        {({ isPending }) => (
-          <>
-            <p className="notice-title">{timeLimitText(rules)}</p>
-            <p>
-              {text("take.startSaved")} {rules.timeLimitMinutes !== null && text("take.startTimed")}
-            </p>
-            {rules.closesAt !== null && rules.timeLimitMinutes !== null && (
-              <p>{text("take.startCloses", { date: dateTimeText(rules.closesAt) })}</p>
-            )}
-            {needsPassword && <PasswordField autoFocus />}
-            <DialogActions isPending={isPending} onCancel={onClose}>
-              {text("take.start")}
-            </DialogActions>
-          </>
-        )}
-      </Form>
-    </Dialog>
+    <FormDialog
+      form={form}
+      title={text("take.startTitle")}
+      onClose={onClose}
+      submitLabel={text("take.start")}
+      draft={null}
+      onSubmit={({ password }, key) => start(password, key)}
+    >
+      <p className="notice-title">{timeLimitText(rules)}</p>
+      <p>
+        {text("take.startSaved")} {rules.timeLimitMinutes !== null && text("take.startTimed")}
+      </p>
+      {rules.closesAt !== null && rules.timeLimitMinutes !== null && (
+        <p>{text("take.startCloses", { date: dateTimeText(rules.closesAt) })}</p>
+      )}
+      {needsPassword && <PasswordField {...form.field("password")} autoFocus />}
+    </FormDialog>
   );
 }
 
 /** A one-time code for the browser, so that it doesn't fill in or replace the account's password. */
-export function PasswordField({ autoFocus = false }: { readonly autoFocus?: boolean }) {
+export function PasswordField(props: FieldProps & { readonly autoFocus?: boolean }) {
   return (
     <TextField
-      name="password"
+      {...props}
       type="password"
       label={text("take.password")}
       autoComplete="one-time-code"
-      autoFocus={autoFocus}
       isRequired
     />
   );

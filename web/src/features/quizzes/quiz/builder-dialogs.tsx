@@ -1,7 +1,6 @@
 /** The builder's dialogs: for a part, for points or a draw, for a position, and for a new question. */
 
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { useCommand } from "../../../client/data.ts";
 import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
@@ -18,6 +17,15 @@ import { ItemTitle } from "../../question-bank/item-title.tsx";
 import type { ItemPool } from "../../question-bank/item-types.ts";
 import type { Part, ShownPart, ShownSlot, Slot } from "./parts.ts";
 import { useQuiz } from "./quiz-context.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const moveForm = formFor("quizzes.setQuizSections", [], { position: "number" });
+const partForm = formFor("quizzes.setQuizSections", [
+  "sections.title",
+  "sections.instructions",
+  "sections.shuffle",
+]);
+const slotForm = formFor("quizzes.setQuizSections", ["sections.slots.points", "sections.slots.draw.count"]);
 
 interface Saving<Value> {
   readonly onSave: (value: Value) => Promise<unknown>;
@@ -34,22 +42,26 @@ export function PartDialog({
   const { quizId } = useQuiz();
   return (
     <FormDialog
+      form={partForm}
       title={text(part === null ? "builder.addPart" : "builder.editPart")}
       draft={`quiz-part:${quizId}:${part?.partId ?? "new"}`}
-      onSubmit={({ title = "", instructions = "", shuffle }) =>
-        onSave({ title, instructions, shuffle: shuffle !== undefined })
-      }
+      onSubmit={(values) => onSave({ title: "", instructions: "", shuffle: false, ...values })}
       onClose={onClose}
     >
-      <TextField label={text("title")} name="title" defaultValue={part?.title ?? ""} autoFocus />
+      <TextField
+        {...partForm.field("title")}
+        label={text("title")}
+        defaultValue={part?.title ?? ""}
+        autoFocus
+      />
       <RichTextField
+        {...partForm.field("instructions")}
         label={text("quiz.field.instructions")}
-        name="instructions"
         rows={3}
         defaultValue={part?.instructions ?? ""}
         images={courseImages(courseId)}
       />
-      <Checkbox name="shuffle" defaultSelected={part?.shuffle === true}>
+      <Checkbox {...partForm.field("shuffle")} defaultSelected={part?.shuffle === true}>
         {text("builder.shuffle")}
       </Checkbox>
     </FormDialog>
@@ -63,17 +75,18 @@ export function SlotDialog({ slot, onSave, onClose }: Saving<Slot> & { readonly 
   const [pool, setPool] = useState<ItemPool>(slot?.draw?.pool ?? { category: [], tags: [] });
   return (
     <FormDialog
+      form={slotForm}
       title={
         <ItemTitle
           title={slot?.item?.title ?? text(slot === null ? "builder.addDraw" : "builder.editDraw")}
         />
       }
       draft={`quiz-slot:${quizId}:${itemId ?? slot?.slotId ?? "new"}`}
-      onSubmit={({ points = "", count = "" }) =>
+      onSubmit={({ points = 1, count }) =>
         onSave({
           itemId,
-          points: numberIn(points),
-          draw: itemId === null ? { pool, count: numberIn(count) } : null,
+          points,
+          draw: itemId === null ? { pool, count } : null,
         })
       }
       onClose={onClose}
@@ -83,22 +96,17 @@ export function SlotDialog({ slot, onSave, onClose }: Saving<Slot> & { readonly 
           <p className="soft">{text("builder.drawHint")}</p>
           <PoolFields courseId={courseId} pool={pool} onChange={setPool} />
           <NumberField
+            {...slotForm.field("count")}
             label={text("builder.count")}
-            name="count"
-            min={1}
             defaultValue={String(slot?.draw?.count ?? 1)}
-            isRequired
           />
         </>
       )}
       <NumberField
+        {...slotForm.field("points")}
         label={text(itemId === null ? "builder.pointsPerItem" : "quiz.field.points")}
-        name="points"
-        min={0}
-        step={0.01}
         defaultValue={String(slot?.points ?? 1)}
         autoFocus={itemId !== null}
-        isRequired
       />
     </FormDialog>
   );
@@ -114,15 +122,16 @@ export function MoveDialog({
   const { quizId } = useQuiz();
   return (
     <FormDialog
+      form={moveForm}
       title={<ItemTitle title={name} />}
       submitLabel={text("builder.move")}
       draft={`quiz-move:${quizId}:${name}`}
-      onSubmit={({ position = "" }) => onSave(numberIn(position))}
+      onSubmit={({ position }) => onSave(position)}
       onClose={onClose}
     >
       <NumberField
+        {...moveForm.field("position")}
         label={text("builder.position", { last: count })}
-        name="position"
         min={1}
         max={count}
         autoFocus

@@ -2,7 +2,7 @@
 import type { Quiz } from "./quiz-context.ts";
 
 /** Earliest first. */
-export const reviewTimes = ["after_submit", "after_close", "on_release", "never"] as const;
+const reviewTimes = ["after_submit", "after_close", "on_release", "never"] as const;
 type ReviewTime = (typeof reviewTimes)[number];
 
 /** Each part waits for the ones before it. Without a closing date, only a release shows what waits for one. */

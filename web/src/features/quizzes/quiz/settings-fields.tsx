@@ -1,10 +1,8 @@
 /** The fields for the settings of a quiz, and how to read them. */
 
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { AssignToField } from "../../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { instantOf } from "../../../shared/dates/course-time.ts";
 import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
@@ -13,73 +11,62 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { hasAttempts, type Quiz, useQuiz } from "./quiz-context.ts";
-import { reviewTimes } from "./review-times.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
+
+export const form = formFor("quizzes.updateQuiz", [
+  "title",
+  "instructions",
+  "isGraded",
+  "opensAt",
+  "closesAt",
+  "timeLimitMinutes",
+  "password",
+  "attemptsMax",
+  "gradeMethod",
+  "shuffleOptions",
+  "feedback",
+  "triesMax",
+  "tryPenaltyPercent",
+  "asksCertainty",
+  "requiresExamBrowser",
+  "requiresSchoolNetwork",
+  "reviewGrade",
+  "reviewAnswers",
+  "reviewSolutions",
+  "assignTo",
+]);
 
 export type Settings = Quiz["settings"];
 
-const choices = {
-  gradeMethod: ["highest", "latest", "first", "average"],
-  feedback: ["deferred", "immediate", "interactive"],
-  reviewGrade: reviewTimes,
-  reviewAnswers: reviewTimes,
-  reviewSolutions: reviewTimes,
-} as const;
-type Chosen = keyof typeof choices;
-
-/** The settings in a submitted form. Hidden and locked fields keep their values. */
-export function settingsIn(
-  fields: Readonly<Record<string, string>>,
-  begun: Settings,
-  timeZone: string,
-): Settings {
-  const number = (name: keyof Settings) => (fields[name]?.trim() ? numberIn(fields[name]) : null);
-  return {
-    ...begun,
-    ...Object.fromEntries(Object.entries(fields).filter(([name]) => name in choices)),
-    title: fields.title ?? "",
-    instructions: fields.instructions ?? "",
-    isGraded: "isGraded" in fields,
-    opensAt: instantOf(fields.opensAt ?? "", timeZone, begun.opensAt),
-    closesAt: instantOf(fields.closesAt ?? "", timeZone, begun.closesAt),
-    timeLimitMinutes: number("timeLimitMinutes"),
-    attemptsMax: number("attemptsMax"),
-    password: fields.password?.trim() || null,
-    requiresExamBrowser: "requiresExamBrowser" in fields,
-    requiresSchoolNetwork: "requiresSchoolNetwork" in fields,
-    shuffleOptions: "shuffleOptions" in fields,
-    triesMax: number("triesMax") ?? begun.triesMax,
-    tryPenaltyPercent: number("tryPenaltyPercent") ?? begun.tryPenaltyPercent,
-    asksCertainty: "feedback" in fields ? "asksCertainty" in fields : begun.asksCertainty,
-  };
-}
+type Chosen = "gradeMethod" | "feedback" | "reviewGrade" | "reviewAnswers" | "reviewSolutions";
 
 export function SettingsFields({ settings }: { readonly settings: Settings }) {
   const quiz = useQuiz();
   const { courseId, timeZone } = quiz;
   const inProgress = quiz.counts?.inProgress ?? 0;
   const [chosen, setChosen] = useState<Pick<Settings, Chosen>>(settings);
-  const named = (name: keyof Settings) => ({ name, label: text(`quiz.field.${name}`) });
+  const named = (name: keyof Settings) => ({ ...form.field(name), label: text(`quiz.field.${name}`) });
   const typed = (name: keyof Settings) => ({ ...named(name), defaultValue: String(settings[name] ?? "") });
   const select = (name: Chosen) => (
     <Select
       {...named(name)}
       value={chosen[name]}
       onChange={(value) => setChosen((before) => ({ ...before, [name]: value }))}
-      options={choices[name].map((value) => ({ value, label: text(`quiz.choice.${value}`) }))}
+      {...form.choice(name, (value) => text(`quiz.choice.${value}`))}
     />
   );
   const checkbox = (
     name: "isGraded" | "shuffleOptions" | "asksCertainty" | "requiresExamBrowser" | "requiresSchoolNetwork",
   ) => (
-    <Checkbox name={name} defaultSelected={settings[name]}>
+    <Checkbox {...form.field(name)} defaultSelected={settings[name]}>
       {text(`quiz.field.${name}`)}
     </Checkbox>
   );
   return (
     <>
       <div className="stack">
-        <TextField {...typed("title")} isRequired />
+        <TextField {...typed("title")} />
         <RichTextField {...typed("instructions")} rows={4} images={courseImages(courseId)} />
         {checkbox("isGraded")}
       </div>
@@ -94,17 +81,18 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
             at={settings.closesAt}
             timeZone={timeZone}
           />
-          <NumberField {...typed("timeLimitMinutes")} hint={text("unlimited")} min={1} />
+          <NumberField {...typed("timeLimitMinutes")} hint={text("unlimited")} />
           <TextField
             {...typed("password")}
             hint={text("quiz.hint.password")}
             autoComplete="off"
             isKept={false}
           />
-          <NumberField {...typed("attemptsMax")} hint={text("unlimited")} min={1} />
+          <NumberField {...typed("attemptsMax")} hint={text("unlimited")} />
           {select("gradeMethod")}
         </div>
         <AssignToField
+          {...form.field("assignTo")}
           courseId={courseId}
           activityId={quiz.quizId}
           dates={["opensAt", "closesAt"]}
@@ -119,8 +107,8 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
           {select("feedback")}
           {chosen.feedback === "interactive" && (
             <div className="quiz-fields">
-              <NumberField {...typed("triesMax")} min={2} isRequired />
-              <NumberField {...typed("tryPenaltyPercent")} min={0} max={100} isRequired />
+              <NumberField {...typed("triesMax")} />
+              <NumberField {...typed("tryPenaltyPercent")} />
             </div>
           )}
           <div>

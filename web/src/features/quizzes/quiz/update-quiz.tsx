@@ -3,7 +3,6 @@ import { useState } from "react";
 import { read } from "../../../client/client.ts";
 import { useCommand } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
-import { assignToIn } from "../../../shared/assign/assign-to.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
@@ -13,7 +12,8 @@ import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
-import { type Settings, SettingsFields, settingsIn } from "./settings-fields.tsx";
+import { type Settings, SettingsFields, form } from "./settings-fields.tsx";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 
 export function SettingsPage() {
   const quiz = useQuiz();
@@ -27,8 +27,8 @@ export function SettingsPage() {
   const [conflict, setConflict] = useState<{ theirs: Settings; names: (keyof Settings)[] } | null>(null);
   const draft = settingsDraftOf(quiz);
 
-  async function save(fields: Readonly<Record<string, string>>) {
-    const typed = settingsIn(fields, begun, quiz.timeZone);
+  async function save({ assignTo, ...values }: ValuesOf<typeof form>) {
+    const typed = { ...begun, ...values, password: values.password?.trim() ?? null };
     const changes = changedFields(typed, begun);
     const { settings: theirs, version } = await read("quizzes.getQuiz", { quizId });
     const names = contestedFields(changes, known, theirs);
@@ -36,7 +36,7 @@ export function SettingsPage() {
       setConflict({ theirs, names });
       return notSent;
     }
-    await update.run({ quizId, version, ...changes, ...assignToIn(fields) });
+    await update.run({ quizId, version, ...changes, assignTo });
     setBegun(typed);
     setKnown({ ...known, ...changes });
     return toast(text("quiz.saved"));
@@ -67,7 +67,7 @@ export function SettingsPage() {
           </p>
         </ConflictNotice>
       )}
-      <Form key={resets} draft={draft} version={quiz.version} onSubmit={save}>
+      <Form form={form} key={resets} draft={draft} version={quiz.version} onSubmit={save}>
         {({ isPending }) => (
           <fieldset className="bare stack-wide" disabled={!isOpenCourse}>
             <SettingsFields settings={begun} />

@@ -1,7 +1,6 @@
 /** The grade of one answer. Type the points or the levels' numbers, and press Enter. */
 
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { CallError, command } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh } from "../../../client/data.ts";
@@ -20,6 +19,9 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("quizzes.gradeAnswer", ["points", "comment"]);
 
 export type Answer = ReadOutput<"quizzes.getAnswerToGrade">;
 type Grade = Answer["grades"][number];
@@ -79,16 +81,16 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
     first?.select();
   }, []);
 
-  async function save({ points = "" }: Readonly<Record<string, string>>, key: string) {
+  async function save({ points = null }: ValuesOf<typeof form>, key: string) {
     const given = usesRubric
       ? {
           levels: criteria.flatMap(({ criterionId }) =>
             chosen[criterionId] ? { criterionId, ...chosen[criterionId] } : [],
           ),
         }
-      : { points: points.trim() === "" ? null : numberIn(points) };
+      : { points };
     const isUnchanged =
-      points === String((usesRubric ? null : latest?.points) ?? "") &&
+      points === (usesRubric ? null : (latest?.points ?? null)) &&
       JSON.stringify(levels) === JSON.stringify(latest?.levels ?? []) &&
       comment === (latest?.comment ?? "");
     try {
@@ -111,7 +113,7 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
   }
 
   return (
-    <Form draft={draft} version={version} onSubmit={save}>
+    <Form form={form} draft={draft} version={version} onSubmit={save}>
       {({ isPending }) => (
         <>
           {isContested && latest !== undefined && (
@@ -151,19 +153,17 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
             )}
             {!usesRubric && (
               <NumberField
+                {...form.field("points")}
                 label={text("grader.points", { max: pointsText(pointsMax) })}
                 {...(hasKey && { hint: text("grader.byKeyHint") })}
-                name="points"
-                min={0}
                 max={pointsMax}
-                step={0.01}
                 defaultValue={String(latest?.points ?? "")}
                 isRequired={!hasKey && answer.response !== null}
               />
             )}
             <RichTextField
+              {...form.field("comment")}
               label={text("grader.comment")}
-              name="comment"
               rows={3}
               value={comment}
               onChange={setComment}

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, usePages } from "../../../client/data.ts";
+import { usePages } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
@@ -12,6 +12,9 @@ import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { MappedSkill } from "./skill-dialog.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("skills.setTaskSkill", ["skillId"]);
 
 type Task = ReadOutput<"skills.listSkillTasks">["items"][number];
 
@@ -21,7 +24,7 @@ interface SkillTasksProps {
   readonly skillId?: string | undefined;
 }
 
-const noSkill = "none";
+const noSkill = "";
 
 export function SkillTasks({ skills, skillId }: SkillTasksProps) {
   const { courseId } = useCourse();
@@ -75,30 +78,25 @@ function MoveDialog({
   onClose,
 }: SkillTasksProps & { readonly task: Task; readonly onClose: () => void }) {
   const { courseId } = useCourse();
-  const { run } = useCommand("skills.setTaskSkill");
-  const [chosen, setChosen] = useState(skillId);
-
-  async function save(_fields: unknown, key: string) {
-    await run({ courseId, taskId, skillId: chosen === noSkill ? null : chosen }, key);
-    toast(text("skills.moved"));
-  }
 
   return (
     <FormDialog
+      form={form}
       title={text("skills.moveTitle")}
       draft={`skill-of:${taskId}`}
-      onSubmit={save}
+      given={{ courseId, taskId }}
+      onDone={() => toast(text("skills.moved"))}
       onClose={onClose}
     >
       <p>{title}</p>
       <Select
+        {...form.field("skillId")}
         label={text("skills.skill")}
         options={[
           { value: noSkill, label: text("skills.noSkill") },
           ...skills.map((skill) => ({ value: skill.skillId, label: skill.title })),
         ]}
-        value={chosen}
-        onChange={setChosen}
+        defaultValue={skillId}
       />
       <p className="field-hint">{text("skills.moveHint")}</p>
     </FormDialog>

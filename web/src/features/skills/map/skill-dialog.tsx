@@ -8,6 +8,9 @@ import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf, type FieldName } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("skills.updateSkill", ["prerequisiteIds", "materialIds", "title"]);
 
 export type CourseMap = ReadOutput<"skills.getSkillMap">;
 export type MappedSkill = CourseMap["skills"][number];
@@ -33,14 +36,7 @@ export function SkillDialog({ map, skill, inGuide, onClose }: SkillDialogProps) 
     .filter(({ skillId }) => skillId !== skill?.skillId)
     .map(({ skillId: id, title }) => ({ id, title }));
 
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const checked = (choices: CourseMap["materials"]) =>
-      choices.map(({ id }) => id).filter((id) => id in fields);
-    const values = {
-      title: fields.title ?? "",
-      prerequisiteIds: checked(others),
-      materialIds: checked(map.materials),
-    };
+  async function save(values: ValuesOf<typeof form>, key: string) {
     if (skill === undefined)
       await create.run({ ...values, courseId, moduleId: moduleId === noModule ? null : moduleId }, key);
     else await update.run({ ...values, skillId: skill.skillId, version: skill.version }, key);
@@ -49,18 +45,17 @@ export function SkillDialog({ map, skill, inGuide, onClose }: SkillDialogProps) 
 
   return (
     <FormDialog
+      form={form}
       title={inGuide?.title ?? text(skill === undefined ? "skills.add" : "skills.edit")}
       draft={`skill:${skill?.skillId ?? courseId}`}
       onSubmit={save}
       onClose={onClose}
     >
       <TextField
-        name="title"
+        {...form.field("title")}
         label={text("skills.title")}
         defaultValue={skill?.title ?? ""}
-        maxLength={120}
         autoFocus
-        isRequired
       />
       {skill === undefined && map.modules.length > 1 && (
         <Select
@@ -73,8 +68,14 @@ export function SkillDialog({ map, skill, inGuide, onClose }: SkillDialogProps) 
           onChange={setModuleId}
         />
       )}
-      <Choices label={text("skills.prerequisites")} choices={others} chosen={skill?.prerequisiteIds ?? []} />
       <Choices
+        {...form.field("prerequisiteIds")}
+        label={text("skills.prerequisites")}
+        choices={others}
+        chosen={skill?.prerequisiteIds ?? []}
+      />
+      <Choices
+        {...form.field("materialIds")}
         label={text("skills.taughtIn")}
         choices={map.materials}
         chosen={skill?.materials.map(({ materialId }) => materialId) ?? []}
@@ -85,10 +86,12 @@ export function SkillDialog({ map, skill, inGuide, onClose }: SkillDialogProps) 
 
 /** What is chosen comes first, so that no one has to scroll to see it. */
 function Choices({
+  name,
   label,
   choices,
   chosen,
 }: {
+  readonly name: FieldName;
   readonly label: string;
   readonly choices: CourseMap["materials"];
   readonly chosen: readonly string[];
@@ -102,7 +105,7 @@ function Choices({
         {choices
           .toSorted((one, other) => rank(one.id) - rank(other.id))
           .map(({ id, title }) => (
-            <Checkbox key={id} name={id} defaultSelected={chosen.includes(id)}>
+            <Checkbox key={id} name={name} value={id} defaultSelected={chosen.includes(id)}>
               {title}
             </Checkbox>
           ))}

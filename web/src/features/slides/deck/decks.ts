@@ -23,10 +23,8 @@ export const slideKinds: readonly SlideKind[] = [
   "quote",
   "quiz",
 ];
-const themes: readonly Deck["theme"][] = ["ocean", "paper", "forest", "plum", "night"];
 
 export const kindOptions = () => slideKinds.map((value) => ({ value, label: text(`slides.kind.${value}`) }));
-export const themeOptions = () => themes.map((value) => ({ value, label: text(`slides.theme.${value}`) }));
 
 const drawnAtOnce = 12;
 let lastDrawing: Promise<unknown> = Promise.resolve();

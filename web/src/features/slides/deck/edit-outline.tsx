@@ -17,6 +17,9 @@ import { toast } from "../../../ui/toast.tsx";
 import { Repairs } from "../slides/notes.tsx";
 import { copyFigure } from "./copy-figure.ts";
 import { type DeckView, kindOptions } from "./decks.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("slides.updateDeck", ["outline.title", "outline.brief"]);
 
 type Entry = DeckView["outline"][number] & { readonly key: string };
 /** With more fields on the page, typing gets slow. */
@@ -128,12 +131,10 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
     return (
       <li key={entry.key} className="card deck-entry">
         <TextField
-          name={`outline.${at}.title`}
+          {...form.field("title", at)}
           label={label}
           value={entry.title}
           onChange={(title) => change({ title })}
-          maxLength={150}
-          isRequired
         />
         <Select
           label={text("slides.kind")}
@@ -150,13 +151,12 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
           </div>
         )}
         <TextField
-          name={`outline.${at}.brief`}
+          {...form.field("brief", at)}
           label={text(figure ? "slides.field.caption" : "slides.brief")}
           {...hintFor(entry.kind)}
           value={entry.brief}
           onChange={(brief) => change({ brief })}
           rows={Math.min(12, entry.brief.split("\n").length + 1)}
-          maxLength={4_000}
         />
       </li>
     );

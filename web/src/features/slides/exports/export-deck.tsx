@@ -1,7 +1,6 @@
 /** Makes a file of a deck, to download or to give to students. */
 import { useEffect, useEffectEvent, useState } from "react";
 import { read } from "../../../client/client.ts";
-import { useCommand } from "../../../client/data.ts";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -13,6 +12,9 @@ import { bytesText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Deck } from "../deck/decks.ts";
 import { AddToMaterials } from "./add-to-materials.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("slides.exportDeck", ["withAnswers"]);
 
 interface ExportProps {
   readonly deck: Deck;
@@ -22,40 +24,31 @@ interface ExportProps {
 
 export function ExportDialog(props: ExportProps) {
   const { deck, isForStudents, onClose } = props;
-  const start = useCommand("slides.exportDeck");
   const [format, setFormat] = useState<"pptx" | "pdf">("pptx");
-  const [withAnswers, setWithAnswers] = useState(!isForStudents);
   const [exportId, setExportId] = useState<string | null>(null);
   const formats = (["pptx", "pdf"] as const).map((value) => ({
     value,
     label: text(`slides.format.${value}`),
   }));
-  async function send(_: unknown, key: string) {
-    setExportId(
-      (await start.run({ deckId: deck.deckId, format: isForStudents ? "handout" : format, withAnswers }, key))
-        .exportId,
-    );
-  }
   return (
     <Dialog title={text(isForStudents ? "slides.share" : "slides.download")} isOpen onClose={onClose}>
       {exportId !== null ? (
         <Export {...props} exportId={exportId} />
       ) : (
-        <Form draft={`deck-export:${deck.deckId}:${isForStudents}`} onSubmit={send}>
+        <Form
+          form={form}
+          draft={`deck-export:${deck.deckId}:${isForStudents}`}
+          given={{ deckId: deck.deckId, format: isForStudents ? "handout" : format }}
+          onDone={(started) => setExportId(started.exportId)}
+        >
           {({ isPending }) => (
             <>
               {isForStudents ? (
                 <p>{text("slides.shareHint")}</p>
               ) : (
-                <Select
-                  name="format"
-                  label={text("slides.format")}
-                  options={formats}
-                  value={format}
-                  onChange={setFormat}
-                />
+                <Select label={text("slides.format")} options={formats} value={format} onChange={setFormat} />
               )}
-              <Checkbox name="withAnswers" isSelected={withAnswers} onChange={setWithAnswers}>
+              <Checkbox {...form.field("withAnswers")} defaultSelected={!isForStudents}>
                 {text("slides.withAnswers")}
               </Checkbox>
               <DialogActions isPending={isPending} onCancel={onClose}>

@@ -1,12 +1,12 @@
 /** Asks what should be different before slides are written again. */
-import { useCommand } from "../../../client/data.ts";
-import { Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { ModelNotice, useHasChatModel } from "../../language-models/get-course-model.tsx";
 import type { Deck } from "../deck/decks.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+
+const form = formFor("slides.regenerateSlides", ["wish"]);
 
 interface RegenerateProps {
   readonly deck: Deck;
@@ -15,25 +15,19 @@ interface RegenerateProps {
 }
 
 export function RegenerateDialog({ deck: { deckId, courseId }, slideIds, onClose }: RegenerateProps) {
-  const regenerate = useCommand("slides.regenerateSlides");
   const hasModel = useHasChatModel(courseId, "slides");
   return (
-    <Dialog title={text("slides.regenerateSome", { count: slideIds.length })} isOpen onClose={onClose}>
-      <Form
-        draft={`deck-wish:${deckId}`}
-        onSubmit={({ wish }, key) => regenerate.run({ deckId, slideIds, wish }, key).then(onClose)}
-      >
-        {({ isPending }) => (
-          <>
-            <p>{text("slides.regenerateHint")}</p>
-            {hasModel && <TextField name="wish" label={text("slides.wish")} maxLength={500} autoFocus />}
-            <ModelNotice courseId={courseId} ability="slides" without={text("slides.withoutModel")} />
-            <DialogActions isPending={isPending} onCancel={onClose}>
-              {text("slides.regenerate")}
-            </DialogActions>
-          </>
-        )}
-      </Form>
-    </Dialog>
+    <FormDialog
+      form={form}
+      title={text("slides.regenerateSome", { count: slideIds.length })}
+      onClose={onClose}
+      submitLabel={text("slides.regenerate")}
+      draft={`deck-wish:${deckId}`}
+      given={{ deckId, slideIds }}
+    >
+      <p>{text("slides.regenerateHint")}</p>
+      {hasModel && <TextField {...form.field("wish")} label={text("slides.wish")} autoFocus />}
+      <ModelNotice courseId={courseId} ability="slides" without={text("slides.withoutModel")} />
+    </FormDialog>
   );
 }

@@ -9,8 +9,9 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
-import { DirectoryFields } from "./directory-fields.tsx";
+import { DirectoryFields, directoryForm } from "./directory-fields.tsx";
 import { keepAttempt } from "./kept-attempt.ts";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/gate/gate-messages.ts";
 import "../messages.ts";
 
@@ -32,7 +33,7 @@ export function BeginAttemptPage() {
   }, [providerId, isLink]);
   useEffect(() => void load().catch(setError), [load]);
 
-  async function submit(chosen: Option, fields: Readonly<Record<string, string>>) {
+  async function submit(chosen: Option, fields: ValuesOf<typeof directoryForm>) {
     try {
       await begin(chosen, isLink, fields);
     } catch (failure) {
@@ -55,7 +56,7 @@ export function BeginAttemptPage() {
       <ErrorNotice error={error} onRetry={() => location.reload()} />
       {option === null && <Notice tone="warm">{text("sso.unavailable")}</Notice>}
       {option && (option.asksPassword || isLink) ? (
-        <PlainForm onSubmit={(fields) => submit(option, fields)}>
+        <PlainForm form={directoryForm} onSubmit={(fields) => submit(option, fields)}>
           {({ isPending }) => (
             <>
               {isLink && <p>{text("sso.linkLead", { name: option.name })}</p>}
@@ -78,11 +79,7 @@ export function BeginAttemptPage() {
   );
 }
 
-async function begin(
-  option: Option,
-  isLink: boolean,
-  fields: Readonly<Record<string, string>>,
-): Promise<void> {
+async function begin(option: Option, isLink: boolean, fields: ValuesOf<typeof directoryForm>): Promise<void> {
   const deviceToken = localStorage.getItem(deviceKey);
   const input = {
     providerId: option.providerId,

@@ -1,23 +1,24 @@
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+export const directoryForm = formFor("sso.beginSignIn", ["username", "password"]);
 
 /** The user name and password that a directory checks. */
 export function DirectoryFields() {
   return (
     <>
       <TextField
+        {...directoryForm.field("username")}
         label={text("sso.username")}
-        name="username"
         autoComplete="username"
         isKept={false}
-        isRequired
       />
       <TextField
+        {...directoryForm.field("password")}
         label={text("signIn.password")}
-        name="password"
         type="password"
         autoComplete="current-password"
-        isRequired
       />
     </>
   );

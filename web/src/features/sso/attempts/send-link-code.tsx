@@ -7,7 +7,10 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
+
+const form = formFor("sso.finishSignIn", ["emailCode"]);
 
 interface LinkByCodeProps {
   readonly tokens: { readonly attemptToken: string; readonly resultToken: string };
@@ -29,14 +32,13 @@ export function LinkByCode({ tokens, email, providerName, againPath, onCode }: L
       <PageTitle title={text("sso.code.title")} />
       <p role="status">{text(isSent ? "sso.code.sent" : "sso.code.lead", { email, name: providerName })}</p>
       {isSent ? (
-        <PlainForm key="enter" onSubmit={(fields) => onCode(fields.emailCode ?? "")}>
+        <PlainForm form={form} key="enter" onSubmit={({ emailCode }) => onCode(emailCode ?? "")}>
           {({ isPending }) => (
             <>
               <TextField
+                {...form.field("emailCode")}
                 label={text("sso.code.label")}
-                name="emailCode"
                 autoComplete="one-time-code"
-                maxLength={40}
                 isCode
                 isRequired
                 autoFocus

@@ -8,6 +8,20 @@ import { dateTimeText } from "../../../ui/elements.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Provider, ProviderProps } from "./provider.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("sso.updateProvider", [
+  "name",
+  "secret",
+  "connection.url",
+  "connection.clientId",
+  "connection.scopes",
+  "connection.metadataXml",
+  "connection.bindDn",
+  "connection.baseDn",
+  "connection.userFilter",
+  "connection.caCertificate",
+]);
 
 interface Field {
   readonly name: keyof Provider["connection"] | "secret";
@@ -54,11 +68,8 @@ export function ConnectionSection({ provider }: ProviderProps) {
   const update = useCommand("sso.updateProvider");
   const { providerId, version, preset, connection, hasSecret, certificateExpiresAt } = provider;
 
-  async function save({ name = "", secret = "", ...entered }: Readonly<Record<string, string>>, key: string) {
-    await update.run(
-      { providerId, version, name, connection: entered, ...(secret === "" ? {} : { secret }) },
-      key,
-    );
+  async function save({ name, secret, ...entered }: ValuesOf<typeof form>, key: string) {
+    await update.run({ providerId, version, name, secret, connection: entered }, key);
     toast(text("sso.connected"));
   }
 
@@ -81,22 +92,20 @@ export function ConnectionSection({ provider }: ProviderProps) {
             action={text(preset === "saml" ? "sso.copyAcsUrl" : "sso.copyRedirectUri")}
           />
         )}
-        <Form draft={`provider-connection ${providerId}`} version={version} onSubmit={save}>
+        <Form form={form} draft={`provider-connection ${providerId}`} version={version} onSubmit={save}>
           {({ isPending }) => (
             <>
               <TextField
+                {...form.field("name")}
                 label={text("sso.field.name")}
-                name="name"
                 defaultValue={provider.name}
-                maxLength={60}
-                isRequired
               />
               {fieldsByPreset[preset].map(({ name, label, hint, rows, isRequired = false }) =>
                 name === "secret" ? (
                   <TextField
                     key={name}
                     label={text(label)}
-                    name={name}
+                    {...form.field(name)}
                     type="password"
                     autoComplete="new-password"
                     isRequired={isRequired && !hasSecret}
@@ -106,7 +115,7 @@ export function ConnectionSection({ provider }: ProviderProps) {
                   <TextField
                     key={name}
                     label={text(label)}
-                    name={name}
+                    {...form.field(name)}
                     autoComplete="off"
                     defaultValue={connection[name]}
                     isRequired={isRequired}

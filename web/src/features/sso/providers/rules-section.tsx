@@ -1,5 +1,4 @@
 /** Who gets in through a provider, and with which roles. */
-import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
@@ -8,28 +7,37 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { ProviderProps } from "./provider.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor(
+  "sso.updateProvider",
+  [
+    "rules.domains",
+    "rules.createsAccounts",
+    "rules.linksByEmail",
+    "rules.isRequired",
+    "rules.roleClaim",
+    "rules.defaultRole",
+    "rules.syncsRoles",
+  ],
+  { student: "list", instructor: "list", admin: "list" },
+);
 
 const roles = ["student", "instructor", "admin"] as const;
 const switches = ["createsAccounts", "linksByEmail", "isRequired"] as const;
 
 export function RulesSection({ provider: { providerId, version, rules } }: ProviderProps) {
   const update = useCommand("sso.updateProvider");
-  const [defaultRole, setDefaultRole] = useState<(typeof roles)[number] | "none">(
-    rules.defaultRole ?? "none",
-  );
 
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const entries = (name: string, separator: RegExp) =>
-      (fields[name] ?? "")
-        .split(separator)
-        .map((entry) => entry.trim())
-        .filter((entry) => entry !== "");
+  async function save(
+    { domains, student, instructor, admin, ...values }: ValuesOf<typeof form>,
+    key: string,
+  ) {
+    const groups = { student, instructor, admin };
     const changed = {
-      domains: entries("domains", /[\s,@]/),
-      ...Object.fromEntries([...switches, "syncsRoles"].map((name) => [name, name in fields])),
-      roleClaim: fields.roleClaim ?? "",
-      roleRules: roles.flatMap((role) => entries(role, /\n/).map((value) => ({ value, role }))),
-      ...(defaultRole === "none" ? {} : { defaultRole }),
+      ...values,
+      domains: domains?.flatMap((line) => line.split(/[\s,@]/)).filter(Boolean),
+      roleRules: roles.flatMap((role) => groups[role].map((value) => ({ value, role }))),
     };
     await update.run({ providerId, version, rules: changed }, key);
     toast(text("sso.rulesSaved"));
@@ -39,28 +47,28 @@ export function RulesSection({ provider: { providerId, version, rules } }: Provi
     <section className="section" aria-labelledby="rules">
       <h3 id="rules">{text("sso.step.rules")}</h3>
       <div className="card prose">
-        <Form draft={`provider-rules ${providerId}`} version={version} onSubmit={save}>
+        <Form form={form} draft={`provider-rules ${providerId}`} version={version} onSubmit={save}>
           {({ isPending }) => (
             <>
               <TextField
+                {...form.field("domains")}
                 label={text("sso.domains")}
                 hint={text("sso.domainsHint")}
-                name="domains"
                 autoComplete="off"
                 defaultValue={rules.domains.join(", ")}
               />
               {switches.map((name) => (
                 <div key={name}>
-                  <Checkbox name={name} defaultSelected={rules[name]}>
+                  <Checkbox {...form.field(name)} defaultSelected={rules[name]}>
                     {text(`sso.rule.${name}`)}
                   </Checkbox>
                   <p className="faint sso-rule-hint">{text(`sso.rule.${name}Hint`)}</p>
                 </div>
               ))}
               <TextField
+                {...form.field("roleClaim")}
                 label={text("sso.roleClaim")}
                 hint={text("sso.roleClaimHint")}
-                name="roleClaim"
                 autoComplete="off"
                 defaultValue={rules.roleClaim}
               />
@@ -68,7 +76,7 @@ export function RulesSection({ provider: { providerId, version, rules } }: Provi
                 <TextField
                   key={role}
                   label={text(`sso.groups.${role}`)}
-                  name={role}
+                  {...form.field(role)}
                   rows={2}
                   defaultValue={rules.roleRules
                     .flatMap((rule) => (rule.role === role ? [rule.value] : []))
@@ -76,18 +84,17 @@ export function RulesSection({ provider: { providerId, version, rules } }: Provi
                 />
               ))}
               <Select
+                {...form.field("defaultRole")}
                 label={text("sso.defaultRole")}
-                name="defaultRole"
                 options={[
                   ...roles
                     .filter((role) => role !== "admin" || rules.defaultRole === role)
                     .map((value) => ({ value, label: text(`role.${value}`) })),
-                  { value: "none" as const, label: text("sso.noRole") },
+                  { value: "", label: text("sso.noRole") },
                 ]}
-                value={defaultRole}
-                onChange={setDefaultRole}
+                defaultValue={rules.defaultRole ?? ""}
               />
-              <Checkbox name="syncsRoles" defaultSelected={rules.syncsRoles}>
+              <Checkbox {...form.field("syncsRoles")} defaultSelected={rules.syncsRoles}>
                 {text("sso.rule.syncsRoles")}
               </Checkbox>
               <div>

@@ -8,8 +8,9 @@ import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
-import { DirectoryFields } from "../attempts/directory-fields.tsx";
+import { DirectoryFields, directoryForm } from "../attempts/directory-fields.tsx";
 import type { ProviderProps } from "./provider.tsx";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 
 type TestedSignIn = NonNullable<ReadOutput<"sso.getTestResult">["signIn"]>;
 
@@ -19,7 +20,7 @@ export function TestSection({ provider }: ProviderProps) {
   const result = useRead("sso.getTestResult", { providerId }).data;
   const isNext = issuer !== null && testedAt === null && !isEnabled;
 
-  async function run(fields: Readonly<Record<string, string>>) {
+  async function run(fields: ValuesOf<typeof directoryForm>) {
     const { url } = await begin.run({ providerId, ...fields });
     if (url !== null) location.assign(url);
   }
@@ -29,7 +30,7 @@ export function TestSection({ provider }: ProviderProps) {
       <h3 id="test">{text("sso.step.test")}</h3>
       <div className="card stack prose">
         <p>{text("sso.testLead")}</p>
-        <Form draft={null} onSubmit={run}>
+        <Form form={directoryForm} draft={null} onSubmit={run}>
           {({ isPending }) => (
             <>
               {preset === "ldap" && <DirectoryFields />}

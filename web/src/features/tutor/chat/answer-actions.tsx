@@ -12,6 +12,9 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { StoredTurn } from "./session.ts";
 import type { ShownTurn } from "./shown-turns.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+
+const form = formFor("tutor.rateAnswer", ["comment"]);
 
 type Answer = ShownTurn["answer"];
 
@@ -109,18 +112,19 @@ function Rate({ turn: { turnId, rating, ratingComment } }: { readonly turn: Stor
       {!isCommenting && <ErrorNotice error={error} />}
       <Dialog title={text("chat.commentTitle")} isOpen={isCommenting} onClose={close}>
         <Form
+          form={form}
           draft={`tutor-rating:${turnId}`}
-          onSubmit={({ comment }, key) => run({ turnId, rating: "unhelpful", comment }, key).then(close)}
+          given={{ turnId, rating: "unhelpful" }}
+          onDone={close}
         >
           {({ isPending }) => (
             <>
               <TextField
-                name="comment"
+                {...form.field("comment")}
                 label={text("chat.comment")}
                 hint={text("chat.commentHint")}
                 defaultValue={ratingComment}
                 rows={3}
-                maxLength={1_000}
                 autoFocus
               />
               <div className="dialog-actions">

@@ -4,15 +4,17 @@ import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
-import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useChatSession } from "./session.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
+
+const form = formFor("tutor.renameConversation", ["title"]);
 
 type Conversation = ReadOutput<"tutor.listConversations">["items"][number];
 
@@ -53,7 +55,6 @@ function Row({
   const isCurrent = conversationId === openId;
   const [dialog, setDialog] = useState<"rename" | "delete" | null>(null);
   const close = () => setDialog(null);
-  const rename = useCommand("tutor.renameConversation");
   const remove = useCommand("tutor.deleteConversation");
   const actions = [
     ...(useIsOpen() ? [{ id: "rename", label: text("rename"), run: () => setDialog("rename") }] : []),
@@ -73,30 +74,17 @@ function Row({
         <DateTime at={askedAt} />
       </button>
       <Menu label={text("actionsFor", { name: title })} actions={actions} />
-      <Dialog title={text("chat.renameTitle")} isOpen={dialog === "rename"} onClose={close}>
-        <Form
-          draft={`tutor-title:${conversationId}`}
-          onSubmit={(fields, key) =>
-            rename.run({ conversationId, title: fields.title ?? "" }, key).then(close)
-          }
-        >
-          {({ isPending }) => (
-            <>
-              <TextField
-                name="title"
-                label={text("title")}
-                defaultValue={title}
-                maxLength={80}
-                isRequired
-                autoFocus
-              />
-              <DialogActions isPending={isPending} onCancel={close}>
-                {text("rename")}
-              </DialogActions>
-            </>
-          )}
-        </Form>
-      </Dialog>
+      <FormDialog
+        form={form}
+        title={text("chat.renameTitle")}
+        isOpen={dialog === "rename"}
+        onClose={close}
+        submitLabel={text("rename")}
+        draft={`tutor-title:${conversationId}`}
+        given={{ conversationId }}
+      >
+        <TextField {...form.field("title")} label={text("title")} defaultValue={title} autoFocus />
+      </FormDialog>
       <ConfirmDialog
         title={text("chat.deleteTitle", { title })}
         isOpen={dialog === "delete"}

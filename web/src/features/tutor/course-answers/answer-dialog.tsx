@@ -1,16 +1,16 @@
 /** Writes a course answer: a new one, one for a question that students asked, or a new version. */
 
-import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
-import { Dialog } from "../../../ui/dialog.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../teaching-messages.ts";
+
+const form = formFor("tutor.createCourseAnswer", ["question", "answer"]);
 
 interface AnswerDialogProps {
   /** The texts to start with, and the key if it's a question that students asked. */
@@ -24,8 +24,7 @@ export function AnswerDialog({ start, saved, onClose }: AnswerDialogProps) {
   const { courseId } = useCourse();
   const create = useCommand("tutor.createCourseAnswer");
   const update = useCommand("tutor.updateCourseAnswer");
-  const [answer, setAnswer] = useState(start?.answer ?? "");
-  async function save({ question = "" }: Readonly<Record<string, string>>, key: string) {
+  async function save({ question, answer }: ValuesOf<typeof form>, key: string) {
     if (saved === undefined) await create.run({ courseId, question, answer, questionKey: start?.key }, key);
     else
       await update.run(
@@ -33,41 +32,30 @@ export function AnswerDialog({ start, saved, onClose }: AnswerDialogProps) {
         key,
       );
     toast(text("courseAnswers.published"));
-    onClose();
   }
   return (
-    <Dialog title={text(saved ? "courseAnswers.edit" : "courseAnswers.add")} isOpen onClose={onClose}>
-      <Form
-        draft={`course-answer:${courseId}:${saved?.courseAnswerId ?? start?.key ?? "new"}`}
-        version={saved?.version}
-        onSubmit={save}
-      >
-        {({ isPending }) => (
-          <>
-            <TextField
-              name="question"
-              label={text("courseAnswers.question")}
-              hint={text("courseAnswers.questionHint")}
-              defaultValue={start?.question.replace(/\s+/g, " ") ?? ""}
-              maxLength={300}
-              isRequired
-            />
-            <RichTextField
-              name="answer"
-              label={text("courseAnswers.answer")}
-              hint={text("courseAnswers.answerHint")}
-              value={answer}
-              onChange={setAnswer}
-              rows={8}
-              maxLength={4_000}
-              isRequired
-            />
-            <DialogActions isPending={isPending} onCancel={onClose}>
-              {text(saved ? "save" : "courseAnswers.publish")}
-            </DialogActions>
-          </>
-        )}
-      </Form>
-    </Dialog>
+    <FormDialog
+      form={form}
+      title={text(saved ? "courseAnswers.edit" : "courseAnswers.add")}
+      onClose={onClose}
+      submitLabel={text(saved ? "save" : "courseAnswers.publish")}
+      draft={`course-answer:${courseId}:${saved?.courseAnswerId ?? start?.key ?? "new"}`}
+      version={saved?.version}
+      onSubmit={save}
+    >
+      <TextField
+        {...form.field("question")}
+        label={text("courseAnswers.question")}
+        hint={text("courseAnswers.questionHint")}
+        defaultValue={start?.question.replace(/\s+/g, " ") ?? ""}
+      />
+      <RichTextField
+        {...form.field("answer")}
+        label={text("courseAnswers.answer")}
+        hint={text("courseAnswers.answerHint")}
+        defaultValue={start?.answer ?? ""}
+        rows={8}
+      />
+    </FormDialog>
   );
 }

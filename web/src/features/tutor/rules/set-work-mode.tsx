@@ -1,18 +1,16 @@
 /** Lets instructors choose how the tutor helps with an assignment or other graded work. */
 import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../teaching-messages.ts";
 
-const modes = ["full", "hints", "off", "closed_book"] as const;
+const form = formFor("tutor.setWorkMode", ["mode"]);
 
 interface ChangeProps {
   readonly courseId: string;
@@ -27,39 +25,37 @@ export function ChangeWorkMode({ courseId, work }: ChangeProps) {
       <Button aria-label={title} onPress={() => setOpen(true)}>
         {text("workMode.change")}
       </Button>
-      <Dialog title={title} isOpen={isOpen} onClose={() => setOpen(false)}>
-        <ModeForm courseId={courseId} work={work} onClose={() => setOpen(false)} />
-      </Dialog>
+      {isOpen && <ModeForm title={title} courseId={courseId} work={work} onClose={() => setOpen(false)} />}
     </>
   );
 }
 
-function ModeForm({ courseId, work, onClose }: ChangeProps & { readonly onClose: () => void }) {
-  const set = useCommand("tutor.setWorkMode");
+function ModeForm({
+  courseId,
+  work,
+  title,
+  onClose,
+}: ChangeProps & { readonly title: string; readonly onClose: () => void }) {
   const [mode, setMode] = useState(work.mode);
-  async function save(_fields: unknown, key: string) {
-    await set.run({ courseId, workId: work.workId, mode }, key);
-    toast(text("tutorRules.saved"));
-    onClose();
-  }
   return (
-    <Form draft={`work-mode:${work.workId}`} onSubmit={save}>
-      {({ isPending }) => (
-        <>
-          <Select
-            name="mode"
-            label={text("workMode.title")}
-            options={modes.map((value) => ({ value, label: text(`workMode.name.${value}`) }))}
-            value={mode}
-            onChange={setMode}
-          />
-          <p className="soft" aria-live="polite">
-            {text(`workMode.hint.${mode}`)}
-          </p>
-          {mode === "closed_book" && <Notice tone="warm">{text("workMode.closedWarning")}</Notice>}
-          <DialogActions isPending={isPending} onCancel={onClose} />
-        </>
-      )}
-    </Form>
+    <FormDialog
+      form={form}
+      title={title}
+      onClose={onClose}
+      draft={`work-mode:${work.workId}`}
+      given={{ courseId, workId: work.workId }}
+      onDone={() => toast(text("tutorRules.saved"))}
+    >
+      <Select
+        {...form.choice("mode", (value) => text(`workMode.name.${value}`))}
+        label={text("workMode.title")}
+        value={mode}
+        onChange={setMode}
+      />
+      <p className="soft" aria-live="polite">
+        {text(`workMode.hint.${mode}`)}
+      </p>
+      {mode === "closed_book" && <Notice tone="warm">{text("workMode.closedWarning")}</Notice>}
+    </FormDialog>
   );
 }

@@ -2,15 +2,18 @@
 import type { ReadOutput } from "../../../client/contract.ts";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { text } from "../../../ui/text.ts";
+import type { FieldName } from "../../../ui/forms/form-for.ts";
 import "../teaching-messages.ts";
 import "../teaching.css";
 
 type Stages = ReadOutput<"tutor.getSchoolRules">["stages"];
 
 export function StageSwitches({
+  name,
   stages,
   isLocked = false,
 }: {
+  readonly name: FieldName;
   readonly stages: Stages;
   readonly isLocked?: boolean;
 }) {
@@ -24,7 +27,8 @@ export function StageSwitches({
         {stages.map(({ stage, enabled, byDefault }) => (
           <Choice
             key={stage}
-            name={stage}
+            name={name}
+            value={stage}
             isOn={enabled}
             label={text(`tutorRules.stage.${stage}`)}
             hint={text(byDefault ? "tutorRules.onByDefault" : "tutorRules.offByDefault", {
@@ -38,23 +42,24 @@ export function StageSwitches({
 }
 
 /** The stages that were switched in the form with these fields. */
-export function switchedStages(stages: Stages, fields: Readonly<Record<string, string>>) {
+export function switchedStages(stages: Stages, checked: readonly string[]) {
   return stages
-    .filter(({ stage, enabled }) => enabled !== stage in fields)
+    .filter(({ stage, enabled }) => enabled !== checked.includes(stage))
     .map(({ stage, enabled }) => ({ stage, enabled: !enabled }));
 }
 
 interface ChoiceProps {
-  readonly name: string;
+  readonly name: FieldName;
+  readonly value?: string;
   readonly isOn: boolean;
   readonly label: string;
   readonly hint: string;
 }
 
 /** A checkbox with a line that explains it. */
-export function Choice({ name, isOn, label, hint }: ChoiceProps) {
+export function Choice({ isOn, label, hint, ...field }: ChoiceProps) {
   return (
-    <Checkbox name={name} defaultSelected={isOn}>
+    <Checkbox {...field} defaultSelected={isOn}>
       {label} <span className="faint tutor-choice-hint">{hint}</span>
     </Checkbox>
   );

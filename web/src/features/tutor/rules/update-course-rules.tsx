@@ -12,8 +12,11 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ChangeWorkMode } from "./set-work-mode.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../teaching-messages.ts";
 import "../teaching.css";
+
+const form = formFor("tutor.updateCourseRules", ["enabled"], { stages: "list" });
 
 export function CourseRulesPage() {
   const course = useCourse();
@@ -58,24 +61,24 @@ export function CourseRulesPage() {
 function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getCourseRules"> }) {
   const { courseId } = useCourse();
   const update = useCommand("tutor.updateCourseRules");
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
-    const stages = rules.choosesStages ? switchedStages(rules.stages, fields) : [];
-    await update.run({ courseId, version: rules.version, enabled: "enabled" in fields, stages }, key);
+  async function save(fields: ValuesOf<typeof form>, key: string) {
+    const stages = rules.choosesStages ? switchedStages(rules.stages, fields.stages) : [];
+    await update.run({ courseId, version: rules.version, enabled: fields.enabled, stages }, key);
     toast(text("tutorRules.saved"));
   }
   return (
     <div className="card stack">
       {!rules.enabledInSchool && <Notice tone="warm" title={text("tutorRules.offInSchool")} />}
-      <Form draft={`tutor-rules:${courseId}`} version={rules.version} onSubmit={save}>
+      <Form form={form} draft={`tutor-rules:${courseId}`} version={rules.version} onSubmit={save}>
         {({ isPending }) => (
           <>
             <Choice
-              name="enabled"
+              {...form.field("enabled")}
               isOn={rules.enabled}
               label={text("tutorRules.enabled")}
               hint={text("tutorRules.enabledHint")}
             />
-            <StageSwitches stages={rules.stages} isLocked={!rules.choosesStages} />
+            <StageSwitches {...form.field("stages")} stages={rules.stages} isLocked={!rules.choosesStages} />
             <div>
               <Button type="submit" look="primary" isPending={isPending}>
                 {text("save")}

@@ -12,6 +12,13 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ExportTrainingSet } from "../training/export-training-set.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+
+const form = formFor(
+  "tutor.updateSchoolRules",
+  ["enabled", "showsNames", "coursesChooseStages", "supportContact"],
+  { stages: "list" },
+);
 
 export function SchoolRulesPage() {
   const rules = useRead("tutor.getSchoolRules", {});
@@ -39,21 +46,18 @@ export function SchoolRulesPage() {
 
 function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getSchoolRules"> }) {
   const update = useCommand("tutor.updateSchoolRules");
-  async function save(fields: Readonly<Record<string, string>>, key: string) {
+  async function save(fields: ValuesOf<typeof form>, key: string) {
     const changes = {
+      ...fields,
       version: rules.version,
-      enabled: "enabled" in fields,
-      showsNames: "showsNames" in fields,
-      coursesChooseStages: "coursesChooseStages" in fields,
-      supportContact: fields.supportContact ?? "",
-      stages: switchedStages(rules.stages, fields),
+      stages: switchedStages(rules.stages, fields.stages),
     };
     await update.run(changes, key);
     toast(text("tutorRules.saved"));
   }
   const choice = (name: "enabled" | "showsNames" | "coursesChooseStages") => (
     <Choice
-      name={name}
+      {...form.field(name)}
       isOn={rules[name]}
       label={text(`tutorRules.school.${name}`)}
       hint={text(`tutorRules.schoolHint.${name}`)}
@@ -62,20 +66,19 @@ function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getSchoolRules
   return (
     <section className="card stack" aria-labelledby="rules">
       <h2 id="rules">{text("tutorRules.allCourses")}</h2>
-      <Form draft="tutor-rules" version={rules.version} onSubmit={save}>
+      <Form form={form} draft="tutor-rules" version={rules.version} onSubmit={save}>
         {({ isPending }) => (
           <>
             {choice("enabled")}
             {choice("showsNames")}
             {choice("coursesChooseStages")}
             <TextField
-              name="supportContact"
+              {...form.field("supportContact")}
               label={text("tutorRules.support")}
               hint={text("tutorRules.supportHint")}
               defaultValue={rules.supportContact}
-              maxLength={500}
             />
-            <StageSwitches stages={rules.stages} />
+            <StageSwitches {...form.field("stages")} stages={rules.stages} />
             <div>
               <Button type="submit" look="primary" isPending={isPending}>
                 {text("save")}

@@ -1,7 +1,4 @@
 /** The settings of a website. */
-import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
-import { useCommand } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
@@ -9,9 +6,10 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Website } from "./paths.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
-const intervals = ["daily", "weekly", "monthly", "never"] as const;
+const form = formFor("websites.updateWebsite", ["title", "interval", "pagesMax"]);
 
 export function SettingsDialog({
   website,
@@ -21,53 +19,33 @@ export function SettingsDialog({
   readonly onClose: () => void;
 }) {
   const { websiteId } = website;
-  const { run } = useCommand("websites.updateWebsite");
-  const [interval, chooseInterval] = useState(website.interval);
-  async function save({ title = "", pagesMax }: Readonly<Record<string, string>>, key: string) {
-    await run({ websiteId, title, interval, ...(pagesMax ? { pagesMax: numberIn(pagesMax) } : {}) }, key);
-    toast(text("websites.saved"));
-  }
   return (
     <FormDialog
+      form={form}
       title={text("websites.settings")}
       draft={`website:${websiteId}`}
-      onSubmit={save}
+      given={{ websiteId }}
+      onDone={() => toast(text("websites.saved"))}
       onClose={onClose}
     >
-      <TextField
-        name="title"
-        label={text("websites.title")}
-        defaultValue={website.title}
-        maxLength={200}
-        isRequired
-      />
-      {website.libraryId === null && (
-        <CheckFields interval={interval} onInterval={chooseInterval} pagesMax={website.pagesMax} />
-      )}
+      <TextField {...form.field("title")} label={text("websites.title")} defaultValue={website.title} />
+      {website.libraryId === null && <CheckFields interval={website.interval} pagesMax={website.pagesMax} />}
     </FormDialog>
   );
 }
 
-interface CheckFieldsProps extends Pick<Website, "interval" | "pagesMax"> {
-  readonly onInterval: (interval: Website["interval"]) => void;
-}
-
-export function CheckFields({ interval, onInterval, pagesMax }: CheckFieldsProps) {
+export function CheckFields({ interval, pagesMax }: Pick<Website, "interval" | "pagesMax">) {
   return (
     <>
       <Select
+        {...form.choice("interval", (value) => text(`websites.interval.${value}`))}
         label={text("websites.interval")}
-        options={intervals.map((value) => ({ value, label: text(`websites.interval.${value}`) }))}
-        value={interval}
-        onChange={onInterval}
+        defaultValue={interval}
       />
       <NumberField
-        name="pagesMax"
+        {...form.field("pagesMax")}
         label={text("websites.pagesMax")}
         defaultValue={String(pagesMax)}
-        min={1}
-        max={1_000}
-        isRequired
       />
     </>
   );
