@@ -116,6 +116,7 @@ export const ruleFields = {
   courseAnswers: answers("course"),
   currency: z
     .string()
+    .max(3)
     .regex(/^[A-Z]{3}$/, "Enter three capital letters, such as USD.")
     .meta({ description: "The currency of prices and budgets." }),
   studentBudget: budget("each student"),

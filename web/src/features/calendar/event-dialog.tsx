@@ -6,13 +6,13 @@ import { useDefaultAssignTo } from "../../shared/assign/default-assign-to.ts";
 import { NoVideoNotice } from "../../shared/course/no-video.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
 import { instantOf } from "../../shared/dates/course-time.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
-import { FormDialog } from "../../shared/form-dialog.tsx";
 import "./messages.ts";
 
 const form = formFor("calendar.createEvent", ["title", "place", "startsAt", "endsAt", "weeks", "note"], {

@@ -7,9 +7,9 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 
 const answerForm = formFor("consent.answerCorrection", ["answer"]);
 const statementForm = formFor("consent.setCorrectionStatement", ["statement"]);

@@ -5,13 +5,13 @@ import { Paged } from "../../app/frame/loaded.tsx";
 import { usePages } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
 import { Badge, dateTimeText } from "../../ui/elements.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { AnswerCorrection, ContestCorrection, type Correction } from "./answer-correction.tsx";
 import type { Privacy } from "./set-choice.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 
 const form = formFor("consent.requestCorrection", ["record", "reason"]);
 

@@ -1,10 +1,11 @@
 /** Lets admins and instructors record that they shared a student's records outside Lyceum. */
+
+import { FormDialogButton } from "../../shared/form-dialog.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
-import { FormDialogButton } from "../../shared/form-dialog.tsx";
 import "./messages.ts";
 
 const form = formFor("consent.recordDisclosure", ["recipient", "records", "reason", "basis", "day"]);

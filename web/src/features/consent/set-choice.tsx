@@ -5,14 +5,14 @@ import { useCommand, useRead } from "../../client/data.ts";
 import { dayText } from "../../shared/dates/day-text.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { TextField } from "../../ui/forms/fields.tsx";
-import { Notice } from "../../ui/notice.tsx";
 import { dateTimeText } from "../../ui/elements.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+import { Notice } from "../../ui/notice.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { locale, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { ChoiceHistory } from "./list-choice-history.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 
 const form = formFor("consent.setChoice", ["note"]);
 

@@ -6,9 +6,9 @@ import { FormDialog } from "../../shared/form-dialog.tsx";
 import { FindPerson } from "../../shared/people/find-person.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { guardiansText, type Privacy } from "./set-choice.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 
 const form = formFor("consent.setGuardians", ["adultOn"]);
 

@@ -7,11 +7,11 @@ import { useCommand, useRead } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Badge, dateTimeText } from "../../ui/elements.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+import { NumberField } from "../../ui/forms/number-field.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 
 const form = formFor("consent.setRetention", ["days"]);
 

@@ -9,10 +9,11 @@ import { AttachmentsField } from "../../shared/attachments/attachments-field.tsx
 import { isOpen } from "../../shared/course/course-context.ts";
 import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { EmptyState, PageHead } from "../../ui/elements.tsx";
+import { formFor, limitOf } from "../../ui/forms/form-for.ts";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
@@ -23,7 +24,6 @@ import { CourseCrumbs } from "./crumbs.tsx";
 import { CategorySelect, useForumSettings } from "./discussions/settings.tsx";
 import { forumPath, post } from "./post.ts";
 import { Similar } from "./similar.tsx";
-import { formFor, limitOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./forum.css";
 
@@ -31,7 +31,7 @@ const form = formFor("forum.createThread", ["categoryId", "title", "body"]);
 
 const titleLengthMax = limitOf("forum.createThread", "title");
 /** The longest question that the tutor takes. */
-const tutorLengthMax = 8_000;
+const tutorLengthMax = limitOf("tutor.askLlm", "question");
 const audiences = ["class", "staff", "tutor"] as const;
 
 /** The address says what the question is about. `#question=…` fills it in. */

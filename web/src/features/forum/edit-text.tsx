@@ -5,8 +5,8 @@ import { RichTextField } from "../../shared/editor/rich-text-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { text } from "../../ui/text.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export const editForm = formFor("forum.editThread", ["assignTo", "title", "body"]);

@@ -10,6 +10,7 @@ import type { SurfaceHandle } from "../../shared/editor/surface.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Form } from "../../ui/forms/form.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { listText } from "../../ui/list-text.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -19,10 +20,9 @@ import { useAttachments } from "./attachments.tsx";
 import { useForumSettings } from "./discussions/settings.tsx";
 import { forumPath, post } from "./post.ts";
 import type { Reply } from "./posts.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
-const form = formFor("forum.answerQuery", ["body"]);
+const form = formFor("forum.replyToThread", ["body"]);
 
 /** How often colleagues are told that someone is still writing. */
 const announceMs = 60_000;

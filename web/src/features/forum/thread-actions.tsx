@@ -7,13 +7,13 @@ import { useCommand } from "../../client/data.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { type MessageKey, text } from "../../ui/text.ts";
 import { CategorySelect, useForumSettings } from "./discussions/settings.tsx";
 import { MergeDialog } from "./merge-threads.tsx";
 import { withToast } from "./post-actions.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("forum.organizeThread", ["categoryId"]);

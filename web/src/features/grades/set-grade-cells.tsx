@@ -5,17 +5,17 @@ import { useCommand, usePages } from "../../client/data.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { DateTime } from "../../ui/elements.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { DialogActions } from "../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
-import { DateTime } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
-import { formFor } from "../../ui/forms/form-for.ts";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 
 const form = formFor("grades.setGradeCells", ["cells.points", "cells.excused", "reason"]);
 
@@ -43,7 +43,7 @@ export function SetGradeCellDialog({
   // People can change the override here, but not the assignment's own grade.
   const own = isAssignment && !cell.isOverride ? null : cell.points;
 
-  async function save({ reason, ...values }: Readonly<Record<string, string>>, key: string) {
+  async function save({ reason, ...values }: ValuesOf<typeof form>, key: string) {
     const cellChange = {
       columnId: column.columnId,
       studentId: student.personId,

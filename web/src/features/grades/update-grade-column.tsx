@@ -6,11 +6,11 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("grades.addGradeColumn", ["title", "pointsMax", "categoryId", "posted"], {

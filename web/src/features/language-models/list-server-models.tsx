@@ -5,10 +5,10 @@ import type { StreamChunk } from "../../client/contract.ts";
 import { useStream } from "../../client/stream.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { text } from "../../ui/text.ts";
-import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("language-models.setServer", ["name"]);
@@ -85,5 +85,7 @@ export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: Pro
 }
 
 export function ModelNameField(field: { readonly value: string; readonly onChange: (name: string) => void }) {
-  return <TextField {...form.field("name")} {...field} label={text("language-models.name")} autoComplete="off" />;
+  return (
+    <TextField {...form.field("name")} {...field} label={text("language-models.name")} autoComplete="off" />
+  );
 }

@@ -10,9 +10,9 @@ import { labelOf, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { chatProviders, type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
 import "./messages.ts";
-import { ServerTest } from "./test-server.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
+import { ServerTest } from "./test-server.tsx";
 
 const form = formFor(
   "language-models.setServer",
@@ -170,7 +170,11 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
             {provider === undefined && (
               <>
                 {placeField}
-                <NumberField {...field("waitSeconds")} label={text("language-models.wait")} isRequired={false} />
+                <NumberField
+                  {...field("waitSeconds")}
+                  label={text("language-models.wait")}
+                  isRequired={false}
+                />
               </>
             )}
             {(["inputPrice", "outputPrice"] as const).map((name) => (

@@ -12,8 +12,8 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
-import { ConsentSelect } from "./consent-select.tsx";
 import { formFor } from "../../ui/forms/form-for.ts";
+import { ConsentSelect } from "./consent-select.tsx";
 
 const form = formFor("language-models.updateRules", [
   "studentAnswers",
@@ -87,7 +87,6 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
                   label={text("language-models.currency")}
                   value={currency}
                   onChange={(value) => edit({ currency: value })}
-                  maxLength={3}
                   autoComplete="off"
                 />
               </div>

@@ -5,9 +5,9 @@ import { isOpen } from "../../shared/course/course-context.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("moderation.setSupportContact", ["personId"]);

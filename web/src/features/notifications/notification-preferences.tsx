@@ -7,15 +7,15 @@ import type { CommandInput, ReadOutput } from "../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../client/data.ts";
 import { notificationKinds } from "../../shared/features.ts";
 import { Button } from "../../ui/button.tsx";
+import { PageHead } from "../../ui/elements.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
-import { PageHead } from "../../ui/elements.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import { labelOf, text } from "../../ui/text.ts";
 import { timeZoneText } from "../../ui/time-zone-text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { PushSection } from "./push-section.tsx";
-import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./notifications.css";
 

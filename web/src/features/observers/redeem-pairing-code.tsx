@@ -3,13 +3,13 @@ import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { CallError } from "../../client/client.ts";
 import { useCommand } from "../../client/data.ts";
+import { FormDialog } from "../../shared/form-dialog.tsx";
 import { refusedField } from "../../shared/refused-field.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
-import { FormDialog } from "../../shared/form-dialog.tsx";
 import "./messages.ts";
 
 const form = formFor("observers.redeemPairingCode", ["code"]);

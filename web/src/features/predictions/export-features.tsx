@@ -7,13 +7,13 @@ import { useRead } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { JobProgress } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
+import { Badge, dateTimeText } from "../../ui/elements.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { Badge, dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { countText, type Model } from "./figures.ts";
-import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("predictions.exportFeatures", ["model", "kind", "purpose"]);

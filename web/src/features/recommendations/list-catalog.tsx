@@ -3,14 +3,14 @@ import { useDeferredValue, useState } from "react";
 import { Loaded, Paged } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
 import { useCommand, usePages, useRead } from "../../client/data.ts";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { CatalogCards, type CatalogCourse } from "./catalog-cards.tsx";
-import { limitOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./recommendations.css";
 

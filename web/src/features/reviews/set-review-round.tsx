@@ -3,11 +3,11 @@ import type { Assignment } from "../../client/contract.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Round } from "./round.ts";
-import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("reviews.setReviewRound", [

@@ -5,13 +5,13 @@ import { useGradeDraft } from "../../shared/grading/grade-draft.ts";
 import { RubricLevels } from "../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { PlainForm } from "../../ui/forms/plain-form.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { idOfTarget } from "../assignments/annotations/annotation.ts";
 import { useOutbox } from "../assignments/annotations/outbox.ts";
 import { type Review, roundPath } from "./round.ts";
-import { formFor } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("reviews.submitReview", ["comment"]);

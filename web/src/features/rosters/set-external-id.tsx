@@ -4,8 +4,8 @@ import { useRead } from "../../client/data.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { text } from "../../ui/text.ts";
 import { formFor } from "../../ui/forms/form-for.ts";
+import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 const form = formFor("rosters.setExternalId", ["externalId"]);

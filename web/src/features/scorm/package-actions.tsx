@@ -10,11 +10,11 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 
 const form = formFor("scorm.updateScormPackage", ["title", "description", "isGraded", "pointsMax"]);
 

@@ -6,14 +6,14 @@ import type { SearchResult } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
 import { searchKinds } from "../../shared/features.ts";
 import { Button } from "../../ui/button.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { ResultList } from "./result-list.tsx";
 import type { SearchAddress } from "./search-address.ts";
-import { limitOf } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./search.css";
 

@@ -5,12 +5,12 @@ import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { Form } from "../../ui/forms/form.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { Choices } from "../question-bank/inputs/choices.tsx";
 import { blankResponse } from "../question-bank/inputs/control.tsx";
 import type { Survey } from "./list-surveys.tsx";
-import { limitOf } from "../../ui/forms/form-for.ts";
 import "../question-bank/inputs/inputs.css";
 
 type Question = Survey["questions"][number];

@@ -7,6 +7,7 @@ import { Button } from "../../ui/button.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
+import { formFor, limitOf, type ValuesOf } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
@@ -15,7 +16,6 @@ import { Rows } from "../question-bank/editor/rows.tsx";
 import { field, type Slot } from "../question-bank/editor/slot.ts";
 import { Choice, Line } from "../question-bank/editor/slot-fields.tsx";
 import type { Survey } from "./list-surveys.tsx";
-import { formFor, limitOf, type ValuesOf } from "../../ui/forms/form-for.ts";
 
 const form = formFor("surveys.updateSurvey", [
   "title",

@@ -18,6 +18,7 @@ import { AuditTable } from "./audit-table.tsx";
 import "./messages.ts";
 import "./system.css";
 import { SystemPath } from "../../shared/system-path.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 
 export function AuditPage() {
   const navigate = useNavigate();
@@ -145,7 +146,7 @@ function OperationField({ operation, onChange }: OperationFieldProps) {
       type="search"
       autoComplete="off"
       spellCheck="false"
-      maxLength={200}
+      maxLength={limitOf("system.listAuditEntries", "operation")}
       value={typed}
       onChange={type}
     />

@@ -8,8 +8,8 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
-import { text } from "../../ui/text.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+import { text } from "../../ui/text.ts";
 
 const form = formFor("webhooks.createWebhook", ["eventTypes", "url"]);
 

@@ -1,11 +1,11 @@
 /** "Assign to" for forms and pages. The rest only loads where it's used. */
 import { useState } from "react";
 import { useRead } from "../../client/data.ts";
+import type { FieldName } from "../../ui/forms/form-for.ts";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { lazyPart } from "../lazy-part.ts";
 import { type Assignee, type AssignTo, type DateName, everyone, isEveryone } from "./assignees.ts";
 import { useOwnSections } from "./default-assign-to.ts";
-import type { FieldName } from "../../ui/forms/form-for.ts";
 
 const Editor = lazyPart(async () => (await import("./assign-editor.tsx")).AssignEditor);
 

@@ -1,10 +1,10 @@
 /** A date and time in the course's time zone. Warns if the clock change skips or repeats that time. */
 import { useState } from "react";
 import { TextField } from "../../ui/forms/fields.tsx";
+import type { FieldName } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { fullDateTimeIn } from "./course-dates.ts";
 import { clockChangeAt, fieldOf, instantOf } from "./course-time.ts";
-import type { FieldName } from "../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 export interface CourseDateFieldProps {

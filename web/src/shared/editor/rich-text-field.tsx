@@ -12,6 +12,7 @@ import {
   useRef,
   useState,
 } from "react";
+import type { FieldName } from "../../ui/forms/form-for.ts";
 import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { FieldErrorsContext } from "../../ui/forms/plain-form.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -19,7 +20,6 @@ import { text } from "../../ui/text.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { SourceArea } from "./source-area.tsx";
 import type { ImageStore, SurfaceHandle, SurfaceProps } from "./surface.ts";
-import type { FieldName } from "../../ui/forms/form-for.ts";
 import "./messages.ts";
 import "./editor.css";
 

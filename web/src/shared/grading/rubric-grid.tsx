@@ -2,10 +2,10 @@
 import { useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { type CriterionDraft, type LevelDraft, newLevel } from "./rubric-draft.ts";
 import { nextCriterion, rubricFromTemplate, templates } from "./rubric-templates.ts";
-import { limitOf } from "../../ui/forms/form-for.ts";
 import "./grading-messages.ts";
 import "./rubric-grid.css";
 

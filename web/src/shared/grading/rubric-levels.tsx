@@ -2,10 +2,10 @@
 import { type KeyboardEvent, type ReactNode, useRef } from "react";
 import type { Rubric } from "../../client/contract.ts";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import type { ChosenLevel } from "./grade-draft.ts";
 import { pointsText } from "./points-text.ts";
-import { limitOf } from "../../ui/forms/form-for.ts";
 import "./grading-messages.ts";
 import "./grading.css";
 

@@ -3,11 +3,11 @@ import { useState } from "react";
 import type { CommandInput } from "../../client/contract.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
+import { formFor } from "../../ui/forms/form-for.ts";
 import { addMessages, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import reports from "../en/reports.json";
 import { FormDialog } from "../form-dialog.tsx";
-import { formFor } from "../../ui/forms/form-for.ts";
 
 const form = formFor("moderation.reportContent", ["reason", "note"]);
 

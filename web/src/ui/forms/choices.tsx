@@ -8,8 +8,8 @@ import { Popover } from "react-aria-components/Popover";
 import { Select as AriaSelect, SelectValue } from "react-aria-components/Select";
 import { Icon } from "../icon.tsx";
 import { FieldProblem } from "./fields.tsx";
-import { useKeptField } from "./kept-field.tsx";
 import type { FieldName } from "./form-for.ts";
+import { useKeptField } from "./kept-field.tsx";
 
 export interface SelectProps<Value extends string> {
   readonly label: string;

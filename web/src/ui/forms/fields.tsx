@@ -14,8 +14,8 @@ import {
 } from "react-aria-components/TextField";
 import { Icon } from "../icon.tsx";
 import { text } from "../text.ts";
-import { useKeptField } from "./kept-field.tsx";
 import type { FieldName } from "./form-for.ts";
+import { useKeptField } from "./kept-field.tsx";
 
 export interface TextFieldProps extends Omit<AriaProps, "children" | "className"> {
   readonly name?: FieldName;

@@ -13,8 +13,8 @@ import { Form as AriaForm } from "react-aria-components/Form";
 import { flushSync } from "react-dom";
 import { CallError, isRefusal } from "../../client/client.ts";
 import { ErrorNotice } from "../notice.tsx";
-import { entriesOf, valuesOf } from "./form-values.ts";
 import type { FormFor } from "./form-for.ts";
+import { entriesOf, valuesOf } from "./form-values.ts";
 
 export interface PlainFormProps<Values> {
   readonly form?: FormFor<unknown, Values> | undefined;

@@ -5,12 +5,12 @@ import { placeIcons } from "../../../features/courses/places/place-links.tsx";
 import { visibleTabs } from "../../../features/courses/places/places.ts";
 import { useCoursePlaces } from "../../../features/courses/places/use-places.ts";
 import { courseTabs, iconOf, schoolPages } from "../../../shared/features.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import type { IconName } from "../../../ui/icon.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { labelOf, text } from "../../../ui/text.ts";
 import { useMe } from "../me.ts";
 import { matching } from "./match.ts";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/messages.ts";
 
 export interface Destination {

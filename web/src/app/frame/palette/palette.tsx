@@ -4,10 +4,10 @@ import { type KeyboardEvent as KeyEvent, useEffect, useId, useState } from "reac
 import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { IconButton } from "../../../ui/button.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import { type Destination, useDestinations } from "./destinations.ts";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./palette.css";
 
 const openEvent = "lyceum-open-palette";

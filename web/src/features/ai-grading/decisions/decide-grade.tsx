@@ -10,6 +10,7 @@ import { RubricLevels } from "../../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { text } from "../../../ui/text.ts";
@@ -17,7 +18,6 @@ import { toast } from "../../../ui/toast.tsx";
 import { StateBadge } from "../task/answer-list.tsx";
 import { inBatches, type OpenAnswer, seenOf } from "../task/task.ts";
 import { useKeys } from "./keys.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("ai-grading.decideGrade", ["points", "feedback"]);
 

@@ -1,9 +1,10 @@
 /** The notes and the model answer that proposals follow. */
+
+import { FormDialogButton } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { Task } from "./task.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialogButton } from "../../../shared/form-dialog.tsx";
 
 const form = formFor("ai-grading.updateNotes", ["notes", "reference"]);
 

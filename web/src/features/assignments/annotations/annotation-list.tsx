@@ -5,9 +5,10 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import type { NumberedAnnotation } from "./annotation.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
-const commentLengthMax = 2_000;
+const commentLengthMax = limitOf("assignments.saveAnnotation", "comment");
 
 export interface AnnotationRowProps {
   readonly annotation: NumberedAnnotation;

@@ -16,20 +16,20 @@ import { bestOf, type CriterionDraft, criteriaOf } from "../../../shared/grading
 import { RubricGrid } from "../../../shared/grading/rubric-grid.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { NewAttachments, useNewAttachments } from "../attachments/new-attachments.tsx";
-import { SettingsFields, settingLabels, settingsSaid, form } from "./settings-fields.tsx";
+import { form, SettingsFields, settingLabels, settingsSaid } from "./settings-fields.tsx";
 import { type FoundRubric, startingCriteria, useSaveAssignment } from "./use-save-assignment.ts";
-import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 import "../assignments.css";
 

@@ -5,9 +5,9 @@ import { useRead } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
-import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 export const form = formFor(
   "assignments.createAssignment",

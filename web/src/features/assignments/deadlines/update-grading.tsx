@@ -7,14 +7,19 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/grading/grading-messages.ts";
 import "../assignments.css";
 
-const form = formFor("assignments.updateGrading", ["firstGraders", "secondGraders", "workflow", "regradeRequestDays"]);
+const form = formFor("assignments.updateGrading", [
+  "firstGraders",
+  "secondGraders",
+  "workflow",
+  "regradeRequestDays",
+]);
 
 const places = ["first", "second"] as const;
 type Grading = ReadOutput<"assignments.getGrading">;

@@ -25,13 +25,13 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export interface GradeFormProps {

@@ -1,8 +1,9 @@
 /** Ends anonymous grading. The reason stays on record. */
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { text } from "../../../ui/text.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
+
 import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 const form = formFor("assignments.showNames", ["reason"]);

@@ -10,15 +10,21 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Draft, hasDraft } from "../../../ui/forms/draft.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("assignments.openRegradeRequest", ["reason"]);
 
-export function RegradeRequestThread({ regradeRequest, timeZone }: { readonly regradeRequest: RegradeRequest; readonly timeZone: string }) {
+export function RegradeRequestThread({
+  regradeRequest,
+  timeZone,
+}: {
+  readonly regradeRequest: RegradeRequest;
+  readonly timeZone: string;
+}) {
   return (
     <div className="stack-tight">
       <p className="faint">
@@ -135,7 +141,12 @@ export function OpenRegradeRequest({
       </p>
     );
   return (
-    <Form form={form} draft={draft} given={{ submissionId }} onDone={() => toast(text("regradeRequest.sent"))}>
+    <Form
+      form={form}
+      draft={draft}
+      given={{ submissionId }}
+      onDone={() => toast(text("regradeRequest.sent"))}
+    >
       {({ isPending }) => (
         <>
           <RichTextField

@@ -2,13 +2,13 @@
 import { useState } from "react";
 import type { SubmissionListLine } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
 const form = formFor("assignments.hideGrades", ["reason"]);

@@ -1,14 +1,14 @@
 /** The progress of the latest release, with a way to undo it. */
 import { useState } from "react";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
 const form = formFor("assignments.hideGrades", ["reason"]);

@@ -1,11 +1,11 @@
 /** Copies the rubric of another assignment, from any course that the person teaches. */
 import { useState } from "react";
 import { usePages } from "../../../client/data.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
 const form = formFor("assignments.copyRubric", ["takesPoints"]);

@@ -9,6 +9,7 @@ import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { useKeptState } from "../../../ui/forms/draft.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { hasKeyboard } from "../../../ui/media.ts";
 import { text } from "../../../ui/text.ts";
@@ -17,7 +18,6 @@ import type { RoomDetails } from "../chat-room.tsx";
 import { authorName } from "./message.tsx";
 import type { Outbox } from "./outbox.ts";
 import { useMentions } from "./use-mentions.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 const textLengthMax = limitOf("chat.postMessage", "text");
 const filesMax = 5;

@@ -4,12 +4,12 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("chat.updateChatSettings", ["directMessages"]);

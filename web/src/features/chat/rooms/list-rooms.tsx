@@ -8,12 +8,12 @@ import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { Icon } from "../../../ui/icon.tsx";
 import { Avatar, Badge } from "../../../ui/elements.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
+import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import { useOpenRoom } from "./use-open-room.ts";
-import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("chat.createRoom", ["name"]);
 

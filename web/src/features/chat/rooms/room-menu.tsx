@@ -7,12 +7,12 @@ import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
 import { MutedStudentsDialog } from "./mute-student.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("chat.updateRoom", ["name"]);
 

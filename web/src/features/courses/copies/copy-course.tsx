@@ -9,15 +9,15 @@ import { copyChoices } from "../../../shared/features.ts";
 import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { labelOf, locale, type MessageKey, text } from "../../../ui/text.ts";
-import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
 

@@ -1,12 +1,12 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useCommand } from "../../../client/data.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../messages.ts";
 
 const form = formFor("courses.createCourse", ["title", "code", "term", "summary"], { draft: "boolean" });

@@ -5,16 +5,16 @@ import { CallError, read } from "../../../client/client.ts";
 import type { Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { notSent } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { languageOptions } from "../../../ui/language-names.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../course-pages.css";
 import "../messages.ts";
 

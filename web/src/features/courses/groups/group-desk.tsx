@@ -6,18 +6,18 @@ import { command } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh, useCommand, usePages } from "../../../client/data.ts";
 import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { dateTimeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { GroupSet } from "./list-groups.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 
 const form = formFor("courses.renameGroup", ["name"]);
 

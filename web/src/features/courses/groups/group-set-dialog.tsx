@@ -2,14 +2,14 @@ import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { GroupSet } from "./list-groups.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 
 const form = formFor("courses.createGroupSet", ["name", "groupCount", "sizeMax", "signUp", "signUpUntil"]);
 

@@ -2,12 +2,12 @@
 import { useState } from "react";
 import type { Course, CourseRole } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../course-pages.css";
 import "../messages.ts";
 

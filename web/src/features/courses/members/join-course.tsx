@@ -5,12 +5,12 @@ import { useCommand } from "../../../client/data.ts";
 import { refusedField } from "../../../shared/refused-field.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
 

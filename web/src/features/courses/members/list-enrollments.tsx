@@ -10,9 +10,10 @@ import { SectionFilter, useSectionFilter } from "../../../shared/course/section-
 import { ViewAsDialog } from "../../../shared/people/view-as.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { EmptyState } from "../../../ui/elements.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -21,7 +22,6 @@ import { CourseLinks } from "./course-links.tsx";
 import { EnrollPersonDialog } from "./enroll-person.tsx";
 import { EnrollmentTable } from "./enrollment-table.tsx";
 import { JoinCodeCard } from "./renew-join-code.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
 

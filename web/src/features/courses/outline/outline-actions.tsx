@@ -2,12 +2,12 @@
 import { useState } from "react";
 import type { Outline } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../messages.ts";
 
 const form = formFor("courses.updateModule", ["title"]);

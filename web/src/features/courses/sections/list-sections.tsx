@@ -6,10 +6,10 @@ import { useSections } from "../../../shared/course/section-filter.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("courses.createSection", ["name"]);

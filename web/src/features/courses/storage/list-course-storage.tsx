@@ -7,13 +7,13 @@ import { useCommand, usePages } from "../../../client/data.ts";
 import { SystemPath } from "../../../shared/system-path.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
-import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { bytesText, EmptyState, PageHead } from "../../../ui/elements.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
+import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../course-pages.css";
 import "../messages.ts";
 

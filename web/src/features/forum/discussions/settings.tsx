@@ -2,8 +2,8 @@
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { text } from "../../../ui/text.ts";
 import type { FieldName } from "../../../ui/forms/form-for.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 export type ForumSettings = ReadOutput<"forum.getForumSettings">;

@@ -4,10 +4,10 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { ForumSettings } from "./settings.tsx";
-import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("forum.updateForumSettings", ["allowsAnonymous"]);

@@ -12,8 +12,8 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamePath, hostPath } from "../paths.ts";
-import { defaultSettings, type Settings, SettingsFields, usedSettings, form } from "./settings-fields.tsx";
 import { PollFields, pollOf, type TypedPoll } from "./poll-fields.tsx";
+import { defaultSettings, form, type Settings, SettingsFields, usedSettings } from "./settings-fields.tsx";
 import "../messages.ts";
 
 type Source = { readonly quizId: string } | { readonly itemIds: string[] } | { readonly replayOf: string };

@@ -10,12 +10,12 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Game } from "../game-types.ts";
 import { gamesPath } from "../paths.ts";
 import { CreateGame } from "./create-game.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("games.updateGame", ["title", "closesAt", "isGraded"]);
 

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 export const form = formFor("games.createGame", ["title", "closesAt", "isGraded"]);
 const settingsForm = formFor("games.createGame", ["settings.pace", "settings.scoring"]);

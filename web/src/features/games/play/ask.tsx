@@ -7,8 +7,9 @@ import { LineForm } from "./line-form.tsx";
 import { OptionText, QuestionCard } from "./rich-text.tsx";
 import { type Problem, Scene } from "./scene.tsx";
 import { Shape } from "./shapes.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
-const typedLengthMax = 100;
+const typedLengthMax = limitOf("games.game.answer", "text");
 const wordLengthMax = 30;
 
 interface AskProps {

@@ -5,9 +5,10 @@ import { digitsIn, joinPath } from "../paths.ts";
 import { LineForm } from "./line-form.tsx";
 import { type Problem, Scene } from "./scene.tsx";
 import { Emblem } from "./shapes.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
 const codeDigits = 7;
-const nameLengthMax = 24;
+const nameLengthMax = limitOf("games.game.join", "name");
 
 export function EnterCode() {
   async function open(typed: string): Promise<Problem | null> {

@@ -3,11 +3,11 @@ import { useState } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { CurrentPassword, useHasPassword } from "./current-password.tsx";
 import { NewPassword } from "./new-password.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.changePassword", ["currentPassword", "newPassword"]);
 

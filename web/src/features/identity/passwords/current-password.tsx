@@ -1,8 +1,8 @@
 /** Asks for the password before a change to sign-in. People without one confirm by signing in again instead. */
 import { useRead } from "../../../client/data.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { text } from "../../../ui/text.ts";
 import type { FieldProps } from "../../../ui/forms/form-for.ts";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 /** Most people have one, so that's the answer while it loads. */

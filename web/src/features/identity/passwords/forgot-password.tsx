@@ -6,9 +6,9 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/gate/gate-messages.ts";
 
 const form = formFor("identity.requestPasswordReset", ["email"]);

@@ -4,8 +4,8 @@ import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
-import { passwordLengthMin, strengthOf } from "./password-strength.ts";
 import type { FieldProps } from "../../../ui/forms/form-for.ts";
+import { passwordLengthMin, strengthOf } from "./password-strength.ts";
 
 export interface NewPasswordProps extends FieldProps {
   readonly label: string;

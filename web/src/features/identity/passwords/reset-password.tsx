@@ -10,8 +10,8 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
-import { NewPassword } from "./new-password.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { NewPassword } from "./new-password.tsx";
 
 const form = formFor("identity.resetPassword", ["password"], { email: "text" });
 

@@ -8,10 +8,10 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { InvitationLink } from "../invitations/invitation-link.tsx";
 import { RoleChoices } from "./role-choices.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.addPerson", ["name", "email"]);
 

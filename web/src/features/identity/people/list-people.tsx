@@ -7,9 +7,9 @@ import type { Person } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -18,9 +18,9 @@ import "../messages.ts";
 import "./people-messages.ts";
 import { readPeopleAddress, roleFilters, signInFilters, stateFilters } from "./people-address.ts";
 import "./people.css";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ReissueInvitationDialog } from "../invitations/reissue-invitation.tsx";
 import { PeopleTable } from "./people-table.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 /** The open dialog, and whom it's about. */
 type Step = { readonly kind: "deactivate" | "invite"; readonly person: Person } | { readonly kind: "add" };

@@ -4,9 +4,9 @@ import { useMe } from "../../../app/frame/me.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.setPreferredName", ["preferredName"]);
 

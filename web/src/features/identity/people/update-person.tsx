@@ -5,11 +5,11 @@ import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { PersonDetails } from "./get-person.tsx";
 import { RoleChoices } from "./role-choices.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.updatePerson", ["name", "preferredName", "studentNumber", "email"]);
 

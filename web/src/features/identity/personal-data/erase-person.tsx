@@ -6,15 +6,15 @@ import { useCommand } from "../../../client/data.ts";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { dateTimeText } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import type { PersonDetails } from "../people/get-person.tsx";
 import { ExportButton } from "./export-person.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "./person-data-messages.ts";
 
 const form = formFor("identity.erasePerson", ["confirmEmail"]);

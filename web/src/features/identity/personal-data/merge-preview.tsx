@@ -7,12 +7,12 @@ import { listText } from "../../../ui/list-text.ts";
 import "../../courses/messages.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Avatar, Badge } from "../../../ui/elements.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
+import { ErrorNotice } from "../../../ui/notice.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 type Preview = ReadOutput<"identity.previewMerge">;
 type Share = Preview["shares"][number];

@@ -5,9 +5,9 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("identity.setSchoolNetworks", ["networks"]);

@@ -12,9 +12,9 @@ import { Form } from "../../../ui/forms/form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NewPassword } from "../passwords/new-password.tsx";
 import { deviceKey } from "../sessions/sign-in.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.setUpSchool", ["schoolName", "name", "email", "password"]);
 

@@ -2,9 +2,9 @@
 
 import { numberIn } from "../../../../../src/base/typed-number.ts";
 import type { School } from "../../../client/contract.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.updateSchool", ["questionBytesMax", "tutorBytesMax", "attemptBytesMax"]);
 

@@ -8,13 +8,13 @@ import type { School } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { showLanguage } from "../../../client/language.ts";
 import { Button } from "../../../ui/button.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { TimeZoneSelect } from "../../../ui/forms/time-zone-select.tsx";
 import { languageOptions } from "../../../ui/language-names.ts";
-import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { timeZoneText } from "../../../ui/time-zone-text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -23,9 +23,9 @@ import { StorageFields, storageChanges, storageFields, storageTexts } from "./st
 import "../../courses/messages.ts";
 import "../messages.ts";
 import "../two-step/second-step-messages.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { KeysSection } from "./rotate-keys.tsx";
 import { SchoolNetworks } from "./set-school-networks.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.updateSchool", ["name", "twoStepRequiredFor"]);
 

@@ -6,12 +6,12 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
 import type { SignInOption } from "./sign-in-choices.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.signIn", ["email", "password"]);
 

@@ -6,10 +6,10 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useHasPassword } from "../passwords/current-password.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("identity.unlockPrivateData", ["currentPassword"]);
 

@@ -5,13 +5,13 @@ import type { CommandOutput } from "../../../client/contract.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { answerWithPasskey } from "../passkeys/passkeys.ts";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 import { TotpQr } from "./totp-qr.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "./second-step-messages.ts";
 import "./second-step.css";
 

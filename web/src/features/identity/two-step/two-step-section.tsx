@@ -5,15 +5,15 @@ import type { CommandOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { DateTime } from "../../../ui/elements.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { CurrentPassword } from "../passwords/current-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 import { TotpSecret } from "./second-step.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "./second-step-messages.ts";
 
 const codeForm = formFor("identity.confirmTotp", ["code"]);

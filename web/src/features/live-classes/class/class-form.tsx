@@ -8,11 +8,11 @@ import { NoVideoNotice } from "../../../shared/course/no-video.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { classPath, type ListedClass } from "../classes.ts";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor(
   "live-classes.createClass",

@@ -4,11 +4,11 @@ import { CallError } from "../../../client/client.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { PollBars } from "../after/poll-bars.tsx";
 import type { ClassRoom } from "../classes.ts";
 import { useClass } from "./class-context.ts";
-import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("live-classes.class.openPoll", ["question", "options"]);
 

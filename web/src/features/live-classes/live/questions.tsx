@@ -2,10 +2,10 @@
 import { type FormEvent, useState } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { useClass } from "./class-context.ts";
 import { useQuestionReport } from "./report-question.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 export function Questions() {
   const { view, me, send } = useClass();

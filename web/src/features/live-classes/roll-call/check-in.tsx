@@ -6,11 +6,11 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { LiveClass } from "../classes.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("live-classes.checkIn", ["code"]);
 

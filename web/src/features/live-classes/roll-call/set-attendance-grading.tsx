@@ -1,10 +1,10 @@
 /** Gives attendance a column in the gradebook. */
 import { useRead } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("live-classes.setAttendanceGrading", ["points"]);
 

@@ -5,13 +5,13 @@ import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("courses.createCourse", ["code", "term"]);

@@ -7,18 +7,18 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
-import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { Connections } from "../inbound/list-connections.tsx";
 import "../lti.css";
 import "../messages.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { AddLinkDialog } from "./add-tool-link.tsx";
 import { gradeText, type ToolLink } from "./begin-launch.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("lti.updateToolLink", ["title"]);
 

@@ -8,13 +8,13 @@ import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { Draft } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 export interface CaptionsDialogProps {
@@ -89,7 +89,7 @@ function Captions({ material }: { readonly material: Material }) {
           hint={text("captions.languageHint")}
           value={language}
           onChange={setLanguage}
-          maxLength={limitOf("materials.addCaptions", "language")}
+          maxLength={20}
           isRequired
         />
         <TextField

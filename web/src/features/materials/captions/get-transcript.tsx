@@ -7,13 +7,13 @@ import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { TranscriptEditor } from "./save-transcript.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("materials.startTranscript", ["language", "terms"]);

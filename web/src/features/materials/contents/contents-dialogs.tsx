@@ -6,6 +6,7 @@ import { places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { CaptionsDialog } from "../captions/captions-dialog.tsx";
 import { DownloadMaterialsDialog } from "../material/download-materials.tsx";
@@ -17,7 +18,6 @@ import { titleOfModule } from "./module-card.tsx";
 import { PlaceAssignmentDialog } from "./place-assignment.tsx";
 import { MaterialReleaseDialog } from "./set-material-release.tsx";
 import type { Contents } from "./use-contents.ts";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("materials.addLink", ["title", "url"]);

@@ -4,12 +4,12 @@ import type { Material } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ReleaseGroups } from "./release-groups.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../messages.ts";
 
 const form = formFor("materials.setMaterialRelease", ["publishAt", "availableFrom", "availableUntil"]);

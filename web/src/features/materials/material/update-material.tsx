@@ -3,12 +3,12 @@
 import type { Material } from "../../../client/contract.ts";
 import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../messages.ts";
 
 const form = formFor("materials.updateMaterial", ["title", "description", "published"]);

@@ -4,10 +4,10 @@ import { useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { MappedSkill } from "../../skills/map/skill-dialog.tsx";
 import type { Term } from "./use-changes.ts";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const termForm = formFor("practice.saveTerm", ["term", "definition"]);
 const splitForm = formFor("skills.splitSkill", ["sectionId"]);

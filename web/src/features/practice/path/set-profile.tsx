@@ -5,11 +5,11 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { Footer, Screen, StepHeading, Waiting } from "../screen.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 type Profile = NonNullable<ReadOutput<"practice.getProfile">["profile"]>;
 

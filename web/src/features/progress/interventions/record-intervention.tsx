@@ -4,11 +4,11 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Decision } from "../dashboard/list-decisions.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "../dashboard/dashboard.css";
 import "../dashboard/messages.ts";
 

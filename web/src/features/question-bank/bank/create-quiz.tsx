@@ -8,9 +8,9 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { quizPath, surveyPath } from "../../../shared/links/quiz-path.ts";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { ListedItem } from "../item-types.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const form = formFor("quizzes.createQuiz", ["title"], { preset: "text" });

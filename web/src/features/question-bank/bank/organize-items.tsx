@@ -1,6 +1,7 @@
 /** Changes the category, tags or difficulty of several questions. */
 import { useState } from "react";
 import { useRead } from "../../../client/data.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -8,7 +9,6 @@ import { field, type Slot } from "../editor/slot.ts";
 import { Names } from "../editor/slot-fields.tsx";
 import { difficulties, type ListedItem } from "../item-types.ts";
 import { organize } from "./in-batches.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "./messages.ts";
 
 export interface OrganizeDialogProps {

@@ -5,6 +5,7 @@ import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 export interface ControlProps {
@@ -30,7 +31,7 @@ export const unaided = {
 } as const;
 
 /** As much as the server accepts for a short text, a number or a gap. */
-export const typedLengthMax = 500;
+export const typedLengthMax = limitOf("quizzes.saveAnswer", "response.parts.value");
 
 /** The value of one prompt or gap, and the function that changes it. */
 export function partOf({ response, answer }: ControlProps, id: string) {

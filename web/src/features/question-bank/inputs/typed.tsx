@@ -7,8 +7,9 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { text } from "../../../ui/text.ts";
 import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
-const essayLengthMax = 100_000;
+const essayLengthMax = limitOf("quizzes.saveAnswer", "response.text");
 const words = new Intl.Segmenter(undefined, { granularity: "word" });
 
 /** Numbers get the full keyboard too, because a phone's number pad has no minus sign or units. */

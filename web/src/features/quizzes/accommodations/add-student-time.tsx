@@ -1,10 +1,10 @@
 /** Gives one student more minutes during an exam. */
 import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "../exams/messages.ts";
 import "../results/messages.ts";
 

@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { hasAttempts, useQuiz } from "../quiz/quiz-context.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "../results/messages.ts";
 
 const form = formFor("quizzes.addTime", ["minutes"]);

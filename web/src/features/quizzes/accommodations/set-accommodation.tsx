@@ -8,12 +8,12 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "../quiz/messages.ts";
 
 const form = formFor("quizzes.setAccommodation", [

@@ -8,18 +8,18 @@ import { readQuery } from "../../../client/data.ts";
 import { useRoom } from "../../../client/rooms/use-room.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { timeLimitText } from "../accommodations/rules-text.ts";
-import { PasswordField } from "./my-attempts.tsx";
 import { BackToQuiz } from "./attempt-elements.tsx";
+import { PasswordField } from "./my-attempts.tsx";
 import { OpenQuestion } from "./save-answer.tsx";
 import type { Sitting } from "./sitting.ts";
 import { jumpTo, Overview, overviewId } from "./submit-attempt.tsx";
 import { queueOf, tab } from "./this-tab.ts";
 import { type AttemptClock, Timer } from "./timer.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("quizzes.resumeAttempt", ["password"]);
 

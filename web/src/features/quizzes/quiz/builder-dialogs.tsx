@@ -8,6 +8,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { PoolFields } from "../../question-bank/bank/pool-fields.tsx";
@@ -17,15 +18,10 @@ import { ItemTitle } from "../../question-bank/item-title.tsx";
 import type { ItemPool } from "../../question-bank/item-types.ts";
 import type { Part, ShownPart, ShownSlot, Slot } from "./parts.ts";
 import { useQuiz } from "./quiz-context.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
-const moveForm = formFor("quizzes.setQuizSections", [], { position: "number" });
-const partForm = formFor("quizzes.setQuizSections", [
-  "sections.title",
-  "sections.instructions",
-  "sections.shuffle",
-]);
-const slotForm = formFor("quizzes.setQuizSections", ["sections.slots.points", "sections.slots.draw.count"]);
+const moveForm = formFor("quizzes.setQuizParts", [], { position: "number" });
+const partForm = formFor("quizzes.setQuizParts", ["parts.title", "parts.instructions", "parts.shuffle"]);
+const slotForm = formFor("quizzes.setQuizParts", ["parts.slots.points", "parts.slots.draw.count"]);
 
 interface Saving<Value> {
   readonly onSave: (value: Value) => Promise<unknown>;

@@ -7,11 +7,11 @@ import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { hasAttempts, type Quiz, useQuiz } from "./quiz-context.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 export const form = formFor("quizzes.updateQuiz", [

@@ -8,12 +8,12 @@ import { Button } from "../../../ui/button.tsx";
 import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
-import { type Settings, SettingsFields, form } from "./settings-fields.tsx";
-import type { ValuesOf } from "../../../ui/forms/form-for.ts";
+import { form, type Settings, SettingsFields } from "./settings-fields.tsx";
 
 export function SettingsPage() {
   const quiz = useQuiz();

@@ -12,14 +12,14 @@ import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RubricLevels } from "../../../shared/grading/rubric-levels.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { DateTime } from "../../../ui/elements.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { Draft, textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
-import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("quizzes.gradeAnswer", ["points", "comment"]);
 

@@ -7,12 +7,12 @@ import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Select } from "../../../ui/forms/choices.tsx";
 import { Badge } from "../../../ui/elements.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { MappedSkill } from "./skill-dialog.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("skills.setTaskSkill", ["skillId"]);
 

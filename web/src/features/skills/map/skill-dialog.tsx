@@ -6,9 +6,9 @@ import { useCourse } from "../../../shared/course/course-context.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { type FieldName, formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, type ValuesOf, type FieldName } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("skills.updateSkill", ["prerequisiteIds", "materialIds", "title"]);
 

@@ -6,11 +6,11 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
-import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
 import { ModelNotice } from "../../language-models/get-course-model.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
+import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
 
 const form = formFor("slides.createDeck", ["title", "prompt", "outline", "slideCount", "theme"]);
 

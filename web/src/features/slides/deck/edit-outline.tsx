@@ -11,13 +11,13 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { Draft, textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Repairs } from "../slides/notes.tsx";
 import { copyFigure } from "./copy-figure.ts";
 import { type DeckView, kindOptions } from "./decks.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("slides.updateDeck", ["outline.title", "outline.brief"]);
 

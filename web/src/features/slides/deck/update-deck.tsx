@@ -1,10 +1,11 @@
 /** The title and theme of a deck. */
+
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { Deck } from "./decks.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 
 const form = formFor("slides.updateDeck", ["title", "theme"]);
 

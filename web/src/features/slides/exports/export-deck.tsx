@@ -4,15 +4,15 @@ import { read } from "../../../client/client.ts";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { bytesText } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { bytesText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Deck } from "../deck/decks.ts";
 import { AddToMaterials } from "./add-to-materials.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("slides.exportDeck", ["withAnswers"]);
 

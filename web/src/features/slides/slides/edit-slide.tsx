@@ -1,13 +1,13 @@
 /** The form for a new slide, or for changing one. */
 import { type ReactNode, useState } from "react";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField, type TextFieldProps } from "../../../ui/forms/fields.tsx";
+import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { kindOptions, numbered, type Slide, type SlideKind, slideKinds } from "../deck/decks.ts";
 import { ImageField } from "./image-field.tsx";
 import { fieldsOf, linesIn, notANumberIn, type SlideFields, slideOf } from "./slide-fields.ts";
-import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 
 const form = formFor("slides.addSlide", [
   "slide.title",
@@ -17,6 +17,7 @@ const form = formFor("slides.addSlide", [
   "slide.bullets.example",
   "slide.columns.first",
   "slide.columns.second",
+  "slide.figure.imageId",
   "slide.figure.alt",
   "slide.figure.caption",
   "slide.code",
@@ -88,7 +89,11 @@ export function SlideDialog({ deckId, saved, onSave, onClose }: SlideDialogProps
       input("secondHeading", { maxLength: limitOf("slides.addSlide", "slide.columns.second.heading") }),
       input("secondPoints", { ...list, ...form.field("second"), rows: 4 }),
     ],
-    figure: [<ImageField key="image" deckId={deckId} {...bound("imageId")} />, alt, caption],
+    figure: [
+      <ImageField key="image" deckId={deckId} {...form.field("imageId")} {...bound("imageId")} />,
+      alt,
+      caption,
+    ],
     code: [
       field("points", { ...list, rows: 3, isRequired: false }),
       field("text", {

@@ -1,10 +1,11 @@
 /** Asks what should be different before slides are written again. */
+
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { ModelNotice, useHasChatModel } from "../../language-models/get-course-model.tsx";
 import type { Deck } from "../deck/decks.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 
 const form = formFor("slides.regenerateSlides", ["wish"]);
 

@@ -4,14 +4,14 @@ import { CallError, command, nextAddress, read } from "../../../client/client.ts
 import type { ReadOutput } from "../../../client/contract.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { PageTitle } from "../../../ui/elements.tsx";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
 import { DirectoryFields, directoryForm } from "./directory-fields.tsx";
 import { keepAttempt } from "./kept-attempt.ts";
-import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../../../shared/gate/gate-messages.ts";
 import "../messages.ts";
 

@@ -1,6 +1,6 @@
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { text } from "../../../ui/text.ts";
 import { formFor } from "../../../ui/forms/form-for.ts";
+import { text } from "../../../ui/text.ts";
 
 export const directoryForm = formFor("sso.beginSignIn", ["username", "password"]);
 

@@ -3,11 +3,11 @@ import { useState } from "react";
 import { command } from "../../../client/client.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
-import { text } from "../../../ui/text.ts";
+import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
+import { PlainForm } from "../../../ui/forms/plain-form.tsx";
+import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
 const form = formFor("sso.finishSignIn", ["emailCode"]);

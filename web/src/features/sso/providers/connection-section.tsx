@@ -2,13 +2,13 @@
 import { useCommand } from "../../../client/data.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { dateTimeText } from "../../../ui/elements.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Provider, ProviderProps } from "./provider.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("sso.updateProvider", [
   "name",

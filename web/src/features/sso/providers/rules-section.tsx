@@ -4,10 +4,10 @@ import { Button } from "../../../ui/button.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { ProviderProps } from "./provider.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor(
   "sso.updateProvider",

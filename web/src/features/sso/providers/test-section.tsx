@@ -4,13 +4,13 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { DirectoryFields, directoryForm } from "../attempts/directory-fields.tsx";
 import type { ProviderProps } from "./provider.tsx";
-import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 
 type TestedSignIn = NonNullable<ReadOutput<"sso.getTestResult">["signIn"]>;
 

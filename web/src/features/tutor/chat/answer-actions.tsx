@@ -4,15 +4,15 @@ import { useCommand } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { StoredTurn } from "./session.ts";
 import type { ShownTurn } from "./shown-turns.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 
 const form = formFor("tutor.rateAnswer", ["comment"]);
 

@@ -6,9 +6,10 @@ import { isOpen } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { labelOf } from "../../../ui/text.ts";
 import { showPanel, useIsTutorTab } from "./opening.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./ask-button.css";
 
-const selectionLengthMax = 2_000;
+const selectionLengthMax = limitOf("tutor.askLlm", "selection");
 
 export interface AskTutorProps {
   readonly course: Course | undefined;

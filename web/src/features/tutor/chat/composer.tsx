@@ -12,8 +12,9 @@ import { hasKeyboard } from "../../../ui/media.ts";
 import { text } from "../../../ui/text.ts";
 import type { Opening } from "./opening.ts";
 import type { Question } from "./session.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 
-const questionLengthMax = 8_000;
+const questionLengthMax = limitOf("tutor.askLlm", "question");
 
 export interface ComposerProps {
   readonly courseId: string;

@@ -4,15 +4,15 @@ import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, usePages } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { Menu } from "../../../ui/menu.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
+import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useChatSession } from "./session.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 
 const form = formFor("tutor.renameConversation", ["title"]);
 

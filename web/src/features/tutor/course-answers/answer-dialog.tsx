@@ -3,11 +3,11 @@
 import { useCommand } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../teaching-messages.ts";
 
 const form = formFor("tutor.createCourseAnswer", ["question", "answer"]);

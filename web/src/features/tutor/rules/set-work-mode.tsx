@@ -1,13 +1,13 @@
 /** Lets instructors choose how the tutor helps with an assignment or other graded work. */
 import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
+import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { formFor } from "../../../ui/forms/form-for.ts";
-import { FormDialog } from "../../../shared/form-dialog.tsx";
 import "../teaching-messages.ts";
 
 const form = formFor("tutor.setWorkMode", ["mode"]);

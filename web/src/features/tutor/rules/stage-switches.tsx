@@ -1,8 +1,8 @@
 /** The checkboxes for the tutor's stages, in the school's form and in a course's. */
 import type { ReadOutput } from "../../../client/contract.ts";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { text } from "../../../ui/text.ts";
 import type { FieldName } from "../../../ui/forms/form-for.ts";
+import { text } from "../../../ui/text.ts";
 import "../teaching-messages.ts";
 import "../teaching.css";
 

@@ -5,14 +5,14 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Form } from "../../../ui/forms/form.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/elements.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ChangeWorkMode } from "./set-work-mode.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../teaching-messages.ts";
 import "../teaching.css";
 

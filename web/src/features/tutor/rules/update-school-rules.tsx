@@ -5,14 +5,14 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ExportTrainingSet } from "../training/export-training-set.tsx";
 import { Choice, StageSwitches, switchedStages } from "./stage-switches.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 
 const form = formFor(
   "tutor.updateSchoolRules",

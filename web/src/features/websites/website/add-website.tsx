@@ -5,11 +5,11 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { websitePath } from "./paths.ts";
 import { CheckFields } from "./update-website.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("websites.addWebsite", ["interval", "pagesMax", "url", "followsLinks"]);

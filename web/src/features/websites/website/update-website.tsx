@@ -2,11 +2,11 @@
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Website } from "./paths.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
 import "../messages.ts";
 
 const form = formFor("websites.updateWebsite", ["title", "interval", "pagesMax"]);
