@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { CallError } from "../client/client.ts";
 import { Button } from "./button.tsx";
-import { problemText } from "./forms/field-errors.ts";
+import { problemText } from "./forms/problem-text.ts";
 import { Icon } from "./icon.tsx";
 import { type MessageKey, text } from "./text.ts";
 

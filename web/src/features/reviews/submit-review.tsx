@@ -46,7 +46,7 @@ export function ReviewForm({
   }
 
   return (
-    <PlainForm onSubmit={(_fields, key) => submit(key)}>
+    <PlainForm onSubmit={submit}>
       {({ isPending }) => (
         <>
           {rubric && (

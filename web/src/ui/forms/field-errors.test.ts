@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CallError } from "../../client/client.ts";
-import { besideFields, problemText } from "./field-errors.ts";
+import { besideFields } from "./field-errors.ts";
+import { problemText } from "./problem-text.ts";
 
 test("an error of a part is shown beside the field it came from", () => {
   const fieldOf = (field: string) => {

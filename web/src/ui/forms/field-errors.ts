@@ -1,5 +1,5 @@
 /** Shows errors next to the field that people filled in, also if the server names a part of what was sent. */
-import { CallError, type FieldProblem } from "../../client/client.ts";
+import { CallError } from "../../client/client.ts";
 
 /** For example, an error of `cells.0.points` belongs to the field `points`. `refusals` has fields for whole refusals, by code. */
 export function besideFields(
@@ -19,15 +19,4 @@ export function besideFields(
   }));
   const { status, code, message, requestId, retryAfterMs } = error;
   return new CallError({ status, code, message, requestId, retryAfterMs, problems });
-}
-
-/**
- * An error whose field isn't on the screen. Most explain themselves. One like "Must be a number." doesn't, so it
- * gets the name of its field in plain words.
- */
-export function problemText({ field, message }: FieldProblem): string {
-  const name = field.split(".").findLast((part) => /^[a-z]/i.test(part));
-  if (name === undefined || !/^(Must|Required)\b/.test(message)) return message;
-  const words = name.replaceAll(/(?=[A-Z])/g, " ").toLowerCase();
-  return `${words.charAt(0).toUpperCase()}${words.slice(1)}: ${message}`;
 }

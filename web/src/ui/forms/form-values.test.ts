@@ -4,7 +4,7 @@ import type { FieldRule } from "../../client/contract.ts";
 import { valuesOf } from "./form-values.ts";
 
 function read(rule: Omit<FieldRule, "path">, texts: readonly string[], isRequired = false) {
-  const entries = texts.map((text) => ({ name: "it", text, isRequired, showsErrors: true }));
+  const entries = texts.map((text) => ({ name: "it", text, isRequired }));
   return valuesOf({ it: { path: "it", ...rule } }, entries);
 }
 

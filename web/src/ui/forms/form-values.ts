@@ -3,12 +3,10 @@ import { numberIn } from "../../../../src/base/typed-number.ts";
 import type { FieldRule } from "../../client/contract.ts";
 
 /** What one control holds. The text of a checkbox is empty unless it's checked. */
-export interface Entry {
+interface Entry {
   readonly name: string;
   readonly text: string;
   readonly isRequired: boolean;
-  /** A checkbox has no place for an error, so the form shows it at the top. */
-  readonly showsErrors: boolean;
 }
 
 /** The controls that people can use now. A field that sends something other than it shows has `data-sends`. */
@@ -17,7 +15,7 @@ export function entriesOf(form: HTMLFormElement): Entry[] {
     const { name, type, checked, value, required } = control;
     const sent = control.closest<HTMLElement>("[data-sends]")?.dataset.sends ?? value;
     const isBox = type === "checkbox" || type === "radio";
-    return { name, text: isBox && !checked ? "" : sent, isRequired: required, showsErrors: !isBox };
+    return { name, text: isBox && !checked ? "" : sent, isRequired: required };
   });
 }
 

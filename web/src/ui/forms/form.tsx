@@ -7,6 +7,7 @@ import { Draft, hasDraft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
 import { PlainForm, type PlainFormProps } from "./plain-form.tsx";
 import { type Submission, submit } from "./submission.ts";
+import { entriesOf, valuesOf } from "./form-values.ts";
 
 /** Return this from `onSubmit` to keep the draft, if people must decide something first. */
 export const notSent = Symbol("not sent");
@@ -20,12 +21,11 @@ export type FormProps<Name, Values> = Submission<Name, Values> & {
   readonly refusals?: Readonly<Record<string, NoInfer<keyof Values & string>>> | undefined;
 };
 
-export function Form<Name, Values>(
-  props: FormProps<Name, Values> & Pick<PlainFormProps<Values>, "children">,
-) {
+export function Form<Name, Values>(props: FormProps<Name, Values> & Pick<PlainFormProps, "children">) {
   const { form, draft, version, refusals, children } = props;
   useEditing(version !== undefined);
-  async function send(values: Values, newKey: string, names: readonly string[]) {
+  async function send(newKey: string, names: readonly string[], element: HTMLFormElement) {
+    const values = valuesOf(form?.rules ?? {}, entriesOf(element)) as Values;
     // A draft that is restored after a lost answer must not be posted again.
     const key = String((draft && draftOf(draft)[sentKeyField]) ?? newKey);
     const keepKey = (kept?: string) => draft && hasDraft(draft) && keepField(draft, sentKeyField, kept);
@@ -38,7 +38,7 @@ export function Form<Name, Values>(
     else if (draft !== null) forgetDraft(draft);
   }
   return (
-    <PlainForm form={form} onSubmit={send}>
+    <PlainForm onSubmit={send}>
       {(state) => (
         <Draft name={draft} version={version}>
           {children(state)}

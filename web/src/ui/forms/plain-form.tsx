@@ -13,21 +13,18 @@ import { Form as AriaForm } from "react-aria-components/Form";
 import { flushSync } from "react-dom";
 import { CallError, isRefusal } from "../../client/client.ts";
 import { ErrorNotice } from "../notice.tsx";
-import type { FormFor } from "./form-for.ts";
-import { entriesOf, valuesOf } from "./form-values.ts";
 
-export interface PlainFormProps<Values> {
-  readonly form?: FormFor<unknown, Values> | undefined;
-  /** Gets the values, the command's key, and the names of the fields on the screen. Throws if the call fails. */
-  readonly onSubmit: (values: NoInfer<Values>, key: string, names: readonly string[]) => Promise<unknown>;
+export interface PlainFormProps {
+  /** Gets the command's key, and the names of the fields that can show an error. Throws if the call fails. */
+  readonly onSubmit: (key: string, names: readonly string[], form: HTMLFormElement) => Promise<unknown>;
   readonly children: (state: { readonly isPending: boolean }) => ReactNode;
 }
 
 /** The server's errors by field, for fields that aren't built on React Aria. */
 export const FieldErrorsContext = createContext<Readonly<Record<string, string>>>({});
 
-/** For signing in, because it keeps no draft. Use `Form` everywhere else. */
-export function PlainForm<Values>({ form, onSubmit, children }: PlainFormProps<Values>) {
+/** For signing in, where every byte counts: it reads no values and keeps no draft. Use `Form` everywhere else. */
+export function PlainForm({ onSubmit, children }: PlainFormProps) {
   const [error, setError] = useState<unknown>(null);
   const [isPending, setPending] = useState(false);
   const [names, setNames] = useState<readonly string[]>([]);
@@ -43,10 +40,10 @@ export function PlainForm<Values>({ form, onSubmit, children }: PlainFormProps<V
   }, [error, names, edited]);
 
   // Buttons and shortcuts change fields too, but without an input event.
-  const element = useRef<HTMLFormElement>(null);
+  const form = useRef<HTMLFormElement>(null);
   const refused = useRef<FormData | null>(null);
   useEffect(() => {
-    const now = error === null || element.current === null ? null : new FormData(element.current);
+    const now = error === null || form.current === null ? null : new FormData(form.current);
     refused.current = now && (refused.current ?? now);
     const changed = Object.keys(validationErrors).filter(
       (name) => now?.get(name) !== refused.current?.get(name),
@@ -72,16 +69,18 @@ export function PlainForm<Values>({ form, onSubmit, children }: PlainFormProps<V
   async function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault();
     if (isPending) return;
-    const entries = entriesOf(event.currentTarget);
-    const shown = entries.filter(({ showsErrors }) => showsErrors).map(({ name }) => name);
-    const summary = JSON.stringify(entries);
+    const element = event.currentTarget;
+    // A checkbox has no place for an error, so that appears at the top.
+    const controls = element.querySelectorAll<HTMLInputElement>("[name]:enabled:not([type=checkbox])");
+    const shown = [...controls].map(({ name }) => name);
+    const summary = JSON.stringify([...new FormData(element)]);
     if (action.current?.fields !== summary) action.current = { fields: summary, key: crypto.randomUUID() };
     setNames(shown);
     setEdited([]);
     setPending(true);
     setError(null);
     try {
-      await onSubmit(valuesOf(form?.rules ?? {}, entries) as Values, action.current.key, shown);
+      await onSubmit(action.current.key, shown, element);
       action.current = null;
     } catch (failure) {
       if (isRefusal(failure)) action.current = null;
@@ -93,7 +92,7 @@ export function PlainForm<Values>({ form, onSubmit, children }: PlainFormProps<V
 
   return (
     <AriaForm
-      ref={element}
+      ref={form}
       className="stack"
       onSubmit={(event) => void submit(event)}
       render={(props) => <form {...props} onInput={noteEdit} onClickCapture={dropErrorOnSubmit} />}

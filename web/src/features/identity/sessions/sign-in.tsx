@@ -6,14 +6,15 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
 import type { SignInOption } from "./sign-in-choices.tsx";
+import type { FieldName } from "../../../ui/forms/form-for.ts";
 
-const form = formFor("identity.signIn", ["email", "password"]);
+// `formFor` doesn't fit this page's budget. No value is read by these names: they place the server's errors.
+const names = { email: "email" as FieldName, password: "password" as FieldName };
 
 /** Loaded when needed, because most people have no second step and the sign-in page should stay small. */
 const SecondStep = lazyPart(async () => (await import("../two-step/second-step.tsx")).SecondStep);
@@ -39,6 +40,7 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
   const [school, setSchool] = useState<School | null>(null);
   const [error, setError] = useState<unknown>(null);
   const [email, setEmail] = useState(onlyEmail ?? "");
+  const [password, setPassword] = useState("");
   const [options, setOptions] = useState<readonly SignInOption[]>([]);
   const [due, setDue] = useState<Pick<SecondStepProps, "step" | "challengeToken"> | null>(null);
   const [isByPasskey, setByPasskey] = useState(false);
@@ -85,13 +87,14 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
     }
   }
 
-  async function signIn(fields: ValuesOf<typeof form>, key: string) {
+  async function signIn(key: string) {
     const deviceToken = localStorage.getItem(deviceKey);
     const signedIn = await command(
       "identity.signIn",
-      { ...fields, ...(deviceToken === null ? {} : { deviceToken }) },
+      { email, password, ...(deviceToken === null ? {} : { deviceToken }) },
       key,
     );
+    setPassword("");
     const { secondStep, challengeToken } = signedIn;
     if (secondStep !== null && challengeToken !== null) setDue({ step: secondStep, challengeToken });
     else enter(signedIn.deviceToken);
@@ -117,11 +120,12 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
       {school !== null && !school.isSetUp && <Notice tone="warm">{text("signIn.notSetUp")}</Notice>}
       {school !== null && school.closedSince !== null && <Notice tone="warm">{text("signIn.closed")}</Notice>}
       {options.length > 0 && <ProviderLinks options={options} next={next} />}
-      <PlainForm form={form} onSubmit={signIn}>
+      <PlainForm onSubmit={signIn}>
         {({ isPending }) => (
           <>
             <TextField
-              {...form.field("email")}
+              name={names.email}
+              isRequired
               label={text("signIn.email")}
               type="email"
               autoComplete="username webauthn"
@@ -129,7 +133,10 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
               onChange={setEmail}
             />
             <TextField
-              {...form.field("password")}
+              name={names.password}
+              onChange={setPassword}
+              isRequired
+              value={password}
               label={text("signIn.password")}
               type="password"
               autoComplete="current-password"

@@ -5,7 +5,7 @@ import type { CommandOutput } from "../../../client/contract.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { formFor } from "../../../ui/forms/form-for.ts";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -32,12 +32,13 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
     readonly deviceToken: string;
   } | null>(null);
 
+  const [code, setCode] = useState("");
   const [isAnswering, setAnswering] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const { passkey: request } = step;
 
-  async function complete(fields: ValuesOf<typeof form>, key: string) {
-    const done = await command("identity.completeSignIn", { challengeToken, code: fields.code }, key);
+  async function complete(key: string) {
+    const done = await command("identity.completeSignIn", { challengeToken, code }, key);
     if (done.recoveryCodes === null) onSignedIn(done.deviceToken);
     else setCodes({ list: done.recoveryCodes, deviceToken: done.deviceToken });
   }
@@ -72,13 +73,15 @@ export function SecondStep({ challengeToken, step, onSignedIn, onAgain }: Second
         </Button>
       )}
       {step.mustEnroll ? <RequiredEnrollment challengeToken={challengeToken} /> : <p>{text(lead)}</p>}
-      <PlainForm form={form} onSubmit={complete}>
+      <PlainForm onSubmit={complete}>
         {({ isPending }) => (
           <>
             <TextField
               {...form.field("code")}
               label={text(step.mustEnroll ? "secondStep.firstCode" : "secondStep.code")}
               {...(step.mustEnroll ? {} : { hint: text("secondStep.codeHint") })}
+              value={code}
+              onChange={setCode}
               autoComplete="one-time-code"
               isCode
               autoFocus

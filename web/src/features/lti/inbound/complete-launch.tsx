@@ -120,9 +120,7 @@ export function LaunchPage() {
         </>
       )}
       {stage.name === "link" && (
-        <PlainForm
-          onSubmit={(_fields, key) => command("lti.linkPlatformAccount", proof, key).then(() => arrive())}
-        >
+        <PlainForm onSubmit={(key) => command("lti.linkPlatformAccount", proof, key).then(() => arrive())}>
           {({ isPending }) => (
             <>
               <p>{text("lti.launch.linkText", { name: stage.personName })}</p>

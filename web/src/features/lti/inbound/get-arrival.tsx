@@ -9,9 +9,9 @@ import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
-import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
+import { Form } from "../../../ui/forms/form.tsx";
 import "../messages.ts";
 
 const form = formFor("courses.createCourse", ["code", "term"]);
@@ -72,7 +72,7 @@ function Connect({ launchId, arrival }: StepProps) {
       <div className="prose">
         <Paged of={courses}>
           {(items) => (
-            <PlainForm form={form} onSubmit={submit}>
+            <Form draft={null} form={form} onSubmit={submit}>
               {({ isPending }) => (
                 <>
                   <Select
@@ -106,7 +106,7 @@ function Connect({ launchId, arrival }: StepProps) {
                   </div>
                 </>
               )}
-            </PlainForm>
+            </Form>
           )}
         </Paged>
       </div>

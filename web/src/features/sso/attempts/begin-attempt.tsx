@@ -6,12 +6,12 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
 import type { ValuesOf } from "../../../ui/forms/form-for.ts";
-import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
 import { DirectoryFields, directoryForm } from "./directory-fields.tsx";
 import { keepAttempt } from "./kept-attempt.ts";
+import { Form } from "../../../ui/forms/form.tsx";
 import "../../../shared/gate/gate-messages.ts";
 import "../messages.ts";
 
@@ -56,7 +56,7 @@ export function BeginAttemptPage() {
       <ErrorNotice error={error} onRetry={() => location.reload()} />
       {option === null && <Notice tone="warm">{text("sso.unavailable")}</Notice>}
       {option && (option.asksPassword || isLink) ? (
-        <PlainForm form={directoryForm} onSubmit={(fields) => submit(option, fields)}>
+        <Form draft={null} form={directoryForm} onSubmit={(fields) => submit(option, fields)}>
           {({ isPending }) => (
             <>
               {isLink && <p>{text("sso.linkLead", { name: option.name })}</p>}
@@ -66,7 +66,7 @@ export function BeginAttemptPage() {
               </Button>
             </>
           )}
-        </PlainForm>
+        </Form>
       ) : (
         option !== null && error === null && <p role="status">{text("sso.opening")}</p>
       )}

@@ -6,8 +6,8 @@ import { Button } from "../../../ui/button.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
-import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { text } from "../../../ui/text.ts";
+import { Form } from "../../../ui/forms/form.tsx";
 import "../messages.ts";
 
 const form = formFor("sso.finishSignIn", ["emailCode"]);
@@ -32,7 +32,7 @@ export function LinkByCode({ tokens, email, providerName, againPath, onCode }: L
       <PageTitle title={text("sso.code.title")} />
       <p role="status">{text(isSent ? "sso.code.sent" : "sso.code.lead", { email, name: providerName })}</p>
       {isSent ? (
-        <PlainForm form={form} key="enter" onSubmit={({ emailCode }) => onCode(emailCode ?? "")}>
+        <Form draft={null} form={form} key="enter" onSubmit={({ emailCode }) => onCode(emailCode ?? "")}>
           {({ isPending }) => (
             <>
               <TextField
@@ -48,15 +48,15 @@ export function LinkByCode({ tokens, email, providerName, againPath, onCode }: L
               </Button>
             </>
           )}
-        </PlainForm>
+        </Form>
       ) : (
-        <PlainForm key="send" onSubmit={send}>
+        <Form draft={null} key="send" onSubmit={send}>
           {({ isPending }) => (
             <Button type="submit" look="primary" isPending={isPending}>
               {text("sso.code.send")}
             </Button>
           )}
-        </PlainForm>
+        </Form>
       )}
       <p>
         <a href={againPath}>{text("sso.again")}</a>

@@ -1,8 +1,8 @@
 /** A test for the compiler: `npm run check` fails here if a mistake in a form starts to compile. */
-import type { CheckboxProps, SelectProps } from "../src/ui/forms/choices.tsx";
-import type { TextFieldProps } from "../src/ui/forms/fields.tsx";
-import type { FieldName, formFor, limitOf, ValuesOf } from "../src/ui/forms/form-for.ts";
-import type { Given } from "../src/ui/forms/submission.ts";
+import type { CheckboxProps, SelectProps } from "./choices.tsx";
+import type { TextFieldProps } from "./fields.tsx";
+import type { FieldName, formFor, limitOf, ValuesOf } from "./form-for.ts";
+import type { Given } from "./submission.ts";
 
 /** True if `Place` takes what is right, and refuses what is wrong. */
 type Tells<Place, Right, Wrong> = [Right] extends [Place] ? ([Wrong] extends [Place] ? false : true) : false;
