@@ -5,9 +5,9 @@ import { draftOf, forgetDraft, keepField, sentKeyField } from "../../client/draf
 import { useEditing } from "../../client/live/editing.ts";
 import { Draft, hasDraft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
+import { entriesOf, valuesOf } from "./form-values.ts";
 import { PlainForm, type PlainFormProps } from "./plain-form.tsx";
 import { type Submission, submit } from "./submission.ts";
-import { entriesOf, valuesOf } from "./form-values.ts";
 
 /** Return this from `onSubmit` to keep the draft, if people must decide something first. */
 export const notSent = Symbol("not sent");

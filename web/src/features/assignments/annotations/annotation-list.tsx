@@ -3,9 +3,9 @@ import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { NumberedAnnotation } from "./annotation.ts";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 const commentLengthMax = limitOf("assignments.saveAnnotation", "comment");

@@ -1,13 +1,13 @@
 /** An open question on a player's device. Options are chosen by a tap, or with the keys 1 to 8. */
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { plainShortText } from "../../../../../src/base/short-text.ts";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { Answer, Question } from "../game-types.ts";
 import { LineForm } from "./line-form.tsx";
 import { OptionText, QuestionCard } from "./rich-text.tsx";
 import { type Problem, Scene } from "./scene.tsx";
 import { Shape } from "./shapes.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 const typedLengthMax = limitOf("games.game.answer", "text");
 const wordLengthMax = 30;

@@ -1,11 +1,11 @@
 /** The short join page, and the form for a player's name. */
 import type { ReactNode } from "react";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { digitsIn, joinPath } from "../paths.ts";
 import { LineForm } from "./line-form.tsx";
 import { type Problem, Scene } from "./scene.tsx";
 import { Emblem } from "./shapes.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 const codeDigits = 7;
 const nameLengthMax = limitOf("games.game.join", "name");

@@ -6,12 +6,12 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import type { FieldName } from "../../../ui/forms/form-for.ts";
 import { PlainForm } from "../../../ui/forms/plain-form.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
 import type { SignInOption } from "./sign-in-choices.tsx";
-import type { FieldName } from "../../../ui/forms/form-for.ts";
 
 // `formFor` doesn't fit this page's budget. No value is read by these names: they place the server's errors.
 const names = { email: "email" as FieldName, password: "password" as FieldName };

@@ -8,10 +8,10 @@ import { Button } from "../../../ui/button.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
-import { Form } from "../../../ui/forms/form.tsx";
 import "../messages.ts";
 
 const form = formFor("courses.createCourse", ["code", "term"]);

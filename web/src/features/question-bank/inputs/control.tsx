@@ -3,9 +3,9 @@ import { formulaPattern } from "../../../../../src/base/plain-text.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Badge } from "../../../ui/elements.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./messages.ts";
 
 export interface ControlProps {

@@ -5,9 +5,9 @@ import { exactReadings } from "../../../../../src/base/typed-number.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { type ControlProps, typedLengthMax, unaided } from "./control.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 const essayLengthMax = limitOf("quizzes.saveAnswer", "response.text");
 const words = new Intl.Segmenter(undefined, { granularity: "word" });

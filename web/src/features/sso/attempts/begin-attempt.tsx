@@ -5,13 +5,13 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
 import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { deviceKey, SignIn } from "../../identity/sessions/sign-in.tsx";
 import { DirectoryFields, directoryForm } from "./directory-fields.tsx";
 import { keepAttempt } from "./kept-attempt.ts";
-import { Form } from "../../../ui/forms/form.tsx";
 import "../../../shared/gate/gate-messages.ts";
 import "../messages.ts";
 

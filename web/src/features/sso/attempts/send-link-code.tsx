@@ -5,9 +5,9 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
-import { Form } from "../../../ui/forms/form.tsx";
 import "../messages.ts";
 
 const form = formFor("sso.finishSignIn", ["emailCode"]);

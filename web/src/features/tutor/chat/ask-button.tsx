@@ -4,9 +4,9 @@ import { useMe } from "../../../app/frame/me.ts";
 import type { Course } from "../../../client/contract.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { Button } from "../../../ui/button.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { labelOf } from "../../../ui/text.ts";
 import { showPanel, useIsTutorTab } from "./opening.ts";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import "./ask-button.css";
 
 const selectionLengthMax = limitOf("tutor.askLlm", "selection");

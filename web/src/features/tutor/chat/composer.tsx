@@ -7,12 +7,12 @@ import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { useKeptState } from "../../../ui/forms/draft.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { hasKeyboard } from "../../../ui/media.ts";
 import { text } from "../../../ui/text.ts";
 import type { Opening } from "./opening.ts";
 import type { Question } from "./session.ts";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 
 const questionLengthMax = limitOf("tutor.askLlm", "question");
 
