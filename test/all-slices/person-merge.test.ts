@@ -98,7 +98,7 @@ eachEngine("merging two accounts", (engine) => {
     });
     await kernel.must(teacher, "assignments.releaseGrades", { assignmentId });
     const { materialId = "" } = inputOf(school, "materials.getMaterial");
-    for (const token of [old, kept]) await kernel.must(token, "materials.gradeMaterialRead", { materialId });
+    for (const token of [old, kept]) await kernel.must(token, "materials.markMaterialRead", { materialId });
     await kernel.kernel.settle();
     assert((await tablesNaming(kernel, fromId)).length > 10, "there is something to merge");
 
