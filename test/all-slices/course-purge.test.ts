@@ -27,7 +27,11 @@ test("nothing is left of a course 30 days after it was thrown away", async () =>
   await kernel.kernel.settle();
   // A copy remembers its original for another 30 days.
   const left = (await tablesNaming(courseId)).filter((table) => table !== "course_copies");
-  assert.deepEqual(left, [], "delete these rows in `purge` of their slice's course-life.ts");
+  assert.deepEqual(
+    left,
+    [],
+    "give these tables a `parent`, or drop their files in `purge` of course-life.ts",
+  );
 });
 
 async function tablesNaming(courseId: string): Promise<string[]> {

@@ -24,7 +24,7 @@ const tables = [...Object.keys(kernelTables), ...slices.flatMap((slice) => Objec
 test("every table with personal columns says what goes of a person and what stays", () => {
   const problems: string[] = [];
   for (const { tables: declared, person } of slices as readonly Slice[])
-    for (const [table, { columns, person: plan }] of Object.entries(declared)) {
+    for (const [table, { columns, personal, person: plan }] of Object.entries(declared)) {
       if (plan !== undefined) {
         const named = [...(plan.theirs ?? []), ...(plan.authored ?? []), ...(plan.named ?? [])];
         if (named.length === 0) problems.push(`${table} names nobody after all`);
@@ -34,7 +34,11 @@ test("every table with personal columns says what goes of a person and what stay
         if (typeof plan.shown === "object" && "by" in plan.shown && !sections.includes(plan.shown.by))
           problems.push(`${table} is to be exported by ${plan.shown.by}, which is no section`);
       } else {
-        const ids = Object.keys(columns).filter((column) => /(_by|person_id|student_id)$/.test(column));
+        const ids = Object.keys(columns).filter(
+          (column) =>
+            /(updated_by|person_id|student_id)$/.test(column) ||
+            (column.endsWith("_by") && personal.includes(column)),
+        );
         if (ids.length > 0)
           problems.push(`${table} has ${ids.join(", ")}: say under \`person\` whose rows they are`);
         if ((person?.erase[table] ?? person?.disown[table]) !== undefined)

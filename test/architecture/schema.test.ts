@@ -1,14 +1,12 @@
-/** The data map: every table belongs to exactly one slice or to the kernel, and every personal column is listed. */
+/** The declared tables match their migrations, and list every personal column. */
 import assert from "node:assert/strict";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
+import { changedSinceRelease } from "#app/migrations/released.ts";
 import { slices as product } from "#app/slices.ts";
-import { ManualClock } from "#base/clock.ts";
-import { openSqliteStore } from "#engines/store/sqlite/open.ts";
-import { kernelTables, migrationsOf } from "#kernel/tables.ts";
+import type { Table } from "#kernel/declare/table.ts";
+import { migrations } from "#kernel/migrations.ts";
+import { differenceOf } from "#kernel/schema/difference.ts";
+import { kernelTables } from "#kernel/tables.ts";
 import { talksSlice } from "../all-slices/talks/slice.ts";
 
 /** People copy the example from CONTRIBUTING.md, so it must pass too. */
@@ -111,51 +109,28 @@ const notPersonal: Readonly<Record<string, string>> = {
   "submission_files.place": "its place among the files of an attempt",
 };
 
-test("every table and personal column is on the data map", async () => {
-  const folder = await mkdtemp(join(tmpdir(), "lyceum-schema-"));
-  try {
-    const store = await openSqliteStore({ folder, clock: new ManualClock() });
-    await store.migrate(migrationsOf(slices));
-    const copy = join(folder, "copy.db");
-    await store.snapshotTo(copy);
-    await store.close();
-    const database = new DatabaseSync(copy, { readOnly: true });
-    const names = database
-      .prepare(
-        "select name from sqlite_master where type = 'table' and name not like 'sqlite%' and name not like '\\_%' escape '\\'",
-      )
-      .all()
-      .map((row) => String(row.name))
-      .sort();
-    const map = Object.assign(
-      {},
-      kernelTables,
-      ...slices.map((slice) => slice.tables),
-    ) as typeof kernelTables;
-    assert.deepEqual(names, Object.keys(map).sort(), "list each table under `tables` in its slice.ts");
+const owners = [{ name: "kernel", tables: kernelTables, migrations }, ...slices];
+const tables = owners.flatMap((owner) => Object.entries<Table>(owner.tables));
 
-    const problems: string[] = [];
-    for (const table of names) {
-      const columns = database
-        .prepare(`select name from pragma_table_info('${table}')`)
-        .all()
-        .map((row) => String(row.name));
-      const personal = map[table]?.personal ?? [];
-      for (const column of personal)
-        if (!columns.includes(column)) problems.push(`${table}.${column} is marked but not there`);
-      for (const column of columns)
-        if (
-          soundsPersonal.test(column) &&
-          !personal.includes(column) &&
-          notPersonal[`${table}.${column}`] === undefined
-        )
-          problems.push(
-            `${table}.${column} sounds personal: mark it in slice.ts, or say in this test why it is not`,
-          );
-    }
-    assert.deepEqual(problems, []);
-    database.close();
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+test("the migrations create the tables as they are declared", () => {
+  for (const { name, tables, migrations } of owners)
+    assert.deepEqual(
+      differenceOf(tables, migrations),
+      { changes: [], problems: [] },
+      `run npm run migration -- ${name} NAME`,
+    );
+});
+
+test("released migrations never change", () => {
+  assert.deepEqual(changedSinceRelease(), [], "restore these, and add a new migration instead");
+});
+
+test("every personal column is on the data map", () => {
+  const unmarked = tables.flatMap(([table, { columns, personal }]) =>
+    Object.keys(columns)
+      .filter((column) => soundsPersonal.test(column) && !personal.includes(column))
+      .map((column) => `${table}.${column}`)
+      .filter((name) => notPersonal[name] === undefined),
+  );
+  assert.deepEqual(unmarked, [], "list these under `personal`, or say in this test why they aren't");
 });

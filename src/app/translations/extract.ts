@@ -16,6 +16,7 @@ const sources = ["{slices,contributions,kernel,engines}/**/*.ts", "api/http/**/*
 const notSources = [
   "**/*.test.ts",
   "**/{testing,testdata,migrations,generated}/**",
+  "**/migrations.ts",
   "**/{testing,fixtures,*-fixtures}.ts",
   "api/http/**/test-*.ts",
   // Prompts.

@@ -4,10 +4,10 @@
  */
 import { type Expression, type ExpressionBuilder, isExpression, type Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import type { TablesWith } from "../declare/drop-rows.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { PrepareContext } from "../declare/operation.ts";
 import type { Step } from "../declare/step.ts";
+import type { TablesWith } from "../declare/table.ts";
 import { type FileKindName, pagesOf, requireFile, requireKind } from "../files/file-kinds.ts";
 import { type UploadedBlob, uploadOf } from "../files/held-blobs.ts";
 import { columnsOfFile, type FileColumns } from "./file-columns.ts";

@@ -81,8 +81,11 @@ export interface CourseBytes {
 
 export interface CourseLifeSpec<Tables> {
   readonly parts?: readonly CoursePart[];
-  /** Deletes up to 400 rows of a course and releases their files. Returns whether there is more. Safe to repeat. */
-  purge(step: Step<Tables>, courseId: string): Promise<boolean>;
+  /**
+   * Only for rows that need more than deleting, such as those with files or rooms. The rest is deleted afterward, as the
+   * tables declare. Changes up to 400 rows and returns whether there is more. Safe to repeat.
+   */
+  purge?(step: Step<Tables>, courseId: string): Promise<boolean>;
   /** The bytes of each course. Courses without files can be missing. */
   bytes?(db: Kysely<Tables>, courseIds: readonly string[]): Promise<ReadonlyMap<string, CourseBytes>>;
 }
@@ -130,7 +133,7 @@ export function coursePartFor<Tables>() {
 export function courseLifeFor<Tables>() {
   return (spec: CourseLifeSpec<Tables>): CourseLife => ({
     parts: spec.parts ?? [],
-    purge: spec.purge.bind(spec),
+    purge: spec.purge?.bind(spec) ?? (async () => false),
     bytes: spec.bytes?.bind(spec) ?? (async () => new Map<string, CourseBytes>()),
   });
 }

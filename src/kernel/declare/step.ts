@@ -108,3 +108,6 @@ export function stepsOf<Tables>(
     },
   };
 }
+
+/** For rows that can hold a whole essay. Deleted rows go into the log, where an entry has at most 32 MiB. */
+export const largeRowsAtOnce = 40;

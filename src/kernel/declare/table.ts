@@ -12,6 +12,13 @@ export type Index<Name extends string = string> =
 interface TableSpec<Name extends string> {
   /** The primary key, in order. */
   readonly key: readonly Name[];
+  /**
+   * Rows are deleted with their course, which `course_id` names. A table without that column, or without an index on it,
+   * names the table of the same slice that its rows are part of, and the column with that table's key.
+   */
+  readonly parent?: { readonly table: string; readonly column: Name };
+  /** For rows that stay when their course is deleted. */
+  readonly outlivesCourse?: true;
   /** By name, which starts with the table's. */
   readonly indexes?: Readonly<Record<string, Index<Name>>>;
   /** Indexes that allow no duplicates. */
@@ -42,6 +49,12 @@ export type DeclaredTables = Readonly<Record<string, Table>>;
 export type RowsOf<Declared extends DeclaredTables> = {
   [Name in keyof Declared]: RowOf<Declared[Name]["columns"]>;
 };
+
+/** The tables whose rows have these columns. */
+export type TablesWith<Tables, Columns> = {
+  [Table in keyof Tables]: Tables[Table] extends Columns ? Table : never;
+}[keyof Tables] &
+  string;
 
 /** Declares a table. After a change, run `npm run migration -- SLICE NAME`. */
 export function table<Group extends Columns>(

@@ -4,9 +4,9 @@ import type { Readable } from "node:stream";
 import type { Kysely, SelectQueryBuilder } from "kysely";
 import type { Contributors } from "../contributions/point.ts";
 import type { Actor } from "../declare/actor.ts";
-import type { TablesWith } from "../declare/drop-rows.ts";
 import type { JobRun } from "../declare/job.ts";
 import type { Step } from "../declare/step.ts";
+import type { TablesWith } from "../declare/table.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
 
 /** A file that can't be imported. The message is for the person who uploaded it. */

@@ -5,10 +5,10 @@
 
 import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { largeRowsAtOnce } from "../declare/drop-rows.ts";
 import { type EraseStep, erasedPersonId, hasPrivateRows, type RowErasure } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Step, Steps } from "../declare/step.ts";
+import { largeRowsAtOnce } from "../declare/step.ts";
 import {
   deleteRows,
   isRow,

@@ -99,5 +99,5 @@ function waiting(
 
 /** A table that doesn't exist yet is still listed, for the code that reads the list once, when the node starts. */
 function untouched({ person: _, ...table }: Table): Table {
-  return table;
+  return { ...table, outlivesCourse: true };
 }

@@ -1,6 +1,5 @@
 /** Everything is deleted with its course, and nothing is copied. */
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { AiGradingTables } from "./tables.ts";
 import { forgetAnswers } from "./task/forget.ts";
 
@@ -13,7 +12,7 @@ export const aiGradingLife = courseLifeFor<AiGradingTables>()({
       .where("course_id", "=", courseId)
       .limit(1)
       .executeTakeFirst();
-    if (task === undefined) return dropRowsOfCourse(tx, ["ai_grading_decisions"], courseId);
+    if (task === undefined) return false;
     if (!(await forgetAnswers(step, task.id)))
       await tx.deleteFrom("ai_grading_tasks").where("id", "=", task.id).execute();
     return true;

@@ -56,6 +56,7 @@ export const aiGradingTables = {
       text: text,
     },
     key: ["id"],
+    parent: { table: "ai_grading_tasks", column: "task_id" },
     unique: { ai_grading_copies_by_task: ["task_id", "answer_id"] },
     indexes: { ai_grading_copies_by_student: ["student_id"] },
     personal: ["student_id", "concerns", "proposal", "reasons", "suspected", "text"],
@@ -77,6 +78,7 @@ export const aiGradingTables = {
       content: text,
     },
     key: ["id"],
+    parent: { table: "ai_grading_tasks", column: "task_id" },
     unique: { ai_grading_reports_by_task: ["task_id", "kind"] },
     // A report is deleted with any copy that it was made from.
     personal: [],

@@ -1,16 +1,15 @@
-/** Copies assignments with a course, with new dates and without submissions, and deletes them with it. */
+/** Copies assignments with a course, with new dates and without submissions, and deletes their files with it. */
 
 import { groupSetUses } from "#contributions/course-setup.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import type { Step } from "#kernel/declare/step.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
 import { dueKey } from "./assignment/settings.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
-import { feedbackBytes } from "./grading/feedback-files.ts";
-import { gradingRows, purgeGrading, rubricRows } from "./grading/grading-life.ts";
+import { feedbackBytes, feedbackFiles } from "./grading/feedback-files.ts";
+import { gradingRows, rubricRows } from "./grading/grading-life.ts";
 import { submittedBytes } from "./submissions/attempts.ts";
-import { purgeSubmissionData } from "./submissions/submission-life.ts";
+import { purgeSubmittedFiles } from "./submissions/submission-life.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 const assignmentRows = coursePartFor<AssignmentsTables>()({
@@ -62,32 +61,12 @@ const assignmentRows = coursePartFor<AssignmentsTables>()({
   },
 });
 
-const rowsPurgedAtOnce = 300;
-
 export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
   parts: [assignmentRows, attachmentRows, rubricRows, gradingRows],
-  async purge(step, courseId) {
-    if (await purgeGrading(step, courseId)) return true;
-    if (await purgeSubmissionData(step, courseId)) return true;
-    if (await purgeSubmissions(step, courseId)) return true;
-    if (await purgeAttachments(step, courseId)) return true;
-    for (const table of ["grades", "assignment_extensions", "assignments"] as const) {
-      const rows = await step.tx
-        .selectFrom(table)
-        .select(table === "grades" ? "submission_id as id" : "id")
-        .where("course_id", "=", courseId)
-        .limit(rowsPurgedAtOnce)
-        .execute();
-      const ids = rows.map(({ id }) => id);
-      if (ids.length === 0) continue;
-      await step.tx
-        .deleteFrom(table)
-        .where(table === "grades" ? "submission_id" : "id", "in", ids)
-        .execute();
-      return true;
-    }
-    return false;
-  },
+  purge: async (step, courseId) =>
+    (await feedbackFiles.drop(step, { course_id: courseId })) > 0 ||
+    (await purgeSubmittedFiles(step, courseId)) ||
+    purgeAttachments(step, courseId),
   async bytes(db, courseIds) {
     const attached = await attachmentBytes(db, courseIds);
     const feedback = await feedbackBytes(db, courseIds);
@@ -100,27 +79,6 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
     );
   },
 });
-
-/** Deletes a limited number of submissions, whose attempts must be gone. Returns whether there are more. */
-async function purgeSubmissions({ tx }: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
-  const submissions = await tx
-    .selectFrom("assignments")
-    .innerJoin("submissions", "submissions.assignment_id", "assignments.id")
-    .select("submissions.id as id")
-    .where("assignments.course_id", "=", courseId)
-    .limit(rowsPurgedAtOnce)
-    .execute();
-  if (submissions.length === 0) return false;
-  await tx
-    .deleteFrom("submissions")
-    .where(
-      "id",
-      "in",
-      submissions.map(({ id }) => id),
-    )
-    .execute();
-  return true;
-}
 
 export const assignmentsOfGroupSet = groupSetUses({
   kind: "assignment",

@@ -63,6 +63,7 @@ export const assignmentsTables = {
       removed_at: integer.orNull,
     },
     key: ["id"],
+    parent: { table: "assignments", column: "assignment_id" },
     indexes: { assignment_attachments_by_assignment: ["assignment_id", "id"] },
     personal: [],
   }),
@@ -117,6 +118,7 @@ export const assignmentsTables = {
       updated_at: integer,
     },
     key: ["assignment_id", "owner_key"],
+    parent: { table: "assignments", column: "assignment_id" },
     personal: ["owner_key", "text", "updated_by"],
     person: { theirs: ["owner_key"], authored: ["updated_by"], shown: "Drafts of submissions" },
   }),
@@ -156,6 +158,7 @@ export const assignmentsTables = {
       withdrawn_at: integer.orNull,
     },
     key: ["id"],
+    parent: { table: "assignments", column: "assignment_id" },
     unique: {
       submissions_by_one_student: { columns: ["assignment_id", "student_id"], where: "group_id is null" },
       submissions_by_group: { columns: ["assignment_id", "group_id"], where: "group_id is not null" },
@@ -203,6 +206,7 @@ export const assignmentsTables = {
   submission_members: table({
     columns: { submission_id: text, attempt: integer, student_id: text, assignment_id: text },
     key: ["submission_id", "attempt", "student_id"],
+    parent: { table: "submissions", column: "submission_id" },
     indexes: { submission_members_by_student: ["assignment_id", "student_id", "submission_id"] },
     personal: ["student_id"],
     person: { theirs: ["student_id"], shown: { by: "submissions" } },

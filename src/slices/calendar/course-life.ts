@@ -1,6 +1,5 @@
-/** Copies events with a course, moved by the same number of days as the rest, and deletes them with it. */
+/** Copies events with a course, moved by the same number of days as the rest. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { CalendarTables } from "./tables.ts";
 
 const eventRows = coursePartFor<CalendarTables>()({
@@ -44,5 +43,4 @@ const eventRows = coursePartFor<CalendarTables>()({
 
 export const calendarLife = courseLifeFor<CalendarTables>()({
   parts: [eventRows],
-  purge: ({ tx }, courseId) => dropRowsOfCourse(tx, ["calendar_events"], courseId),
 });

@@ -27,7 +27,6 @@ export const chatLife = courseLifeFor<ChatTables>()({
       .limit(1)
       .executeTakeFirst();
     if (room !== undefined) await dropSomeOfRoom(step, room);
-    else await step.tx.deleteFrom("chat_muted_students").where("course_id", "=", courseId).execute();
     return room !== undefined;
   },
   bytes: async (db, courseIds) => privateBytes(await chatFiles.bytes(db, courseIds)),

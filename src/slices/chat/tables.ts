@@ -101,6 +101,7 @@ export const chatTables = {
   chat_direct_members: table({
     columns: { room_id: text, person_id: text, course_id: text },
     key: ["room_id", "person_id"],
+    parent: { table: "chat_rooms", column: "room_id" },
     indexes: { chat_direct_members_by_person: ["person_id", "course_id"] },
     personal: ["person_id"],
     // An admin could merge an account into their own. So its direct conversations stay with the other person only.

@@ -1,6 +1,5 @@
 /** Everything that belongs to the course-import slice. */
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { exportCourse } from "./exports/export-course.ts";
 import { applyCourseImport } from "./imports/apply-course-import.ts";
@@ -35,7 +34,6 @@ export const courseImportSlice = {
   jobs: [...courseImporter.jobs, undoJob],
   schedules: [courseImporter.forget],
   course: courseLifeFor<CourseImportTables>()({
-    purge: async (step, courseId) =>
-      (await courseImporter.purge(step, courseId)) || dropRowsOfCourse(step.tx, ["imported_items"], courseId),
+    purge: courseImporter.purge,
   }),
 } as const satisfies Slice;

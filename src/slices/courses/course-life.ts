@@ -1,15 +1,11 @@
 /** How this slice's own parts of a course, such as outline and announcements, are copied and deleted. */
 
-import type { Kysely } from "kysely";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
-import type { Step } from "#kernel/declare/step.ts";
-import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import { announcementFiles } from "./announcements/announcement-files.ts";
 import { assignedRows } from "./assign/assign-life.ts";
 import { courseImages, imageBytes, imageRows } from "./images/course-images.ts";
 import { memberImporter } from "./imports/importer.ts";
-import { purgeSections, sectionRows } from "./sections/section-life.ts";
+import { sectionRows } from "./sections/section-life.ts";
 import type { CoursesTables } from "./tables.ts";
 
 const headingRows = coursePartFor<CoursesTables>()({
@@ -177,8 +173,6 @@ const announcementFileRows = coursePartFor<CoursesTables>()({
   },
 });
 
-const purgedAtOnce = 300;
-
 export const coursesLife = courseLifeFor<CoursesTables>()({
   parts: [
     sectionRows,
@@ -196,104 +190,8 @@ export const coursesLife = courseLifeFor<CoursesTables>()({
     for (const [id, more] of await imageBytes(db, courseIds)) bytes.set(id, (bytes.get(id) ?? 0) + more);
     return new Map([...bytes].map(([id, taught]) => [id, { taught, submitted: 0 }]));
   },
-  async purge(step, courseId) {
-    const { tx } = step;
-    if (await purgeSections(tx, courseId)) return true;
-    if (await purgeGroups(tx, courseId)) return true;
-    if (await purgeAroundAnnouncements(step, courseId)) return true;
-    if (await purgeMemberImports(step, courseId)) return true;
-    if ((await courseImages.drop(step, { course_id: courseId })) > 0) return true;
-    const assigned = ["kept_activities", "assignees", "assigned_activities"] as const;
-    if (await dropRowsOfCourse(tx, assigned, courseId)) return true;
-    const tables = [
-      "announcements",
-      "course_modules",
-      "course_headings",
-      "course_links",
-      "enrollments",
-    ] as const;
-    return dropRowsOfCourse(tx, tables, courseId);
-  },
+  purge: async (step, courseId) =>
+    (await announcementFiles.drop(step, { course_id: courseId })) > 0 ||
+    (await courseImages.drop(step, { course_id: courseId })) > 0 ||
+    memberImporter.purge(step, courseId),
 });
-
-/** Deletes the files of a course's announcements, then who has read them. Returns whether there is more. */
-async function purgeAroundAnnouncements(
-  { tx, blobs }: { readonly tx: Kysely<CoursesTables>; readonly blobs: HeldBlobs },
-  courseId: string,
-): Promise<boolean> {
-  if ((await announcementFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
-  const read = await tx
-    .selectFrom("announcement_reads")
-    .select(["announcement_id", "person_id"])
-    .where("course_id", "=", courseId)
-    .orderBy("announcement_id")
-    .limit(purgedAtOnce)
-    .execute();
-  const [first] = read;
-  if (first === undefined) return false;
-  const people = read.filter((row) => row.announcement_id === first.announcement_id);
-  await tx
-    .deleteFrom("announcement_reads")
-    .where("announcement_id", "=", first.announcement_id)
-    .where(
-      "person_id",
-      "in",
-      people.map(({ person_id }) => person_id),
-    )
-    .execute();
-  return true;
-}
-
-/**
- * Deletes a course's imports of members with their rows and files, then what they said. Returns whether there is more.
- */
-async function purgeMemberImports(step: Step<CoursesTables>, courseId: string): Promise<boolean> {
-  if (await memberImporter.purge(step, courseId)) return true;
-  const { tx } = step;
-  const imported = await tx
-    .selectFrom("course_roster")
-    .select("person_id")
-    .where("course_id", "=", courseId)
-    .limit(purgedAtOnce)
-    .execute();
-  if (imported.length === 0) return false;
-  const ids = imported.map(({ person_id }) => person_id);
-  await tx
-    .deleteFrom("course_roster")
-    .where("course_id", "=", courseId)
-    .where("person_id", "in", ids)
-    .execute();
-  return true;
-}
-
-/** Deletes the group members of a course, then the groups, then the group sets. Returns whether there is more. */
-async function purgeGroups(tx: Kysely<CoursesTables>, courseId: string): Promise<boolean> {
-  const groups = await tx
-    .selectFrom("group_sets")
-    .innerJoin("course_groups", "course_groups.group_set_id", "group_sets.id")
-    .select("course_groups.id as id")
-    .where("group_sets.course_id", "=", courseId)
-    .limit(purgedAtOnce)
-    .execute();
-  for (const { id } of groups) {
-    for (const table of ["group_members", "former_group_members"] as const) {
-      const people = await tx
-        .selectFrom(table)
-        .select("person_id")
-        .where("group_id", "=", id)
-        .limit(purgedAtOnce)
-        .execute();
-      if (people.length === 0) continue;
-      const ids = people.map(({ person_id }) => person_id);
-      await tx.deleteFrom(table).where("group_id", "=", id).where("person_id", "in", ids).execute();
-      return true;
-    }
-  }
-  if (groups.length > 0) {
-    const ids = groups.map(({ id }) => id);
-    await tx.deleteFrom("course_groups").where("id", "in", ids).execute();
-    return true;
-  }
-  await tx.deleteFrom("group_sets").where("course_id", "=", courseId).execute();
-  return false;
-}

@@ -234,6 +234,8 @@ export const coursesTables = {
       notes: text.withDefault("[]"),
     },
     key: ["id"],
+    // It says why a copy failed, after the unfinished course is gone.
+    outlivesCourse: true,
     indexes: { course_copies_by_person: ["asked_by", "id"], course_copies_by_end: ["ended_at", "id"] },
     personal: ["asked_by"],
     person: { authored: ["asked_by"] },

@@ -91,6 +91,7 @@ export const forumTables = {
       hidden_at: integer.orNull,
     },
     key: ["id"],
+    parent: { table: "threads", column: "thread_id" },
     indexes: { replies_by_thread: ["thread_id", "id"] },
     personal: ["author_id", "body", "endorsed_by"],
     person: { theirs: ["author_id"], authored: ["endorsed_by"], shown: { by: "replies" } },
@@ -100,6 +101,7 @@ export const forumTables = {
   same_questions: table({
     columns: { thread_id: text, person_id: text, added_at: integer },
     key: ["thread_id", "person_id"],
+    parent: { table: "threads", column: "thread_id" },
     indexes: { same_questions_by_person: ["person_id"] },
     personal: ["person_id"],
     person: { theirs: ["person_id"], shown: "Questions marked as theirs too" },
@@ -117,6 +119,7 @@ export const forumTables = {
       replaced_at: integer,
     },
     key: ["id"],
+    parent: { table: "threads", column: "thread_id" },
     indexes: { thread_revisions_by_thread: ["thread_id", "id"] },
     personal: ["title", "body", "written_by"],
     person: { authored: ["written_by"] },
@@ -126,6 +129,7 @@ export const forumTables = {
   thread_answering: table({
     columns: { thread_id: text, person_id: text, since: integer },
     key: ["thread_id", "person_id"],
+    parent: { table: "threads", column: "thread_id" },
     personal: ["person_id"],
     person: {
       theirs: ["person_id"],

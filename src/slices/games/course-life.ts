@@ -1,6 +1,6 @@
 /** Games are played once, so they aren't copied with a course. Their quizzes and questions are. */
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
-import { largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
+import { largeRowsAtOnce } from "#kernel/declare/step.ts";
 import { dropGame } from "./game/delete-game.ts";
 import { selectGames } from "./game/games.ts";
 import { dropSomePlayers } from "./game/players.ts";

@@ -1,9 +1,6 @@
-/** Copies the grading scheme and columns with a course, never grades, and deletes everything with it. */
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
+/** Copies the grading scheme and columns with a course, never grades, and deletes its imports with it. */
 import { gradeImporter } from "./imports/importer.ts";
 import { courseLife, coursePart } from "./tables.ts";
-
-const rowsPurgedAtOnce = 300;
 
 const schemes = coursePart({
   choice: "gradebook",
@@ -65,25 +62,5 @@ const columns = coursePart({
 
 export const gradesLife = courseLife({
   parts: [schemes, categories, columns],
-  async purge(step, courseId) {
-    const { tx } = step;
-    const tables = ["grade_cell_changes", "grade_columns", "grade_categories"] as const;
-    if (await dropRowsOfCourse(tx, tables, courseId)) return true;
-    if (await gradeImporter.purge(step, courseId)) return true;
-    const cells = await tx
-      .selectFrom("grade_cells")
-      .select(["column_id", "student_id"])
-      .where("course_id", "=", courseId)
-      .limit(rowsPurgedAtOnce)
-      .execute();
-    for (const { column_id, student_id } of cells)
-      await tx
-        .deleteFrom("grade_cells")
-        .where("column_id", "=", column_id)
-        .where("student_id", "=", student_id)
-        .execute();
-    if (cells.length > 0) return true;
-    await tx.deleteFrom("grading_schemes").where("course_id", "=", courseId).execute();
-    return false;
-  },
+  purge: gradeImporter.purge,
 });

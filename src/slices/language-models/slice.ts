@@ -6,7 +6,6 @@ import { modelCommands } from "./api.ts";
 import { getUsage } from "./calls/get-usage.ts";
 import { listRequests } from "./calls/list-requests.ts";
 import { trimRecords } from "./calls/trim-records.ts";
-import { languageModelsLife } from "./course-life.ts";
 import { deleteModel } from "./files/delete-model.ts";
 import { listModels } from "./files/list-models.ts";
 import { pullModel } from "./files/pull-model.ts";
@@ -66,6 +65,5 @@ export const languageModelsSlice = {
   jobs: [testJob],
   schedules: [trimRecords, keepTested],
   nodeSchedules: [syncFiles],
-  course: languageModelsLife,
   contributes: [consentPurpose(anyModels), consentPurpose(hostedModels)],
 } as const satisfies Slice;

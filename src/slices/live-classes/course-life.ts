@@ -1,6 +1,5 @@
 /** Classes are copied with the rest of the calendar: their times, descriptions and slides, but nothing that happened in them. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { neverHeld } from "./class/add-classes.ts";
 import { selectClasses } from "./class/classes.ts";
 import { dropClass, dropSomeActivity } from "./class/delete-class.ts";
@@ -76,7 +75,7 @@ export const liveClassesLife = courseLifeFor<LiveClassesTables>()({
   async purge(step, courseId) {
     const { tx } = step;
     const row = await selectClasses(tx).where("course_id", "=", courseId).limit(1).executeTakeFirst();
-    if (row === undefined) return dropRowsOfCourse(tx, ["attendance_columns"], courseId);
+    if (row === undefined) return false;
     if (row.live_since !== null) {
       // First, so that the room can't add rows afterward.
       await tx.updateTable("live_classes").set({ live_since: null }).where("id", "=", row.id).execute();

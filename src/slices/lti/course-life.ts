@@ -1,6 +1,5 @@
-/** Copies a course's links with their line items, but no scores and no connections to platforms. Deletes them all with it. */
+/** Copies a course's links with their line items, but no scores and no connections to platforms. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
 import { selectLinks } from "./links/links.ts";
 import { selectLineItems } from "./services/line-items.ts";
@@ -51,21 +50,4 @@ const lineItems = part({
 
 export const ltiLife = courseLifeFor<LtiTables>()({
   parts: [links, lineItems],
-  async purge({ tx }, courseId) {
-    const launches = await tx
-      .selectFrom("lti_launches")
-      .select("id")
-      .where("course_id", "=", courseId)
-      .limit(100)
-      .execute();
-    for (const { id } of launches) await tx.deleteFrom("lti_launches").where("id", "=", id).execute();
-    return (
-      launches.length > 0 ||
-      dropRowsOfCourse(
-        tx,
-        ["lti_scores", "lti_line_items", "lti_links", "lti_passback_scores", "lti_passbacks", "lti_contexts"],
-        courseId,
-      )
-    );
-  },
 });

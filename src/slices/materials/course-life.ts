@@ -198,12 +198,9 @@ const placedAssignments = part({
   },
 });
 
-const purgedAtOnce = 200;
-
 export const materialsLife = courseLifeFor<MaterialsTables>()({
   parts: [materialRows, images, captions, prerequisites, groupsOfMaterials, placedAssignments],
   async purge({ tx, blobs }, courseId) {
-    if ((await purgeReadings(tx, courseId)) || (await purgeAssignments(tx, courseId))) return true;
     const row = await tx
       .selectFrom("materials")
       .select("id")
@@ -219,8 +216,6 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
       "material_page_drafts",
       "material_page_images",
       "material_captions",
-      "material_prerequisites",
-      "material_groups",
     ] as const)
       await tx.deleteFrom(table).where("material_id", "=", row.id).execute();
     await dropTranscript(tx, row.id);
@@ -234,51 +229,6 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
 });
 
 type Tx = Step<MaterialsTables>["tx"];
-
-/** Deletes a limited number of readings. Returns whether there may be more. */
-async function purgeReadings(tx: Tx, courseId: string): Promise<boolean> {
-  const rows = await tx
-    .selectFrom("material_readings")
-    .select(["material_id", "person_id"])
-    .where("course_id", "=", courseId)
-    .limit(purgedAtOnce)
-    .execute();
-  for (const { material_id, person_id } of rows)
-    await tx
-      .deleteFrom("material_readings")
-      .where("material_id", "=", material_id)
-      .where("person_id", "=", person_id)
-      .execute();
-  return rows.length === purgedAtOnce;
-}
-
-/** Deletes a limited number of assignments known from the event log. Returns whether there may be more. */
-async function purgeAssignments(tx: Tx, courseId: string): Promise<boolean> {
-  const [assignment] = await tx
-    .selectFrom("course_assignments")
-    .select("assignment_id")
-    .where("course_id", "=", courseId)
-    .limit(1)
-    .execute();
-  if (assignment === undefined) return false;
-  const submitted = await tx
-    .selectFrom("assignments_submitted")
-    .select("person_id")
-    .where("course_id", "=", courseId)
-    .where("assignment_id", "=", assignment.assignment_id)
-    .limit(purgedAtOnce)
-    .execute();
-  for (const { person_id } of submitted)
-    await tx
-      .deleteFrom("assignments_submitted")
-      .where("person_id", "=", person_id)
-      .where("course_id", "=", courseId)
-      .where("assignment_id", "=", assignment.assignment_id)
-      .execute();
-  if (submitted.length < purgedAtOnce)
-    await tx.deleteFrom("course_assignments").where("assignment_id", "=", assignment.assignment_id).execute();
-  return true;
-}
 
 export const materialsOfGroupSet = groupSetUses({
   kind: "material",

@@ -1,7 +1,5 @@
 /** Everything that belongs to the moderation slice. */
 
-import { courseLifeFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { classifyBacklog, flagMutedPost, noteNewContent } from "./classifier/backlog.ts";
 import { decideCase } from "./decide-case.ts";
@@ -14,7 +12,7 @@ import { moderationPerson } from "./person-life.ts";
 import { reportContent } from "./report-content.ts";
 import { setSupportContact } from "./set-support-contact.ts";
 import { summarizeQueue } from "./summarize-queue.ts";
-import { type ModerationTables, moderationTables } from "./tables.ts";
+import { moderationTables } from "./tables.ts";
 
 export const moderationSlice = {
   name: "moderation",
@@ -33,14 +31,6 @@ export const moderationSlice = {
   ],
   tables: moderationTables,
   things: [caseNames],
-  course: courseLifeFor<ModerationTables>()({
-    purge: ({ tx }, courseId) =>
-      dropRowsOfCourse(
-        tx,
-        ["moderation_backlog", "moderation_reports", "moderation_cases", "moderation_contacts"],
-        courseId,
-      ),
-  }),
   person: moderationPerson,
   contributes: [...moderationNotifications, flagMutedPost],
 } as const satisfies Slice;

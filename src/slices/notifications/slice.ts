@@ -1,7 +1,6 @@
 /** Everything that belongs to the notifications slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
 import { countNotifications } from "./count-notifications.ts";
-import { notificationsLife } from "./course-life.ts";
 import { getNotificationPreferences } from "./get-notification-preferences.ts";
 import { listNotifications } from "./list-notifications.ts";
 import { markNotificationsRead } from "./mark-notifications-read.ts";
@@ -44,7 +43,6 @@ export const notificationsSlice = {
   migrations,
   withinSections: [{ reason: "Each subject decides who sees it." }],
   tables: notificationsTables,
-  course: notificationsLife,
   person: notificationsPerson,
   contributes: [notificationRetention],
 } as const satisfies Slice;

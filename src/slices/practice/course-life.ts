@@ -1,22 +1,7 @@
 /** A copy of a course keeps its rules and reviewed terms, and makes its own extracts. What students did is never copied. */
-import { type Kysely, sql } from "kysely";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropSource } from "./extracts/read-materials.ts";
 import { decisionsIn, storeDecision } from "./guide/decisions.ts";
 import type { PracticeTables } from "./tables.ts";
-
-const rowsAtOnce = 200;
-
-/** Each table's key after `course_id`. */
-const keys = {
-  practice_answers: ["round_id", "position"],
-  practice_rounds: ["id"],
-  practice_cards: ["person_id", "card_id"],
-  practice_suggestions: ["person_id", "day", "step_id"],
-  practice_rules: ["subject_id"],
-  practice_terms: ["id"],
-  practice_reports: ["subject_id", "person_id"],
-} as const;
 
 const rules = coursePartFor<PracticeTables>()({
   choice: "practice",
@@ -63,27 +48,4 @@ const terms = coursePartFor<PracticeTables>()({
 
 export const practiceLife = courseLifeFor<PracticeTables>()({
   parts: [rules, terms],
-  async purge({ tx }, courseId) {
-    for (const [table, key] of Object.entries(keys))
-      if (await dropSome(tx, courseId, table, key)) return true;
-    const source = await tx
-      .selectFrom("practice_sources")
-      .select("material_id")
-      .where("course_id", "=", courseId)
-      .limit(1)
-      .executeTakeFirst();
-    if (source !== undefined) await dropSource(tx, courseId, source.material_id);
-    return source !== undefined;
-  },
 });
-
-async function dropSome(tx: Kysely<PracticeTables>, courseId: string, table: string, key: readonly string[]) {
-  const db = tx as unknown as Kysely<Record<string, Record<string, string>>>;
-  const some = db.selectFrom(table).select(key).where("course_id", "=", courseId).limit(rowsAtOnce);
-  const { numDeletedRows } = await db
-    .deleteFrom(table)
-    .where("course_id", "=", courseId)
-    .where(sql<boolean>`(${sql.join(key.map((column) => sql.ref(column)))}) in ${some}`)
-    .executeTakeFirstOrThrow();
-  return numDeletedRows > 0n;
-}

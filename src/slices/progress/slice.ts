@@ -9,7 +9,7 @@ import { getCourseProgress } from "./get-course-progress.ts";
 import { getObservedStudent } from "./get-observed-student.ts";
 import { getToday } from "./get-today.ts";
 import { helpModel } from "./help/trainable.ts";
-import { messageNotification, messageThings, progressLife } from "./interventions/contributions.ts";
+import { messageNotification, messageThings } from "./interventions/contributions.ts";
 import { getInterventionOutcome } from "./interventions/get-intervention-outcome.ts";
 import { getMessage } from "./interventions/get-message.ts";
 import { listInterventions } from "./interventions/list-interventions.ts";
@@ -46,7 +46,6 @@ export const progressSlice = {
   staysOpen: [{ reason: "The home page, which leads to the work." }],
   migrations,
   things: [messageThings],
-  course: progressLife,
   withinSections: [
     { reason: "Their own home page and family." },
     {

@@ -45,6 +45,7 @@ export const progressTables = {
   intervention_students: table({
     columns: { intervention_id: text, student_id: text },
     key: ["intervention_id", "student_id"],
+    parent: { table: "interventions", column: "intervention_id" },
     indexes: { intervention_students_by_student: ["student_id"] },
     personal: ["student_id"],
     person: { theirs: ["student_id"], shown: { by: "contacts" } },

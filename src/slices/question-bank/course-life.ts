@@ -1,7 +1,6 @@
-/** Copies the newest version of each item with a course, and deletes the bank with it. */
+/** Copies the newest version of each item with a course, and deletes its files with it. */
 
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { itemImages } from "./bank/images.ts";
 import { itemVersions } from "./bank/look-ups.ts";
 import { insertVersion } from "./bank/rows.ts";
@@ -47,16 +46,8 @@ const images = part({
 
 export const questionBankLife = courseLifeFor<QuestionBankTables>()({
   parts: [items, images],
-  async purge(step, courseId) {
-    if (await itemImporter.purge(step, courseId)) return true;
-    if ((await itemImages.drop(step, { course_id: courseId })) > 0) return true;
-    return dropRowsOfCourse(
-      step.tx,
-      ["item_generations", "item_drafts", "item_versions", "items"],
-      courseId,
-      largeRowsAtOnce,
-    );
-  },
+  purge: async (step, courseId) =>
+    (await itemImporter.purge(step, courseId)) || (await itemImages.drop(step, { course_id: courseId })) > 0,
   async bytes(db, courseIds) {
     const rows = await db
       .selectFrom("item_images")

@@ -1,6 +1,5 @@
-/** Copies quizzes with a course, with new dates and without attempts, and deletes them with it. */
+/** Copies quizzes with a course, with new dates and without attempts, and deletes their files with it. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
 import { newQuitPassword } from "./exams/exam-browser.ts";
@@ -54,15 +53,7 @@ const quizRows = coursePartFor<QuizzesTables>()({
 
 export const quizzesLife = courseLifeFor<QuizzesTables>()({
   parts: [quizRows],
-  async purge(step, courseId) {
-    if ((await answerFiles.drop(step, { course_id: courseId })) > 0) return true;
-    return dropRowsOfCourse(
-      step.tx,
-      ["quiz_grade_history", "quiz_answers", "quiz_attempts", "quiz_accommodations", "quizzes"],
-      courseId,
-      largeRowsAtOnce,
-    );
-  },
+  purge: async (step, courseId) => (await answerFiles.drop(step, { course_id: courseId })) > 0,
   async bytes(db, courseIds) {
     const rows = await db
       .selectFrom("quiz_answer_files")

@@ -1,6 +1,5 @@
-/** Copies the settings of peer review with their assignments, and deletes everything with the course. */
+/** Copies the settings of peer review with their assignments, and deletes the files with the course. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { reviewFiles } from "./files/files.ts";
 import { roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTables } from "./tables.ts";
@@ -28,9 +27,7 @@ const rounds = coursePartFor<ReviewsTables>()({
 
 export const reviewsLife = courseLifeFor<ReviewsTables>()({
   parts: [rounds],
-  purge: async (step, courseId) =>
-    (await reviewFiles.drop(step, { course_id: courseId })) > 0 ||
-    dropRowsOfCourse(step.tx, ["peer_reviews", "review_checks", "review_rounds"], courseId, largeRowsAtOnce),
+  purge: async (step, courseId) => (await reviewFiles.drop(step, { course_id: courseId })) > 0,
   async bytes(db, courseIds) {
     const rows = await db
       .selectFrom("review_files")

@@ -1,5 +1,4 @@
 /** Everything that belongs to the rosters slice. */
-import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { personLifeFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { erasedLineReason } from "#slices/identity/api.ts";
@@ -40,16 +39,6 @@ export const rostersSlice = {
   jobs: rosterImporter.jobs,
   schedules: [rosterImporter.forget],
   // A copy of a course gets no external id.
-  course: courseLifeFor<RostersTables>()({
-    async purge({ tx }, courseId) {
-      const some = tx.selectFrom("external_ids").select("id").where("course_id", "=", courseId).limit(400);
-      const { numDeletedRows } = await tx
-        .deleteFrom("external_ids")
-        .where("id", "in", some)
-        .executeTakeFirstOrThrow();
-      return numDeletedRows > 0n;
-    },
-  }),
   person: personLifeFor<RostersTables>()({
     erase: { roster_sync_lines: eraseLine },
   }),

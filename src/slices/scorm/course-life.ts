@@ -1,8 +1,7 @@
 /** Copies packages with a course, without anyone's progress, and deletes them with it. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse, largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
-import { dropPackage, insertPackage, packagesIn } from "./package/packages.ts";
+import { dropWithFiles, insertPackage, packagesIn } from "./package/packages.ts";
 import type { ScormTables } from "./tables.ts";
 
 const packages = coursePartFor<ScormTables>()({
@@ -31,9 +30,8 @@ const packages = coursePartFor<ScormTables>()({
 export const scormLife = courseLifeFor<ScormTables>()({
   parts: [packages],
   async purge(step, courseId) {
-    if (await dropRowsOfCourse(step.tx, ["scorm_attempts"], courseId, largeRowsAtOnce)) return true;
     const [row] = await packagesIn(step.tx, courseId);
-    if (row !== undefined) await dropPackage(step, row);
+    if (row !== undefined) await dropWithFiles(step, row);
     return row !== undefined;
   },
   async bytes(db, courseIds) {

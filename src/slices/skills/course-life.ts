@@ -1,11 +1,9 @@
 /** A copy of a course keeps its skills and all that instructors have edited. The rest is derived again. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { prerequisitesOf, skillRows, sourcesOf } from "./map/skills.ts";
 import type { SkillsTables } from "./tables.ts";
 
 const part = coursePartFor<SkillsTables>();
-const rowsAtOnce = 300;
 
 const skills = part({
   choice: "outline",
@@ -68,32 +66,4 @@ const chosenMatches = part({
 
 export const skillsLife = courseLifeFor<SkillsTables>()({
   parts: [skills, chosenMatches],
-  async purge({ tx }, courseId) {
-    const keyed = [
-      ["skill_matches", "task_id"],
-      ["student_mastery", "person_id"],
-      ["skill_updates", "person_id"],
-      ["skill_courses", "course_id"],
-    ] as const;
-    for (const [table, key] of keyed) {
-      const rows = await tx
-        .selectFrom(table)
-        .select(`${key} as key`)
-        .where("course_id", "=", courseId)
-        .limit(rowsAtOnce)
-        .execute();
-      if (rows.length === 0) continue;
-      await tx
-        .deleteFrom(table)
-        .where("course_id", "=", courseId)
-        .where(
-          key,
-          "in",
-          rows.map((row) => row.key),
-        )
-        .execute();
-      return true;
-    }
-    return dropRowsOfCourse(tx, ["skills"], courseId);
-  },
 });

@@ -87,6 +87,7 @@ export const slidesTables = {
       warnings: text,
     },
     key: ["id"],
+    parent: { table: "slide_decks", column: "deck_id" },
     indexes: { deck_exports_by_deck: ["deck_id", "id"] },
     personal: [],
   }),

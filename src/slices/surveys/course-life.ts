@@ -1,7 +1,5 @@
 /** Surveys are copied with a course's quizzes, without their responses. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropSomeResponses } from "./responses.ts";
-import { surveysIn } from "./surveys.ts";
 import type { SurveysTables } from "./tables.ts";
 
 const surveys = coursePartFor<SurveysTables>()({
@@ -35,11 +33,4 @@ const surveys = coursePartFor<SurveysTables>()({
 
 export const surveysLife = courseLifeFor<SurveysTables>()({
   parts: [surveys],
-  async purge({ tx }, courseId) {
-    const [row] = await surveysIn(tx, [courseId]);
-    if (row === undefined) return false;
-    if (!(await dropSomeResponses(tx, row.id)))
-      await tx.deleteFrom("surveys").where("id", "=", row.id).execute();
-    return true;
-  },
 });

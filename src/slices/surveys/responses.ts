@@ -1,7 +1,7 @@
 /** Stores responses, and decides when they may be read. */
 import type { Kysely } from "kysely";
-import { largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { largeRowsAtOnce } from "#kernel/declare/step.ts";
 import { responsesMin } from "./schema.ts";
 import type { SurveyRow, SurveysTables } from "./tables.ts";
 

@@ -35,6 +35,7 @@ export const surveysTables = {
   survey_participants: table({
     columns: { survey_id: text, student_id: text, answers: text.orNull },
     key: ["survey_id", "student_id"],
+    parent: { table: "surveys", column: "survey_id" },
     indexes: { survey_participants_by_student: ["student_id"] },
     distributedBy: "survey_id",
     personal: ["student_id", "answers"],
@@ -45,6 +46,7 @@ export const surveysTables = {
   survey_ballots: table({
     columns: { survey_id: text, position: integer, answers: text },
     key: ["survey_id", "position"],
+    parent: { table: "surveys", column: "survey_id" },
     distributedBy: "survey_id",
     personal: [],
   }),

@@ -1,6 +1,6 @@
 /** Everything that belongs to the webhooks slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
-import { cleanUp, webhooksLife } from "./clean-up.ts";
+import { cleanUp } from "./clean-up.ts";
 import { collectEvents } from "./collect-events.ts";
 import { listWebhooks } from "./list-webhooks.ts";
 import { listWebhookMessages, replayFailed, replayMessages, sendTest } from "./messages.ts";
@@ -28,5 +28,4 @@ export const webhooksSlice = {
   tables: webhooksTables,
   jobs: [sendMessage, replayFailed],
   schedules: [collectEvents, cleanUp],
-  course: webhooksLife,
 } as const satisfies Slice;

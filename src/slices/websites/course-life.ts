@@ -1,6 +1,5 @@
 /** A copy of a course gets the addresses of its websites, and fetches their pages itself. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import type { WebsitesTables } from "./tables.ts";
 import { deleteSomeOf } from "./website/remove-website.ts";
 import { keptWebsites } from "./website/websites.ts";
@@ -29,7 +28,6 @@ const websites = coursePartFor<WebsitesTables>()({
 export const websitesLife = courseLifeFor<WebsitesTables>()({
   parts: [websites],
   async purge(step, courseId) {
-    if (await dropRowsOfCourse(step.tx, ["web_page_readings"], courseId)) return true;
     const website = await step.tx
       .selectFrom("websites")
       .select("id")

@@ -17,6 +17,7 @@ export const talksTables = {
       created_at: integer,
     },
     key: ["id"],
+    indexes: { talks_by_course: ["course_id"] },
     personal: ["student_id", "title", "points"],
     person: { theirs: ["student_id"], shown: "Talks" },
   }),

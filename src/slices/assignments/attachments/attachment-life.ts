@@ -54,19 +54,13 @@ function attachmentsIn(db: Kysely<AssignmentsTables>, courseIds: readonly string
     .where("course_id", "in", courseIds);
 }
 
-const rowsPurgedAtOnce = 300;
-
 /** Deletes a limited number of files. Returns whether there are more. Must run before the assignments are deleted. */
 export async function purgeAttachments(
   { tx, blobs }: Step<AssignmentsTables>,
   courseId: string,
 ): Promise<boolean> {
   const ofCourse = attachmentsIn(tx, [courseId]).select("id");
-  if ((await attachmentVersions.drop({ tx, blobs }, { attachment_id: ofCourse })) > 0) return true;
-  const attachments = await ofCourse.limit(rowsPurgedAtOnce).execute();
-  const ids = attachments.map(({ id }) => id);
-  if (ids.length > 0) await tx.deleteFrom("assignment_attachments").where("id", "in", ids).execute();
-  return ids.length > 0;
+  return (await attachmentVersions.drop({ tx, blobs }, { attachment_id: ofCourse })) > 0;
 }
 
 /** Bytes of all versions in each course. Replaced and removed files are kept, so they count too. */

@@ -1,8 +1,6 @@
-/** Copies rubrics and grading settings with a course, never grades, and deletes everything with it. */
+/** Copies rubrics and grading settings with a course, never grades. */
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import type { Step } from "#kernel/declare/step.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { feedbackFiles } from "./feedback-files.ts";
 import { newPseudonymKey } from "./pseudonyms.ts";
 
 /** The current rubrics. Ids of criteria and levels are only unique within an assignment, so they can stay. */
@@ -80,67 +78,3 @@ export const gradingRows = coursePartFor<AssignmentsTables>()({
         .execute();
   },
 });
-
-const rowsPurgedAtOnce = 300;
-
-/** Deletes a limited number of rows. Returns whether there are more. */
-export async function purgeGrading(
-  { tx, blobs }: Step<AssignmentsTables>,
-  courseId: string,
-): Promise<boolean> {
-  if ((await feedbackFiles.drop({ tx, blobs }, { course_id: courseId })) > 0) return true;
-  for (const table of ["annotations", "regrade_requests", "grade_changes", "grade_releases"] as const) {
-    const rows = await tx
-      .selectFrom(table)
-      .select("id")
-      .where("course_id", "=", courseId)
-      .limit(rowsPurgedAtOnce)
-      .execute();
-    if (rows.length === 0) continue;
-    const ids = rows.map(({ id }) => id);
-    await tx.deleteFrom(table).where("id", "in", ids).execute();
-    return true;
-  }
-  const provisionalGrades = await tx
-    .selectFrom("provisional_grades")
-    .select("submission_id")
-    .distinct()
-    .where("course_id", "=", courseId)
-    .limit(rowsPurgedAtOnce / 2)
-    .execute();
-  if (provisionalGrades.length > 0) {
-    const ids = provisionalGrades.map((row) => row.submission_id);
-    await tx.deleteFrom("provisional_grades").where("submission_id", "in", ids).execute();
-    return true;
-  }
-  return purgeSettings(tx, courseId);
-}
-
-/** There are few rows per assignment, so a few assignments at a time are enough of a limit. */
-async function purgeSettings(tx: Step<AssignmentsTables>["tx"], courseId: string): Promise<boolean> {
-  const rubrics = await tx
-    .selectFrom("rubrics")
-    .select(["assignment_id", "version"])
-    .where("course_id", "=", courseId)
-    .limit(rowsPurgedAtOnce)
-    .execute();
-  for (const row of rubrics)
-    await tx
-      .deleteFrom("rubrics")
-      .where("assignment_id", "=", row.assignment_id)
-      .where("version", "=", row.version)
-      .execute();
-  if (rubrics.length > 0) return true;
-  const settings = await tx
-    .selectFrom("assignment_grading")
-    .select("assignment_id")
-    .where("course_id", "=", courseId)
-    // Each can name a hundred graders.
-    .limit(3)
-    .execute();
-  if (settings.length === 0) return false;
-  const ids = settings.map((row) => row.assignment_id);
-  await tx.deleteFrom("assignment_graders").where("assignment_id", "in", ids).execute();
-  await tx.deleteFrom("assignment_grading").where("assignment_id", "in", ids).execute();
-  return true;
-}

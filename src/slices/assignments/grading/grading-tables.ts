@@ -82,6 +82,7 @@ export const gradingTables = {
   assignment_graders: table({
     columns: { assignment_id: text, place: text.as<"first" | "second">(), grader_id: text },
     key: ["assignment_id", "place", "grader_id"],
+    parent: { table: "assignment_grading", column: "assignment_id" },
     personal: ["grader_id"],
     person: { theirs: ["grader_id"], shown: "Named as grader" },
   }),

@@ -6,6 +6,7 @@ import { batchesOf } from "#base/batches.ts";
 import { type CopyStep, copiedRowsPerStepMax } from "#kernel/declare/course-life.ts";
 import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { purgeCourse } from "#kernel/schema/purge.ts";
 import { withTimeZone } from "../course/courses.ts";
 import { courseCopied, courseCreated } from "../events.ts";
 import { enroll } from "../members/enrollments.ts";
@@ -94,9 +95,8 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
 async function clearStaged(run: Run, copy: CourseCopiesTable): Promise<void> {
   // The number of the attempt can't tell: interrupted ones don't count.
   if (copy.state === "waiting") return;
-  for (const { course } of run.services.slices.toReversed())
-    while (course !== undefined && (await run.write((step) => course.purge(step as never, copy.course_id))))
-      run.signal.throwIfAborted();
+  for (const slice of run.services.slices.toReversed())
+    while (await run.write((step) => purgeCourse(step, slice, copy.course_id))) run.signal.throwIfAborted();
 }
 
 /** Makes the copy visible in one step: as a draft, taught by the person who requested it. */

@@ -4,6 +4,7 @@
  */
 import type { Services } from "#kernel/declare/services.ts";
 import type { Steps } from "#kernel/declare/step.ts";
+import { purgeCourse } from "#kernel/schema/purge.ts";
 import { courseDeleted } from "../events.ts";
 import type { CoursesTables } from "../tables.ts";
 
@@ -12,9 +13,8 @@ export async function purgeStep(
   { write, services }: Pick<Steps<CoursesTables>, "write"> & { readonly services: Pick<Services, "slices"> },
   courseId: string,
 ): Promise<boolean> {
-  for (const { course } of services.slices.toReversed()) {
-    if (course === undefined) continue;
-    if (await write((step) => course.purge(step as never, courseId))) return true;
+  for (const slice of services.slices.toReversed()) {
+    if (await write((step) => purgeCourse(step, slice, courseId))) return true;
   }
   await write(async ({ tx, emit }) => {
     await tx.deleteFrom("courses").where("id", "=", courseId).execute();

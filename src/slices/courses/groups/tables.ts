@@ -35,6 +35,7 @@ export const groupTables = {
       removed_at: integer.orNull,
     },
     key: ["id"],
+    parent: { table: "group_sets", column: "group_set_id" },
     indexes: { course_groups_by_set: ["group_set_id", "id"] },
     personal: [],
   }),
@@ -44,6 +45,7 @@ export const groupTables = {
     columns: { group_set_id: text, person_id: text, group_id: text, since: integer },
     // Allows only one group per person and set.
     key: ["group_set_id", "person_id"],
+    parent: { table: "course_groups", column: "group_id" },
     indexes: { group_members_by_group: ["group_id", "person_id"], group_members_by_person: ["person_id"] },
     personal: ["person_id"],
     person: { theirs: ["person_id"], shown: { by: "groups" } },
@@ -61,6 +63,7 @@ export const groupTables = {
       ended_by: text,
     },
     key: ["id"],
+    parent: { table: "course_groups", column: "group_id" },
     indexes: {
       former_group_members_by_group: ["group_id", "id"],
       former_group_members_by_person: ["person_id"],

@@ -1,7 +1,5 @@
-/** How sections are copied and deleted with their course, and exported with a person. */
-import type { Kysely } from "kysely";
+/** How sections are copied with their course, and exported with a person. */
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropRowsOfCourse } from "#kernel/declare/drop-rows.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import type { CoursesTables } from "../tables.ts";
 
@@ -20,23 +18,6 @@ export const sectionRows = coursePartFor<CoursesTables>()({
         .execute();
   },
 });
-
-const peopleAtOnce = 100;
-
-/** Returns whether there is more. */
-export async function purgeSections(tx: Kysely<CoursesTables>, courseId: string): Promise<boolean> {
-  const some = tx
-    .selectFrom("section_members")
-    .select("person_id")
-    .where("course_id", "=", courseId)
-    .limit(peopleAtOnce);
-  const { numDeletedRows } = await tx
-    .deleteFrom("section_members")
-    .where("course_id", "=", courseId)
-    .where("person_id", "in", some)
-    .executeTakeFirstOrThrow();
-  return numDeletedRows > 0n || dropRowsOfCourse(tx, ["sections"], courseId);
-}
 
 export const exportedSections = personSectionFor<CoursesTables>()({
   name: "sections",

@@ -1,14 +1,14 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { largeRowsAtOnce } from "#kernel/declare/drop-rows.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { largeRowsAtOnce } from "#kernel/declare/step.ts";
 import { removeRoom } from "#slices/chat/api.ts";
 import { dropAssignTo } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
-import { type LiveClassesTables, job, operation } from "../tables.ts";
+import { job, type LiveClassesTables, operation } from "../tables.ts";
 import { requireNotLive } from "./classes.ts";
 import { classFiles } from "./files.ts";
 

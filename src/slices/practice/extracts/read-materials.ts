@@ -157,7 +157,7 @@ export async function storeSource(
 }
 
 /** Deletes some of what was made from one material. Returns whether there is more. */
-export async function dropSource(
+async function dropSource(
   tx: Kysely<PracticeTables>,
   courseId: string,
   materialId: string,

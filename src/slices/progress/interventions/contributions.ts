@@ -1,15 +1,14 @@
-/** How interventions take part in notifications, the audit trail and the life of a course. */
+/** How interventions take part in notifications and the audit trail. */
 
 import { notification } from "#contributions/notifications.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
 import { loadCourseAccess } from "#slices/courses/api.ts";
 import { messageSent } from "../events.ts";
 import type { ProgressTables } from "../tables.ts";
-import { contactedIn, deleteIntervention, seesMessage } from "./interventions.ts";
+import { contactedIn, seesMessage } from "./interventions.ts";
 
 async function interventionsWith(database: Database, ids: readonly string[]) {
   return tablesOf<ProgressTables>(database)
@@ -52,18 +51,4 @@ export const messageNotification = notification({
   mail: "at_once",
   line: (title) => `Message: ${title}`,
   because: "an instructor wrote to you",
-});
-
-/** A copy of a course has other students, so it gets no interventions. */
-export const progressLife = courseLifeFor<ProgressTables>()({
-  async purge({ tx }, courseId) {
-    const row = await tx
-      .selectFrom("interventions")
-      .select("id")
-      .where("course_id", "=", courseId)
-      .limit(1)
-      .executeTakeFirst();
-    if (row !== undefined) await deleteIntervention(tx, row.id);
-    return row !== undefined;
-  },
 });

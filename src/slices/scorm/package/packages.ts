@@ -47,6 +47,14 @@ export async function dropPackage({ tx, blobs }: Step<ScormTables>, row: ScormPa
       "package_has_attempts",
       "Students have started this package, so it stays. To hide it, unpublish it.",
     );
+  await dropWithFiles({ tx, blobs }, row);
+}
+
+/** Deletes a package and releases its files, even if it has attempts. */
+export async function dropWithFiles(
+  { tx, blobs }: Step<ScormTables>,
+  row: ScormPackagesTable,
+): Promise<void> {
   for (const { sha256 } of filesOf(row)) await blobs.release(sha256, holderOf(row));
   await tx.deleteFrom("scorm_packages").where("id", "=", row.id).execute();
 }
