@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { tablesOf } from "#engines/store/port.ts";
-import { eachEngine } from "#engines/store/testing/engines.ts";
+import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { integer, real, text } from "../declare/column.ts";
 import { type Table, table } from "../declare/table.ts";
 import { differenceOf, withoutHistory } from "./difference.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Store, tablesOf } from "#engines/store/port.ts";
-import { eachEngine } from "#engines/store/testing/engines.ts";
+import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { integer, text } from "../declare/column.ts";
 import { table } from "../declare/table.ts";
 import { withoutHistory } from "./difference.ts";

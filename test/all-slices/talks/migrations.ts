@@ -16,5 +16,6 @@ export const migrations = [
       },
       key: ["id"],
     },
+    { createIndex: "talks_by_course", on: "talks", columns: ["course_id"] },
   ]),
 ];
