@@ -26,6 +26,7 @@ export const systemTests = [
   "src/app/heavy-reads/heavy-reader.test.ts",
   "src/app/journeys/{journey-cli,journey-grpc,restored-copy}.test.ts",
   "src/app/lifecycle/{other-releases,read-only-program,serve,stopping}.test.ts",
+  "src/app/migrations/generate.test.ts",
   "src/app/move/move.test.ts",
   "src/app/open-embedder.test.ts",
   "src/app/processes/processes.test.ts",

@@ -1,6 +1,6 @@
 import type { SelectQueryBuilder } from "kysely";
 import type { Database } from "#engines/store/port.ts";
-import { isPostgres } from "./has-migration.ts";
+import { isPostgres } from "../schema/has-migration.ts";
 
 /**
  * Makes a query for a lease take the row's write lock. A takeover then waits for this transaction, or makes it run again.

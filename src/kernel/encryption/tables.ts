@@ -1,9 +1,9 @@
 /** Which master key encrypts new data, and how far older data has been converted. No key is stored here. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { integer, text } from "../declare/column.ts";
-import { isPostgres } from "../declare/has-migration.ts";
 import { prepared } from "../declare/prepared.ts";
 import { type RowsOf, table } from "../declare/table.ts";
+import { isPostgres } from "../schema/has-migration.ts";
 
 export const encryptionTables = {
   /** The master keys that an admin has activated. The latest is the current one. Without a row, it's the first key. */

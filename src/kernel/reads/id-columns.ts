@@ -2,7 +2,7 @@
 import { sql } from "kysely";
 import { idColumn } from "#engines/store/changes.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { isPostgres } from "../declare/has-migration.ts";
+import { isPostgres } from "../schema/has-migration.ts";
 
 /** By table and column: whether an index begins with that column. Every table is listed. */
 export type IdColumns = ReadonlyMap<string, ReadonlyMap<string, boolean>>;

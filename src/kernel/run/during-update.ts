@@ -1,7 +1,7 @@
 /** Until every node is updated, new operations don't find their tables. That's expected, so it isn't shown as a bug. */
 import type { Store } from "#engines/store/port.ts";
-import { beingUpdated, hasMigration } from "../declare/has-migration.ts";
 import type { Slice } from "../declare/slice.ts";
+import { beingUpdated, hasMigration } from "../schema/has-migration.ts";
 import { migrationsOf } from "../tables.ts";
 
 /** SQLite's words. PostgreSQL is migrated before new code runs. */

@@ -4,10 +4,10 @@
  */
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import { withAccess } from "#engines/store/with-access.ts";
-import { hasMigration } from "../declare/has-migration.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Subscriber } from "../declare/subscriber.ts";
 import type { Table } from "../declare/table.ts";
+import { hasMigration } from "../schema/has-migration.ts";
 
 export interface WaitingSlices {
   /** What operations and background work get as `slices`. */

@@ -55,7 +55,7 @@ export const migrations = [
       key: ["id"],
     },
     { createIndex: "live_classes_by_course", on: "live_classes", columns: ["course_id", "starts_at"] },
-    { createIndex: "classes_live", on: "live_classes", columns: ["live_since", "course_id"] },
+    { createIndex: "live_classes_live", on: "live_classes", columns: ["live_since", "course_id"] },
     {
       createTable: "live_class_stages",
       columns: {

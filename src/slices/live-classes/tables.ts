@@ -64,7 +64,7 @@ export const liveClassesTables = {
     key: ["id"],
     indexes: {
       live_classes_by_course: ["course_id", "starts_at"],
-      classes_live: ["live_since", "course_id"],
+      live_classes_live: ["live_since", "course_id"],
     },
     personal: ["updated_by"],
     person: { authored: ["updated_by"] },

@@ -6,6 +6,7 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import { type RowsOf, table } from "#kernel/declare/table.ts";
 import type { CatalogListing, CatalogMode } from "./schema.ts";
 
+/** Nothing is copied with a course: a copy has other students, and must not be open to everyone before its instructors say so. */
 export const recommendationsTables = {
   /** How many people used an item, and what with. Only for items that at least `peopleMin` people used. */
   item_use: table({

@@ -43,8 +43,8 @@ export const migrations = [
       },
       key: ["id"],
     },
-    { createIndex: "deck_slides_by_course", on: "slides", columns: ["course_id", "id"] },
-    { createIndex: "deck_slides_by_deck", on: "slides", columns: ["deck_id", "position"] },
+    { createIndex: "slides_by_course", on: "slides", columns: ["course_id", "id"] },
+    { createIndex: "slides_by_deck", on: "slides", columns: ["deck_id", "position"] },
     {
       createTable: "slide_images",
       columns: {
@@ -61,8 +61,8 @@ export const migrations = [
       },
       key: ["id"],
     },
-    { createIndex: "deck_images_by_course", on: "slide_images", columns: ["course_id", "id"] },
-    { createIndex: "deck_images_by_deck", on: "slide_images", columns: ["deck_id", "id"] },
+    { createIndex: "slide_images_by_course", on: "slide_images", columns: ["course_id", "id"] },
+    { createIndex: "slide_images_by_deck", on: "slide_images", columns: ["deck_id", "id"] },
     {
       createTable: "slide_exports",
       columns: {
@@ -75,6 +75,6 @@ export const migrations = [
       },
       key: ["id"],
     },
-    { createIndex: "deck_exports_by_deck", on: "slide_exports", columns: ["deck_id", "id"] },
+    { createIndex: "slide_exports_by_deck", on: "slide_exports", columns: ["deck_id", "id"] },
   ]),
 ];

@@ -57,7 +57,7 @@ export const slidesTables = {
       ...versioned,
     },
     key: ["id"],
-    indexes: { deck_slides_by_course: ["course_id", "id"], deck_slides_by_deck: ["deck_id", "position"] },
+    indexes: { slides_by_course: ["course_id", "id"], slides_by_deck: ["deck_id", "position"] },
     personal: ["updated_by"],
     person: { authored: ["updated_by"] },
   }),
@@ -72,7 +72,7 @@ export const slidesTables = {
       added_at: integer,
     },
     key: ["id"],
-    indexes: { deck_images_by_course: ["course_id", "id"], deck_images_by_deck: ["deck_id", "id"] },
+    indexes: { slide_images_by_course: ["course_id", "id"], slide_images_by_deck: ["deck_id", "id"] },
     personal: [],
   }),
 
@@ -88,7 +88,7 @@ export const slidesTables = {
     },
     key: ["id"],
     parent: { table: "slide_decks", column: "deck_id" },
-    indexes: { deck_exports_by_deck: ["deck_id", "id"] },
+    indexes: { slide_exports_by_deck: ["deck_id", "id"] },
     personal: [],
   }),
 };

@@ -18,8 +18,6 @@ const pageContentColumns = {
   etag: text,
   last_modified: text,
   title: text,
-  /** The article in Markdown. Empty for sitemaps, feeds, duplicates and pages without one. */
-  text: text,
   /** These two are empty if `text` is. The first is the same for duplicates, the second changes with any edit. */
   fingerprint: text,
   edition: text,
@@ -31,6 +29,8 @@ const pageContentColumns = {
   topics: text,
   /** LIX. */
   difficulty: integer.orNull,
+  /** The article in Markdown. Empty for sitemaps, feeds, duplicates and pages without one. */
+  text: text,
 };
 export type PageContent = RowOf<typeof pageContentColumns>;
 

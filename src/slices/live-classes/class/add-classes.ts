@@ -33,7 +33,7 @@ export const neverHeld = {
   chat_room_id: null,
   notes_id: null,
   recording_id: null,
-  code_secret: undefined,
+  code_secret: null,
 } as const;
 
 /** Adds and returns the first of the meetings, and leaves the rest to a job. */
@@ -61,7 +61,6 @@ export async function addClasses(step: Step<LiveClassesTables>, input: NewClasse
       description: input.description,
       meeting_url: input.meetingUrl,
       in_room: input.isInRoom ? 1 : null,
-      code_secret: null,
       network_only: null,
       starts_at: startsAt,
       ends_at: endsAt,

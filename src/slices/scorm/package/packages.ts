@@ -41,13 +41,13 @@ export async function hasAttempts(database: Database, row: ScormPackagesTable): 
 }
 
 /** Refuses with `package_has_attempts` if a student has started it. */
-export async function dropPackage({ tx, blobs }: Step<ScormTables>, row: ScormPackagesTable): Promise<void> {
-  if (await hasAttempts(tx, row))
+export async function dropPackage(step: Step<ScormTables>, row: ScormPackagesTable): Promise<void> {
+  if (await hasAttempts(step.tx, row))
     throw new Refusal(
       "package_has_attempts",
       "Students have started this package, so it stays. To hide it, unpublish it.",
     );
-  await dropWithFiles({ tx, blobs }, row);
+  await dropWithFiles(step, row);
 }
 
 /** Deletes a package and releases its files, even if it has attempts. */

@@ -8,8 +8,8 @@ import { type Migration, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { flagConversion, jsonConversion } from "#engines/store/values/column-types.ts";
 import { declareConversions } from "#engines/store/values/conversion.ts";
+import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
 import { Tracer } from "../reads/dependency-tracer.ts";
-import { type Parameter, prepared, preparedForRow } from "./prepared.ts";
 
 const Bulbs = z.array(z.union([z.strictObject({ watts: z.int().max(100) }), z.literal("missing")])).max(2);
 declareConversions("lamps", {

@@ -1,8 +1,8 @@
 /** During an upgrade, new code runs on the old schema until every voter has the new version. */
 import { PostgresAdapter } from "kysely";
 import { appliedMigrations, type Database, tablesOf } from "#engines/store/port.ts";
-import { Refusal } from "./errors.ts";
-import { type Parameter, prepared } from "./prepared.ts";
+import { Refusal } from "../declare/errors.ts";
+import { type Parameter, prepared } from "../declare/prepared.ts";
 
 type Migrations = { _migrations: { name: string } };
 
