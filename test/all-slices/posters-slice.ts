@@ -8,17 +8,17 @@ import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { withoutHistory } from "#kernel/schema/difference.ts";
 import { courseRow, onlyMembers, teachesCourse } from "#slices/courses/api.ts";
 
-const tables = {
+const tables = declareTables({
   posters: table({
     columns: { id: text, course_id: text, title: text, points: integer, text: text },
     key: ["id"],
     personal: [],
   }),
-};
+});
 type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();

@@ -7,12 +7,12 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { anyone, personOf, signedIn } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { Archive } from "#kernel/files/archive.ts";
 import { FileReference, uploadIdField } from "#kernel/files/held-blobs.ts";
 import { withoutHistory } from "#kernel/schema/difference.ts";
 
-const tables = {
+const tables = declareTables({
   notes: table({
     columns: {
       id: text,
@@ -28,7 +28,7 @@ const tables = {
     key: ["id"],
     personal: [],
   }),
-};
+});
 type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();

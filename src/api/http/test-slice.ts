@@ -11,7 +11,7 @@ import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { anyone, personOf, signedIn, systemOnly } from "#kernel/declare/policy.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { Archive, textEntry } from "#kernel/files/archive.ts";
 import { FileReference, uploadIdField } from "#kernel/files/held-blobs.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
@@ -19,13 +19,13 @@ import type { TicketDependencies, TicketedRead } from "#kernel/run/read-tickets.
 import { withoutHistory } from "#kernel/schema/difference.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 
-const tables = {
+const tables = declareTables({
   notes: table({
     columns: { id: text, owner: text, title: text, file: text.orNull },
     key: ["id"],
     personal: ["owner"],
   }),
-};
+});
 type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();

@@ -24,7 +24,7 @@ export async function backdateSubmission(
   await store.write(({ database }) =>
     tablesOf<AssignmentsTables>(database)
       .updateTable("submission_attempts")
-      .set({ received_at: at, late: at > dueAt ? 1 : 0, receipt_text: null })
+      .set({ received_at: at, late: at > dueAt, receipt_text: null })
       .where("submission_id", "=", submissionId)
       .execute(),
   );

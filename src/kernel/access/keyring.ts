@@ -19,7 +19,7 @@ import { NotLeader } from "#engines/errors.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import { integer, text } from "../declare/column.ts";
 import type { LockedKey } from "../declare/services.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { gcmOpen, gcmSeal, ivBytes, keyBytes } from "./tokens-jwe.ts";
 
 /** No token lives longer, so a key that was retired this long ago is useless. */
@@ -36,7 +36,7 @@ const firstKeyLookMs = 50;
 
 export const masterKeyBytes = 32;
 
-export const keyringTables = {
+export const keyringTables = declareTables({
   kernel_keys: table({
     columns: {
       id: text,
@@ -47,7 +47,7 @@ export const keyringTables = {
     key: ["id"],
     personal: [],
   }),
-};
+});
 
 type KeyringTables = RowsOf<typeof keyringTables>;
 export type KernelKeysTable = KeyringTables["kernel_keys"];

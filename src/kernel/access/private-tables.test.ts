@@ -9,20 +9,20 @@ import { text } from "../declare/column.ts";
 import { operationFor } from "../declare/operation.ts";
 import { allow, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { withoutHistory } from "../schema/difference.ts";
 import { migrationsOf } from "../tables.ts";
 import { codeOf, openTestKernel, tokenOf } from "../testing.ts";
 import { evenInView } from "./private-tables.ts";
 
-const tables = {
+const tables = declareTables({
   diaries: table({
     columns: { id: text },
     key: ["id"],
     personal: ["id"],
     person: { theirs: ["id"], shown: "Diary", isPrivate: true },
   }),
-};
+});
 type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();

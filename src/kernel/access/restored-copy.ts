@@ -5,24 +5,24 @@
  */
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "../declare/actor.ts";
-import { integer, text } from "../declare/column.ts";
+import { flag, integer, text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Operation } from "../declare/operation.ts";
 import { isAdministration } from "../declare/policy.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
-export const openingTables = {
+export const openingTables = declareTables({
   kernel_openings: table({
     columns: {
       /** See `copyIdOf`. */
       history: text,
       opened_at: integer,
-      sends_held: integer,
+      sends_held: flag,
     },
     key: ["history"],
     personal: [],
   }),
-};
+});
 
 type OpeningTables = RowsOf<typeof openingTables>;
 type OpeningsTable = OpeningTables["kernel_openings"];
@@ -64,7 +64,7 @@ export async function watchRestoredCopy(
   const stopListening = closedSince() === null ? null : store.onChange(lookAgain);
   return {
     closedSince,
-    discardBefore: () => (opening === null || opening.sends_held === 1 ? null : opening.opened_at),
+    discardBefore: () => (opening === null || opening.sends_held ? null : opening.opened_at),
     demandOpen({ whileClosed }, actor) {
       if (closedSince() === null || whileClosed === "open" || isAdministration(actor)) return;
       throw new Refusal(schoolClosed, closedMessage);
@@ -105,7 +105,7 @@ export async function openCopy(
     .values({
       history: opening.copyId,
       opened_at: opening.now,
-      sends_held: opening.sendsHeldMail ? 1 : 0,
+      sends_held: opening.sendsHeldMail,
     })
     .onConflict((conflict) => conflict.column("history").doNothing())
     .execute();

@@ -8,14 +8,14 @@ import type { Database } from "#engines/store/port.ts";
 import { integer, text } from "../declare/column.ts";
 import type { Origin } from "../declare/operation.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import type { NewEvent } from "../events/event-log.ts";
 
 /** How long audit rows are kept: two school years. */
 export const auditRetentionMs = 730 * dayMs;
 const agentLengthMax = 200;
 
-export const auditTables = {
+export const auditTables = declareTables({
   audit_entries: table({
     columns: {
       /** A UUIDv7, so the primary key is also in order of time. */
@@ -52,7 +52,7 @@ export const auditTables = {
     distributedBy: "entry_id",
     personal: [],
   }),
-};
+});
 
 export type AuditTables = RowsOf<typeof auditTables>;
 export type AuditEntriesTable = AuditTables["audit_entries"];

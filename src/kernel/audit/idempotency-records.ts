@@ -10,7 +10,7 @@ import { integer, text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
 import { anyJson, FailureShape } from "../declare/json-schemas.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
 /** How long a retry gets the first answer. Then the idempotency record is deleted. */
 export const idempotencyRetentionMs = 7 * dayMs;
@@ -32,7 +32,7 @@ export interface IdempotencyRecordName {
   readonly key: string;
 }
 
-export const idempotencyTables = {
+export const idempotencyTables = declareTables({
   idempotency_records: table({
     columns: {
       actor: text,
@@ -52,7 +52,7 @@ export const idempotencyTables = {
     indexes: { idempotency_records_by_time: ["at"] },
     personal: ["outcome"],
   }),
-};
+});
 
 type IdempotencyTables = RowsOf<typeof idempotencyTables>;
 export type IdempotencyRecordsTable = IdempotencyTables["idempotency_records"];

@@ -27,7 +27,7 @@ import { type Job, jobFor } from "../declare/job.ts";
 import { operationFor } from "../declare/operation.ts";
 import { anyone, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { countOpenJobs } from "../jobs/job-admin.ts";
 import { enqueueJob } from "../jobs/job-queue.ts";
 import { type Kernel, openKernel } from "../kernel.ts";
@@ -35,7 +35,7 @@ import type { CallAnswer, CallRequest } from "../run/call.ts";
 import { withoutHistory } from "../schema/difference.ts";
 import { migrationsOf } from "../tables.ts";
 
-const tables = { guests: table({ columns: { id: text }, key: ["id"], personal: [] }) };
+const tables = declareTables({ guests: table({ columns: { id: text }, key: ["id"], personal: [] }) });
 type TransportTables = RowsOf<typeof tables>;
 const operation = operationFor<TransportTables>();
 

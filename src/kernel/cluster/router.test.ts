@@ -14,7 +14,7 @@ import { Refusal, Unavailable } from "../declare/errors.ts";
 import { operationFor } from "../declare/operation.ts";
 import { allow, denyForbidden, hasRole, signedIn, systemOnly } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { FileReference, uploadIdField } from "../files/held-blobs.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
 import { withoutHistory } from "../schema/difference.ts";
@@ -23,7 +23,9 @@ import { personToken } from "../testing.ts";
 import { failoverMsMax, throughFailover } from "./failover.ts";
 import type { Leadership } from "./leadership.ts";
 
-const tables = { entries: table({ columns: { id: text, text: text }, key: ["id"], personal: [] }) };
+const tables = declareTables({
+  entries: table({ columns: { id: text, text: text }, key: ["id"], personal: [] }),
+});
 type LedgerTables = RowsOf<typeof tables>;
 const operation = operationFor<LedgerTables>();
 

@@ -1,4 +1,6 @@
-/** The columns of a `table`: `text`, `real.orNull`, `text.as<Role>()`, `integer.withDefault(0)`. */
+/** The columns of a `table`: `text`, `flag`, `json(Schema)`, `real.orNull`, `text.as<Role>()`, `integer.withDefault(0)`. */
+import { z } from "zod";
+import { type Conversion, toStored } from "#engines/store/values/conversion.ts";
 
 /** The types that both databases have. */
 export type StoredType = "text" | "integer" | "real" | "blob";
@@ -6,7 +8,9 @@ export type StoredType = "text" | "integer" | "real" | "blob";
 interface ColumnSpec {
   readonly type: StoredType;
   readonly isNullable?: true;
+  /** As it's stored. */
   readonly default?: unknown;
+  readonly conversion?: Conversion;
 }
 
 /** A column whose values have the type `Value` in queries. It's required unless it says `orNull`. */
@@ -31,7 +35,7 @@ export class Column<out Value = unknown> {
 
   /** The value in rows from before the column was added, and in rows that older nodes insert. */
   withDefault(value: Value): Column<Value> {
-    return new Column({ ...this.spec, default: value });
+    return new Column({ ...this.spec, default: toStored(value) });
   }
 }
 
@@ -40,6 +44,43 @@ export const text = new Column<string>({ type: "text" });
 export const integer = new Column<number>({ type: "integer" });
 export const real = new Column<number>({ type: "real" });
 export const blob = new Column<Uint8Array>({ type: "blob" });
+
+/** A boolean, stored as 0 or 1. */
+export const flag = new Column<boolean>({
+  type: "integer",
+  conversion: {
+    fromStored: (stored) => stored === 1,
+    problemWith: (value) => (typeof value === "boolean" ? null : "not a boolean"),
+  },
+});
+
+/** Leaves out lengths, ranges, formats and refinements. */
+const typesOnly: z.core.ParseContextInternal<z.core.$ZodIssue> = { skipChecks: true };
+
+/**
+ * An object or list, stored as text. Its types are checked when it's written, and it's stored and read exactly as given.
+ * Limits are for inputs: a row must still be read, copied and merged after one was tightened. Unknown keys stay, because
+ * a newer node may have written them.
+ */
+export function json<Value extends object>(schema: z.ZodType<Value>): Column<Value> {
+  return new Column({
+    type: "text",
+    conversion: {
+      fromStored: (stored) => JSON.parse(stored as string),
+      problemWith(value) {
+        const issue = schema.safeParse(value, typesOnly).error?.issues.find(isWrongType);
+        return issue === undefined ? null : `${issue.code} at [${issue.path.join(", ")}]`;
+      },
+    },
+  });
+}
+
+function isWrongType(issue: z.core.$ZodIssue): boolean {
+  if (issue.code === "invalid_union") return issue.errors.every((option) => option.some(isWrongType));
+  return issue.code !== "unrecognized_keys";
+}
+
+export const textList = json(z.array(z.string()));
 
 /** Columns by name. Tables share a group of them by spreading it. */
 export type Columns = Readonly<Record<string, Column>>;

@@ -1,4 +1,5 @@
 /** The one declaration of a table. Its row type and its migrations follow from it. See docs/design/tables.md. */
+import { declareConversions } from "#engines/store/values/conversion.ts";
 import type { Columns, RowOf } from "./column.ts";
 import type { PersonRows } from "./person-life.ts";
 
@@ -45,8 +46,22 @@ export interface Table<Group extends Columns = Columns> extends TableSpec<string
 /** Tables by name. */
 export type DeclaredTables = Readonly<Record<string, Table>>;
 
+declare const isKnownToStore: unique symbol;
+/** Without `declareTables`, rows wouldn't be what their types say. So the compiler asks for it. */
+type KnownToStore = { readonly [isKnownToStore]: true };
+
+/** Names tables, and tells the store which of their columns are flags and JSON. */
+export function declareTables<Declared extends DeclaredTables>(tables: Declared) {
+  for (const [name, { columns }] of Object.entries(tables))
+    declareConversions(
+      name,
+      Object.entries(columns).map(([column, { spec }]) => [column, spec.conversion]),
+    );
+  return tables as { [Name in keyof Declared]: Declared[Name] & KnownToStore };
+}
+
 /** The row types of these tables, as Kysely needs them. */
-export type RowsOf<Declared extends DeclaredTables> = {
+export type RowsOf<Declared extends Readonly<Record<string, Table & KnownToStore>>> = {
   [Name in keyof Declared]: RowOf<Declared[Name]["columns"]>;
 };
 

@@ -7,16 +7,16 @@ import { keyIdOfText, prefixFor } from "#engines/encryption/texts.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { text } from "../declare/column.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { withoutHistory } from "../schema/difference.ts";
 import { migrationsOf } from "../tables.ts";
 import { countUnconverted, pageMax, textConversions } from "./conversion.ts";
 import { damagedText, encryptedTexts, storeWithTextKeys } from "./encrypted-texts.ts";
 import { activateKey } from "./tables.ts";
 
-const tables = {
+const tables = declareTables({
   diaries: table({ columns: { id: text, text }, key: ["id"], personal: ["text"], encrypted: ["text"] }),
-};
+});
 type Tables = RowsOf<typeof tables>;
 const diaryTexts = encryptedTexts(tables, "diaries");
 const [first, second] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];

@@ -2,10 +2,10 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { integer, text } from "../declare/column.ts";
 import { prepared } from "../declare/prepared.ts";
-import { type RowsOf, table } from "../declare/table.ts";
 import { isPostgres } from "../schema/has-migration.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
-export const encryptionTables = {
+export const encryptionTables = declareTables({
   /** The master keys that an admin has activated. The latest is the current one. Without a row, it's the first key. */
   master_keys: table({
     columns: { id: text, activated_at: integer },
@@ -27,7 +27,7 @@ export const encryptionTables = {
     key: ["name"],
     personal: [],
   }),
-};
+});
 
 export type EncryptionTables = RowsOf<typeof encryptionTables>;
 

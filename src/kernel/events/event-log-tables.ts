@@ -1,9 +1,9 @@
 /** The tables of the event log and of the jobs. */
 
 import { integer, real, text } from "../declare/column.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
-export const eventLogTables = {
+export const eventLogTables = declareTables({
   event_log: table({
     columns: {
       position: integer,
@@ -57,7 +57,7 @@ export const eventLogTables = {
     indexes: { jobs_by_state: ["state", "due_at"], jobs_by_queue: ["state", "name", "queue", "due_at"] },
     personal: [],
   }),
-};
+});
 
 export type EventLogTables = RowsOf<typeof eventLogTables>;
 export type JobsTable = EventLogTables["jobs"];

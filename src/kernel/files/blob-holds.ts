@@ -7,13 +7,13 @@ import { dayMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { integer, text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import type { HeldBlobs } from "./held-blobs.ts";
 
 /** How long an unused blob is kept: long enough to undo a removal, or to restore a backup. */
 export const blobGraceMs = 7 * dayMs;
 
-export const blobTables = {
+export const blobTables = declareTables({
   blobs: table({
     columns: {
       sha256: text,
@@ -33,7 +33,7 @@ export const blobTables = {
     key: ["sha256", "holder"],
     personal: [],
   }),
-};
+});
 
 export type BlobTables = RowsOf<typeof blobTables>;
 

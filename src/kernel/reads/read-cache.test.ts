@@ -7,13 +7,15 @@ import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { integer, text } from "../declare/column.ts";
 import { operationFor } from "../declare/operation.ts";
 import { allow, denyForbidden } from "../declare/policy.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { digestOf } from "../live/protocol.ts";
 import { createRegistry } from "../run/registry.ts";
 import { withoutHistory } from "../schema/difference.ts";
 import { ReadCache } from "./read-cache.ts";
 
-const tables = { lamps: table({ columns: { id: text, level: integer }, key: ["id"], personal: [] }) };
+const tables = declareTables({
+  lamps: table({ columns: { id: text, level: integer }, key: ["id"], personal: [] }),
+});
 type Tables = RowsOf<typeof tables>;
 
 const { migrations } = withoutHistory("lamps", tables);

@@ -8,9 +8,9 @@ import { type Database, isSnapshot, tablesOf } from "#engines/store/port.ts";
 import { integer, text } from "../declare/column.ts";
 import { fenced } from "../declare/fence.ts";
 import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
-export const roomTables = {
+export const roomTables = declareTables({
   room_leases: table({
     columns: {
       /** `<room's name>/<id>`. */
@@ -37,7 +37,7 @@ export const roomTables = {
     indexes: { room_idempotency_records_by_time: ["saved_at"] },
     personal: [],
   }),
-};
+});
 
 export type RoomTables = RowsOf<typeof roomTables>;
 

@@ -13,13 +13,13 @@ import { eventType } from "../declare/event.ts";
 import { operationFor } from "../declare/operation.ts";
 import { allow, denyForbidden, hasRole, personOf, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
-import { type RowsOf, table } from "../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { withoutHistory } from "../schema/difference.ts";
 import { openTestKernel, personToken, type TestKernel, tokenOf } from "../testing.ts";
 
-const tables = {
+const tables = declareTables({
   notes: table({ columns: { id: text, owner: text, body: text }, key: ["id"], personal: ["body"] }),
-};
+});
 type NotesTables = RowsOf<typeof tables>;
 const operation = operationFor<NotesTables>();
 const Note = z.object({ noteId: z.string(), body: z.string() });

@@ -4,49 +4,35 @@ import { type TestContext, test } from "node:test";
 import { type Kysely, sql } from "kysely";
 import { z } from "zod";
 import { insertRows, rowsInRange } from "#engines/store/move/tables.ts";
-import { type Migration, tablesOf } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
-import { flagConversion, jsonConversion } from "#engines/store/values/column-types.ts";
-import { declareConversions } from "#engines/store/values/conversion.ts";
-import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
 import { Tracer } from "../reads/dependency-tracer.ts";
+import { withoutHistory } from "./difference.ts";
+import { flag, integer, json, text } from "../declare/column.ts";
+import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
+import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
 const Bulbs = z.array(z.union([z.strictObject({ watts: z.int().max(100) }), z.literal("missing")])).max(2);
-declareConversions("lamps", {
-  id: {},
-  lit: { conversion: flagConversion },
-  bulbs: { conversion: jsonConversion(Bulbs) },
+const tables = declareTables({
+  lights: table({ columns: { id: text, lit: flag, bulbs: json(Bulbs).orNull }, key: ["id"], personal: [] }),
+  halls: table({ columns: { id: text, lit: integer, bulbs: text }, key: ["id"], personal: [] }),
 });
-declareConversions("halls", { id: {}, lit: {}, bulbs: {} });
-interface Tables {
-  lamps: { id: string; lit: boolean; bulbs: z.output<typeof Bulbs> | null };
-  halls: { id: string; lit: number; bulbs: string };
-}
-type Lamp = Tables["lamps"];
+type Tables = RowsOf<typeof tables>;
+type Light = Tables["lights"];
 type Db = Kysely<Tables>;
 
-const migration: Migration = {
-  name: "lamps/0001-lamps",
-  up: (schema) =>
-    ["lamps", "halls"].map((name) =>
-      schema
-        .createTable(name)
-        .addColumn("id", "text", (column) => column.notNull().primaryKey())
-        .addColumn("lit", "integer")
-        .addColumn("bulbs", "text"),
-    ),
-};
+const { migrations } = withoutHistory("lights", tables);
 
-const on: Lamp = { id: "a", lit: true, bulbs: [{ watts: 40 }] };
-const off: Lamp = { id: "b", lit: false, bulbs: null };
+const on: Light = { id: "a", lit: true, bulbs: [{ watts: 40 }] };
+const off: Light = { id: "b", lit: false, bulbs: null };
 const hall = { id: "a", lit: 1, bulbs: "[]" };
 
-const all = (db: Db) => db.selectFrom("lamps").selectAll();
-const joined = (db: Db) => db.selectFrom("halls as lamps").innerJoin("lamps as l", "l.id", "lamps.id");
-const addLamp = preparedForRow<Tables, Lamp>()((db, row) =>
-  db.insertInto("lamps").values(row).returningAll(),
+const all = (db: Db) => db.selectFrom("lights").selectAll();
+const joined = (db: Db) => db.selectFrom("halls as lights").innerJoin("lights as l", "l.id", "lights.id");
+const addLight = preparedForRow<Tables, Light>()((db, row) =>
+  db.insertInto("lights").values(row).returningAll(),
 );
-const lampsBy = prepared<Tables>()((db, p: Parameter<{ lit: boolean }>) =>
+const lightsBy = prepared<Tables>()((db, p: Parameter<{ lit: boolean }>) =>
   all(db).where("lit", "=", p("lit")),
 );
 
@@ -55,25 +41,25 @@ const queries: Record<string, [(db: Db) => { execute(): Promise<unknown> }, obje
   condition: [(db) => all(db).where("lit", "=", true), on],
   "the same shape": [(db) => all(db).where("lit", "=", false), off],
   "JSON in a condition": [(db) => all(db).where("bulbs", "=", sql.val(on.bulbs)), on],
-  aliases: [(db) => joined(db).select(["l.lit as isOn", "lamps.lit"]), { isOn: true, lit: 1 }],
+  aliases: [(db) => joined(db).select(["l.lit as isOn", "lights.lit"]), { isOn: true, lit: 1 }],
   "all of one table": [(db) => joined(db).selectAll("l"), on],
-  "all of the other": [(db) => joined(db).selectAll("lamps"), hall],
+  "all of the other": [(db) => joined(db).selectAll("lights"), hall],
   subquery: [(db) => db.selectFrom(all(db).as("some")).selectAll().where("lit", "in", [true]), on],
   "subqueries as values": [
     (db) =>
       db
-        .selectFrom("lamps")
+        .selectFrom("lights")
         .where("id", "=", "a")
         .select((each) => [
           each.selectFrom("halls").select("lit").as("inner"),
-          each.selectFrom("halls").select("lamps.lit").as("outer"),
+          each.selectFrom("halls").select("lights.lit").as("outer"),
         ]),
     { inner: 1, outer: true },
   ],
   with: [
     (db) =>
       db
-        .with("first(isOn)", (each) => each.selectFrom("lamps").select("lit as isOn"))
+        .with("first(isOn)", (each) => each.selectFrom("lights").select("lit as isOn"))
         .selectFrom("first")
         .selectAll()
         .where("isOn", "=", true),
@@ -84,17 +70,17 @@ const queries: Record<string, [(db: Db) => { execute(): Promise<unknown> }, obje
       db
         .selectFrom("halls")
         .select(sql<boolean>`1`.as("lit"))
-        .union(db.selectFrom("lamps").select("lit").where("id", "=", "a")),
+        .union(db.selectFrom("lights").select("lit").where("id", "=", "a")),
     { lit: true },
   ],
   aggregates: [
-    (db) => db.selectFrom("lamps").select(({ fn }) => [fn.max("lit").as("some"), fn.sum("lit").as("lit")]),
+    (db) => db.selectFrom("lights").select(({ fn }) => [fn.max("lit").as("some"), fn.sum("lit").as("lit")]),
     { some: true, lit: 1 },
   ],
   choices: [
     (db) =>
       db
-        .selectFrom("lamps")
+        .selectFrom("lights")
         .where("id", "=", "b")
         .select((each) => [
           each.fn.coalesce("bulbs", each.val([])).as("bulbs"),
@@ -103,34 +89,34 @@ const queries: Record<string, [(db: Db) => { execute(): Promise<unknown> }, obje
     { bulbs: [], lit: false },
   ],
   update: [
-    (db) => db.updateTable("lamps").set({ bulbs: [] }).where("lit", "=", false).returning("bulbs"),
+    (db) => db.updateTable("lights").set({ bulbs: [] }).where("lit", "=", false).returning("bulbs"),
     { bulbs: [] },
   ],
   upsert: [
     (db) =>
       db
-        .insertInto("lamps")
+        .insertInto("lights")
         .values(off)
         .onConflict((conflict) => conflict.column("id").doUpdateSet({ ...on, id: "c" }))
         .returningAll(),
     { ...on, id: "c" },
   ],
-  delete: [(db) => db.deleteFrom("lamps").where("id", "=", "a").returningAll(), on],
+  delete: [(db) => db.deleteFrom("lights").where("id", "=", "a").returningAll(), on],
 };
 
 eachEngine("column values", (engine) => {
   async function open(t: TestContext) {
-    const store = await engine.open(t, { migrations: [migration] });
+    const store = await engine.open(t, { migrations });
     const run = async <T>(work: (db: Db) => Promise<T>) =>
       (await store.write((tx) => work(tablesOf(tx.database)))).value;
-    await run((db) => db.insertInto("lamps").values([on, off]).execute());
+    await run((db) => db.insertInto("lights").values([on, off]).execute());
     await run((db) => db.insertInto("halls").values(hall).execute());
     return { store, run };
   }
 
   test("a result has the type of the column that it comes from", async (t) => {
     const { run } = await open(t);
-    for (const row of [on, off]) assert.deepEqual(await run((db) => lampsBy(db, row)), [row]);
+    for (const row of [on, off]) assert.deepEqual(await run((db) => lightsBy(db, row)), [row]);
     for (const [name, [query, row]] of Object.entries(queries))
       assert.deepEqual(await run((db) => query(db).execute()), [row], name);
   });
@@ -146,22 +132,22 @@ eachEngine("column values", (engine) => {
     for (const wrong of wrongs) {
       const row = { ...on, ...wrong };
       const writes: ((db: Db) => Promise<unknown>)[] = [
-        (db) => addLamp(db, row),
+        (db) => addLight(db, row),
         (db) =>
           db
-            .insertInto("lamps")
+            .insertInto("lights")
             .values([{ ...on, id: sql`${"x"} || ${"y"}` }, row])
             .execute(),
-        (db) => db.updateTable("lamps as l").set(row).execute(),
+        (db) => db.updateTable("lights as l").set(row).execute(),
         (db) =>
           db
-            .insertInto("lamps")
+            .insertInto("lights")
             .values(on)
             .onConflict((conflict) => conflict.column("id").doUpdateSet(row))
             .execute(),
       ];
       for (const write of writes)
-        await assert.rejects(run(write), new RegExp(`wrong value for lamps.${Object.keys(wrong)}`));
+        await assert.rejects(run(write), new RegExp(`wrong value for lights.${Object.keys(wrong)}`));
     }
   });
 
@@ -169,16 +155,16 @@ eachEngine("column values", (engine) => {
     const { run } = await open(t);
     const bulb = { color: "red", watts: 500 };
     const row = { id: "c", lit: true, bulbs: [bulb, bulb, bulb] };
-    assert.deepEqual(await run((db) => addLamp(db, row)), [row]);
+    assert.deepEqual(await run((db) => addLight(db, row)), [row]);
   });
 
   test("raw SQL and a move see what is stored", async (t) => {
     const { run } = await open(t);
-    const moved = { name: "lamps", columns: Object.keys(on), key: ["id"] };
+    const moved = { name: "lights", columns: Object.keys(on), key: ["id"] };
     const row = { id: "c", lit: 1, bulbs: '{ "old": 1.0 }' };
     await run((db) => insertRows(db, moved, [row]));
     assert.deepEqual(await run((db) => rowsInRange(db, moved, { after: { id: "b" }, upTo: null })), [row]);
-    const { rows } = await run((db) => sql`select * from lamps where id = 'a'`.execute(db));
+    const { rows } = await run((db) => sql`select * from lights where id = 'a'`.execute(db));
     assert.deepEqual(rows, [{ id: "a", lit: 1, bulbs: '[{"watts":40}]' }]);
   });
 
@@ -186,7 +172,7 @@ eachEngine("column values", (engine) => {
     const { store } = await open(t);
     const tracer = new Tracer();
     for (let round = 0; round < 3; round++) {
-      const { value } = await store.read((db) => tracer.trace(db, [], (traced) => lampsBy(traced, on)), {
+      const { value } = await store.read((db) => tracer.trace(db, [], (traced) => lightsBy(traced, on)), {
         wantsStamp: true,
       });
       assert.deepEqual(value, [on]);

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { idField, versionField } from "#slices/courses/api.ts";
 import { noModelReasonField } from "#slices/language-models/api.ts";
-import { Concern, concerns, Grade } from "./grader/task.ts";
+import { Concern, Grade } from "./grader/task.ts";
 
 export const notesLengthMax = 4_000;
 /** Answers that one command grades. Each can count for a whole group. */

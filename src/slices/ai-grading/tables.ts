@@ -2,10 +2,10 @@
 
 import { integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { GradeSource, StepName, StepProblem } from "./schema.ts";
 
-export const aiGradingTables = {
+export const aiGradingTables = declareTables({
   /** An assignment or a quiz question that is graded with AI. The version is that of the notes. */
   ai_grading_tasks: table({
     columns: {
@@ -112,7 +112,7 @@ export const aiGradingTables = {
       leaveOut: ["proposed", "edition"],
     },
   }),
-};
+});
 
 export type AiGradingTables = RowsOf<typeof aiGradingTables>;
 export type ProposalTasksTable = AiGradingTables["ai_grading_tasks"];

@@ -26,7 +26,7 @@ export const assignmentsInContents = courseContents({
       .orderBy("due_key")
       .orderBy("id")
       .execute();
-    return rows.map(({ id, published }) => ({ id, isDraft: published === 0 }));
+    return rows.map(({ id, published }) => ({ id, isDraft: !published }));
   },
   changes: [
     on([assignmentCreated, assignmentUnpublished], (data) => ({ ...activityIn(data), change: "drafted" })),

@@ -42,7 +42,8 @@ const assignmentRows = coursePartFor<AssignmentsTables>()({
           id: newIdOf(row.id),
           course_id: courseId,
           // It was hidden with its module, so it must not appear without it.
-          published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? 0 : row.published,
+          published:
+            hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? false : row.published,
           instructions: relinked(row.instructions),
           available_from: shift(row.available_from),
           due_at: dueAt,

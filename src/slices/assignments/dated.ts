@@ -54,7 +54,7 @@ export async function datedAssignments({
         id: row.id,
         courseId: row.course_id,
         title: row.title,
-        isDraft: row.published === 0,
+        isDraft: !row.published,
         // The closing date only gets its own item if it isn't the due date.
         dates: { available: availableFrom, due: dueAt, until: untilAt === dueAt ? null : untilAt },
         version: row.version,

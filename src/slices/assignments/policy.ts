@@ -142,7 +142,7 @@ async function wouldTellWhose(
 
 function assignmentRule(decide: (access: CourseAccess, facts: { readonly published: boolean }) => Decision) {
   return ({ row, access }: FoundRow<AssignmentsTable>): Decision => {
-    const facts = { published: row.published === 1 };
+    const facts = { published: row.published };
     return withFact(decide(access, facts), "assignment", row.id, facts);
   };
 }

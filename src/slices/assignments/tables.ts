@@ -1,13 +1,13 @@
 /** The tables of the assignments slice. Points are whole hundredths, so that sums and comparisons are exact. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { LatePolicyKind, Resubmission, Withdrawal } from "./assignment/settings-schema.ts";
 import { gradingTables } from "./grading/grading-tables.ts";
 
-export const assignmentsTables = {
+export const assignmentsTables = declareTables({
   assignments: table({
     columns: {
       id: text,
@@ -18,7 +18,7 @@ export const assignmentsTables = {
       due_at: integer.orNull,
       /** The sort key of the list: `due_at`, or a value after all dates if there is none. */
       due_key: integer,
-      published: integer.as<0 | 1>(),
+      published: flag,
       version: integer,
       created_by: text,
       created_at: integer,
@@ -37,7 +37,7 @@ export const assignmentsTables = {
       file_bytes_max: integer.withDefault(2147483648),
       /** Files per attempt, 0 for text only. */
       files_max: integer.withDefault(1),
-      accepts_text: integer.as<0 | 1>().withDefault(0),
+      accepts_text: flag.withDefault(false),
       /** Null for unlimited. */
       attempts_max: integer.orNull,
       resubmission: text.as<Resubmission>().withDefault("until_graded"),
@@ -45,7 +45,7 @@ export const assignmentsTables = {
       /** Groups of this set submit together. Null if each student submits. */
       group_set_id: text.orNull,
       /** Whether names are hidden from graders. */
-      anonymous: integer.as<0 | 1>().withDefault(0),
+      anonymous: flag.withDefault(false),
     },
     key: ["id"],
     indexes: { assignments_by_course: ["course_id", "due_key", "id"] },
@@ -179,7 +179,7 @@ export const assignmentsTables = {
       ...fileColumns,
       received_at: integer,
       /** Whether it was late by the dates at that time, as the receipt says. */
-      late: integer.as<0 | 1>(),
+      late: flag,
       /** Null for attempts older than this column. Then it was the student. */
       submitted_by: text.orNull,
       text_answer: text.orNull,
@@ -251,7 +251,7 @@ export const assignmentsTables = {
       /** The release that showed it. */
       release_id: text.orNull,
       /** Whether the grader waived the late deduction. Null for grades older than this column. */
-      late_waived: integer.as<0 | 1>().orNull,
+      late_waived: flag.orNull,
     },
     key: ["submission_id", "student_id"],
     indexes: {
@@ -265,7 +265,7 @@ export const assignmentsTables = {
   }),
 
   ...gradingTables,
-};
+});
 
 export type AssignmentsTables = RowsOf<typeof assignmentsTables>;
 export type AssignmentsTable = AssignmentsTables["assignments"];

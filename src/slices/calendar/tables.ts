@@ -2,10 +2,10 @@
 
 import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
 /** Events belong to the course, and stay when a person is erased. */
-export const calendarTables = {
+export const calendarTables = declareTables({
   /** An event of a course, such as a lecture or exam. */
   calendar_events: table({
     columns: {
@@ -52,7 +52,7 @@ export const calendarTables = {
       whenMerged: "ended",
     },
   }),
-};
+});
 
 export type CalendarTables = RowsOf<typeof calendarTables>;
 export type CalendarEventsTable = CalendarTables["calendar_events"];

@@ -39,7 +39,7 @@ export async function setBanned(
   { roomId, personId, isBanned }: { roomId: string; personId: string; isBanned: boolean },
 ): Promise<void> {
   const room = await findRoom(tx, roomId);
-  if (room !== undefined) await updateMember(tx, room, personId, { is_banned: isBanned ? 1 : 0 });
+  if (room !== undefined) await updateMember(tx, room, personId, { is_banned: isBanned });
 }
 
 export interface TranscriptLine {

@@ -55,7 +55,7 @@ export async function roomsOpenTo(
   const own = await memberRows(database, { courseId, personId, roomIds: embedded });
   const hidden = embedded.length === 0 ? [] : await notAssignedTo({ database, actor }, [courseId]);
   return rooms.filter((room) => {
-    if (room.removed_at !== null || hidden.includes(room.id) || own.get(room.id)?.is_banned === 1)
+    if (room.removed_at !== null || hidden.includes(room.id) || own.get(room.id)?.is_banned === true)
       return false;
     if (room.kind === "direct") return direct.has(room.id);
     return isStaff || room.group_id === null || groups.some(({ groupId }) => groupId === room.group_id);

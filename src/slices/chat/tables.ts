@@ -1,13 +1,13 @@
 /** The tables of the chat slice. */
 
 import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { DirectMessages, MessageState, ReactionName, RoomKind } from "./schema.ts";
 
-export const chatTables = {
+export const chatTables = declareTables({
   /** Everyone who listens to a room depends on this row, so it must not change with each message. */
   chat_rooms: table({
     columns: {
@@ -82,8 +82,8 @@ export const chatTables = {
       room_id: text,
       person_id: text,
       read_seq: integer,
-      is_muted: integer.as<0 | 1>(),
-      is_banned: integer.as<0 | 1>(),
+      is_muted: flag,
+      is_banned: flag,
     },
     key: ["course_id", "room_id", "person_id"],
     indexes: { chat_members_by_person: ["person_id"] },
@@ -149,7 +149,7 @@ export const chatTables = {
     // A block only belongs to the person who set it, so that no other export reveals it.
     person: { theirs: ["person_id"], authored: ["blocked_id"], shown: "Blocked people", isPrivate: true },
   }),
-};
+});
 
 export type ChatTables = RowsOf<typeof chatTables>;
 export type ChatRoomsTable = ChatTables["chat_rooms"];

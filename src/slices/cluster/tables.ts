@@ -2,9 +2,9 @@
 
 import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const clusterTables = {
+export const clusterTables = declareTables({
   /** The last heartbeat of each node on PostgreSQL. Empty on other engines. */
   cluster_nodes: table({
     columns: {
@@ -61,7 +61,7 @@ export const clusterTables = {
     key: ["id"],
     personal: [],
   }),
-};
+});
 
 export type ClusterTables = RowsOf<typeof clusterTables>;
 export type ClusterProbesTable = ClusterTables["cluster_probes"];

@@ -29,7 +29,7 @@ export const consentPerson = personLifeFor<ConsentTables>()({
     const refusals = await tx
       .deleteFrom("consent_choices")
       .where("person_id", "=", from)
-      .where("is_given", "=", 0)
+      .where("is_given", "=", false)
       .returning("purpose")
       .execute();
     for (const { purpose } of refusals)

@@ -1,15 +1,15 @@
 /** The tables of the consent slice. Days are written `2026-10-21`, in the school's time zone. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { integer, type RowOf, text } from "#kernel/declare/column.ts";
+import { flag, integer, type RowOf, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ChoiceSource, CorrectionState, DisclosureKind, LegalBasis, PurposeName } from "./schema.ts";
 
 const consentChoiceColumns = {
   person_id: text,
   purpose: text.as<PurposeName>(),
-  is_given: integer,
+  is_given: flag,
   source: text.as<ChoiceSource>(),
   chosen_at: integer,
 };
@@ -34,7 +34,7 @@ const disclosureColumns = {
 };
 export type DisclosuresTable = RowOf<typeof disclosureColumns>;
 
-export const consentTables = {
+export const consentTables = declareTables({
   /** The latest choice for a person and a purpose. Only `choices/decide.ts` says what it means. */
   consent_choices: table({
     columns: consentChoiceColumns,
@@ -60,7 +60,7 @@ export const consentTables = {
 
   /** What applies to adults who haven't chosen, where the school has changed that. */
   consent_defaults: table({
-    columns: { purpose: text.as<PurposeName>(), is_given: integer },
+    columns: { purpose: text.as<PurposeName>(), is_given: flag },
     key: ["purpose"],
     personal: [],
   }),
@@ -153,7 +153,7 @@ export const consentTables = {
     key: ["kind"],
     personal: [],
   }),
-};
+});
 
 export type ConsentTables = RowsOf<typeof consentTables>;
 export type MinorsTable = ConsentTables["minors"];

@@ -1,13 +1,13 @@
 /** The tables of the course-import slice. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { ContentKind, CourseFormat, Fidelity, LineStatus, UndoState } from "./schema.ts";
 
-export const courseImportTables = {
+export const courseImportTables = declareTables({
   /** A package for a course. */
   course_imports: table({
     columns: {
@@ -25,8 +25,8 @@ export const courseImportTables = {
       kinds: text,
       /** The course's `importHistory` when the package was uploaded. */
       history: integer,
-      as_drafts: integer,
-      without_dates: integer,
+      as_drafts: flag,
+      without_dates: flag,
       /** The position of the last line that was applied. */
       applied_to: integer,
       added: integer,
@@ -74,7 +74,7 @@ export const courseImportTables = {
     indexes: { imported_items_by_course: ["course_id", "id"] },
     personal: [],
   }),
-};
+});
 
 export type CourseImportTables = RowsOf<typeof courseImportTables>;
 export type CourseImportsTable = CourseImportTables["course_imports"];

@@ -125,7 +125,7 @@ const announcementRows = coursePartFor<CoursesTables>()({
       .orderBy("id")
       .execute(),
   idOf: (row) => row.id,
-  dates: ({ posted, title, posted_at: at }) => (posted === 0 ? [{ title, field: "publish_at", at }] : []),
+  dates: ({ posted, title, posted_at: at }) => (!posted ? [{ title, field: "publish_at", at }] : []),
   async write({ tx, courseId, by, now, newIdOf, relinked, shift }, rows) {
     for (const row of rows)
       await tx
@@ -137,7 +137,7 @@ const announcementRows = coursePartFor<CoursesTables>()({
           body: relinked(row.body),
           posted_by: by,
           // What is scheduled in the old course is scheduled in the new one too.
-          posted_at: row.posted === 1 ? now : shift(row.posted_at),
+          posted_at: row.posted ? now : shift(row.posted_at),
           edited_at: null,
           version: 1,
           updated_by: by,

@@ -33,7 +33,7 @@ export async function announcementsBetween({
     .execute();
   return rows.flatMap(({ posted, postedAt, ...row }) => {
     const access = accessByCourse.get(row.courseId) ?? { kind: "outsider" };
-    const isSeen = posted === 1;
+    const isSeen = posted;
     return decideAnnouncement(access, { isSeen, changes: false }).allowed
       ? [{ ...row, isDraft: !isSeen, version: 1, updatedAt: postedAt, dates: { announcement: postedAt } }]
       : [];

@@ -74,7 +74,7 @@ export const indexedAnnouncements = searchable({
       const row = found.get(sourceId);
       if (row === undefined) return { ...source, change: "remove" };
       const entries = [{ place: "", title: row.title, heading: "", body: plainText(row.body) }];
-      const audienceOf = row.posted === 1 ? audienceOfCourse : audienceOfStaff;
+      const audienceOf = row.posted ? audienceOfCourse : audienceOfStaff;
       const audiences = [audienceOf(row.course_id)];
       const edition = editionOf(row.title, row.body);
       return { ...source, change: "replace", part: "about", audiences, entries, edition };

@@ -2,9 +2,9 @@
 import type { Language } from "#base/languages.ts";
 import type { CourseRole } from "#contributions/membership.ts";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { announcementTables } from "./announcements/tables.ts";
 import { assignTables } from "./assign/tables.ts";
 import { groupTables } from "./groups/tables.ts";
@@ -12,7 +12,7 @@ import { memberImportTables } from "./imports/tables.ts";
 import type { LinkRole } from "./members/course-link-schema.ts";
 import type { CopyState, EnrollmentOrigin } from "./schema.ts";
 
-export const coursesTables = {
+export const coursesTables = declareTables({
   /** A link that lets people join a course. */
   course_links: table({
     columns: {
@@ -59,18 +59,18 @@ export const coursesTables = {
       updated_at: integer,
       /** An IANA time zone. Null for older courses, which use the school's. */
       time_zone: text.orNull,
-      /** 0 for a draft, which only instructors can see. */
-      published: integer.as<0 | 1>().withDefault(1),
-      /** 1 while it is being copied. No one can see it then. */
-      staged: integer.as<0 | 1>().withDefault(0),
+      /** False for a draft, which only instructors can see. */
+      published: flag.withDefault(true),
+      /** True while it is being copied. No one can see it then. */
+      staged: flag.withDefault(false),
       archived_at: integer.orNull,
       archived_by: text.orNull,
       trashed_at: integer.orNull,
       trashed_by: text.orNull,
       /** The limit for its files. Null for the school's default. */
       storage_bytes_max: integer.orNull,
-      /** 1 if no one can join with it. */
-      join_code_off: integer.as<0 | 1>().withDefault(0),
+      /** True if no one can join with it. */
+      join_code_off: flag.withDefault(false),
       /** The language of its content. Null for English. */
       language: text.as<Language>().orNull,
     },
@@ -94,8 +94,8 @@ export const coursesTables = {
       ended_by: text.orNull,
       /** The link or import that it came from. */
       origin_id: text.orNull,
-      /** 1 if, as a teaching assistant, they only see their sections. */
-      limited: integer.as<0 | 1>().orNull,
+      /** True if, as a teaching assistant, they only see their sections. */
+      limited: flag.orNull,
     },
     key: ["id"],
     // There is only ever one enrollment per person and course. It is ended and restarted, never duplicated.
@@ -147,7 +147,7 @@ export const coursesTables = {
       id: text,
       course_id: text,
       title: text,
-      published: integer.as<0 | 1>(),
+      published: flag,
       /** Ascending within the course. */
       position: integer,
       version: integer,
@@ -169,7 +169,7 @@ export const coursesTables = {
       heading_id: text.orNull,
       title: text,
       summary: text,
-      published: integer.as<0 | 1>(),
+      published: flag,
       /** Ascending within the heading. */
       position: integer,
       version: integer,
@@ -194,7 +194,7 @@ export const coursesTables = {
       /** `2026-09-01`, in the school's time zone. */
       first_day: text,
       last_day: text,
-      current: integer.as<0 | 1>(),
+      current: flag,
       version: integer,
       updated_by: text,
       updated_at: integer,
@@ -244,7 +244,7 @@ export const coursesTables = {
   ...assignTables,
 
   ...memberImportTables,
-};
+});
 
 export type CoursesTables = RowsOf<typeof coursesTables>;
 export type CourseLinksTable = CoursesTables["course_links"];

@@ -68,7 +68,7 @@ export const createThread = operation({
       title: cleanLine(input.title),
       body: input.body,
       visibility: input.visibility,
-      anonymous: input.anonymous ? 1 : 0,
+      anonymous: input.anonymous,
       category_id: input.categoryId ?? null,
     } as const;
     await tx.insertInto("threads").values(row).execute();

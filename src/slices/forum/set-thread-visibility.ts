@@ -30,11 +30,11 @@ export const setThreadVisibility = operation({
     const isOwn = actor.kind === "person" && actor.personId === row.asker_id;
     if (!isOwn && (input.visibility === "class" || input.anonymous !== undefined))
       throw new Refusal("asker_decides", "Only the person who asked a question can show it to the class.");
-    const anonymous = input.anonymous === undefined ? row.anonymous : input.anonymous ? 1 : 0;
+    const anonymous = input.anonymous ?? row.anonymous;
     requireNotHidden(row.visibility_before_hiding != null);
-    const wasAnonymousToClass = row.visibility === "class" && row.anonymous === 1;
+    const wasAnonymousToClass = row.visibility === "class" && row.anonymous;
     if (input.visibility === "class" && !wasAnonymousToClass)
-      await requireAllowed(tx, row.course_id, { anonymous: anonymous === 1 });
+      await requireAllowed(tx, row.course_id, { anonymous });
     const changes = { visibility: input.visibility, anonymous, updated_at: now } as const;
     await tx.updateTable("threads").set(changes).where("id", "=", row.id).execute();
     emit(threadChanged, { threadId: row.id, courseId: row.course_id });

@@ -1,16 +1,16 @@
 /** The tables of the forum slice. */
 
 import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { integer, type RowOf, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { AuthorRole, PostKind, ThreadState, Visibility } from "./schema.ts";
 
 /** Someone's vote for a thread or reply, or that they follow a thread. */
 const markColumns = { id: text, course_id: text, post_id: text, person_id: text };
 export type MarksTable = RowOf<typeof markColumns>;
 
-export const forumTables = {
+export const forumTables = declareTables({
   /** A thread. In a discussion, `assignment_id` is the assignment that grades it, and `state` is never `open`. */
   threads: table({
     columns: {
@@ -34,7 +34,7 @@ export const forumTables = {
       updated_at: integer,
       visibility: text.as<Visibility>().withDefault("staff"),
       /** Whether classmates don't see who asked. Instructors always do. */
-      anonymous: integer.as<0 | 1>().withDefault(0),
+      anonymous: flag.withDefault(false),
       /** How many classmates said "me too". */
       same_count: integer.withDefault(0),
       version: integer.withDefault(1),
@@ -50,7 +50,7 @@ export const forumTables = {
       /** Null for a question. */
       kind: text.as<"discussion">().orNull,
       /** Whether someone who teaches started it. */
-      by_staff: integer.as<0 | 1>().orNull,
+      by_staff: flag.orNull,
       /** One of the `categories` in the settings, or one that was removed since. */
       category_id: text.orNull,
       pinned_at: integer.orNull,
@@ -86,7 +86,7 @@ export const forumTables = {
       edited_at: integer.orNull,
       /** The reply that it responds to. */
       reply_to: text.orNull,
-      anonymous: integer.as<1>().orNull,
+      anonymous: flag.orNull,
       /** When a moderator hid it. */
       hidden_at: integer.orNull,
     },
@@ -154,7 +154,7 @@ export const forumTables = {
   forum_settings: table({
     columns: {
       course_id: text,
-      allows_anonymous: integer.as<0 | 1>(),
+      allows_anonymous: flag,
       /** A list of `Category` as JSON. */
       categories: text,
       ...versioned,
@@ -195,7 +195,7 @@ export const forumTables = {
     personal: ["person_id", "choices"],
     person: { theirs: ["person_id"], shown: "Votes in polls", isPrivate: true },
   }),
-};
+});
 
 export type ForumTables = RowsOf<typeof forumTables>;
 export type ThreadsTable = ForumTables["threads"];

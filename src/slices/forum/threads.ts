@@ -40,7 +40,7 @@ export async function viewerIn(db: Db, actor: Actor, courseIds: Iterable<string>
 /** Whether the viewer may know who asked. Classmates don't if it is anonymous. */
 function isAskerKnown(row: ThreadsTable, viewer: Viewer): boolean {
   if (isDeleted(row)) return false;
-  return row.anonymous === 0 || row.asker_id === viewer.personId || viewer.teaches(row.course_id);
+  return !row.anonymous || row.asker_id === viewer.personId || viewer.teaches(row.course_id);
 }
 
 /** The questions for the API as the viewer sees them, with all names in one thread. */
@@ -70,7 +70,7 @@ export async function threadsOf(db: Db, rows: readonly ThreadsTable[], viewer: V
         : null,
       isOwn: row.asker_id === viewer.personId,
       visibility: row.visibility,
-      anonymous: row.anonymous === 1,
+      anonymous: row.anonymous,
       materialId: row.material_id,
       page: row.page,
       assignmentId: row.assignment_id,
@@ -88,7 +88,7 @@ export async function threadsOf(db: Db, rows: readonly ThreadsTable[], viewer: V
       createdAt: row.created_at,
       updatedAt: row.updated_at,
       kind: row.kind ?? "question",
-      isByStaff: row.by_staff === 1,
+      isByStaff: row.by_staff === true,
       categoryId: row.category_id ?? null,
       isPinned: row.pinned_at != null,
       hasPoll: row.poll != null,
@@ -147,7 +147,7 @@ export function newThreadRow({
     created_at: now,
     updated_at: now,
     visibility: "staff",
-    anonymous: 0,
+    anonymous: false,
     same_count: 0,
     version: 1,
     edited_at: null,
@@ -167,7 +167,7 @@ export function newThreadRow({
 
 /** A question and its asker for events, which can leave the school and so never name an anonymous one. */
 export function askerFacts(row: Pick<ThreadsTable, "id" | "asker_id" | "anonymous">) {
-  return { threadId: row.id, askerId: row.anonymous === 1 ? null : row.asker_id };
+  return { threadId: row.id, askerId: row.anonymous ? null : row.asker_id };
 }
 
 export function lifeOf(row: Pick<ThreadsTable, "state" | "waiting_since">): ThreadLife {
@@ -221,7 +221,7 @@ export async function askersOf(tx: Db, row: ThreadsTable): Promise<readonly Retu
   const found = [
     row,
     ...merged,
-    ...sames.map(({ person_id }) => ({ id: row.id, asker_id: person_id, anonymous: 0 as const })),
+    ...sames.map(({ person_id }) => ({ id: row.id, asker_id: person_id, anonymous: false })),
   ];
   // People who asked twice are notified once.
   return found

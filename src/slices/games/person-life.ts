@@ -20,7 +20,7 @@ async function didBetter(
   one: GamePlayersTable,
   other: GamePlayersTable,
 ): Promise<boolean> {
-  if (one.removed !== other.removed) return one.removed === 0;
+  if (one.removed !== other.removed) return !one.removed;
   const correct = async (player: GamePlayersTable) =>
     (await answerRows(db, player)).reduce((sum, { fraction }) => sum + (fraction ?? 0), 0);
   const lead = (await correct(one)) - (await correct(other));

@@ -1,14 +1,14 @@
 /** The tables of the games slice. */
 
-import { integer, real, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, real, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { GameStage } from "./rules/views.ts";
 import type { GamePace } from "./schema.ts";
 
-export const gamesTables = {
+export const gamesTables = declareTables({
   /** A game, and where a live one stands. */
   games: table({
     columns: {
@@ -24,7 +24,7 @@ export const gamesTables = {
       scored_count: integer,
       /** Unique. Null for homework, and from a few hours after the game. */
       code: text.orNull,
-      graded: integer.as<0 | 1>(),
+      graded: flag,
       /** The game whose missed questions this one repeats, or null. */
       practice_of: text.orNull,
       /** When homework is due, or null. */
@@ -34,7 +34,7 @@ export const gamesTables = {
       /** The current question of a live game, from 1. */
       number: integer,
       phase_started_at: integer,
-      locked: integer.as<0 | 1>(),
+      locked: flag,
       created_at: integer,
       ...versioned,
       /** JSON: a list of `FrozenQuestion`. They never change. */
@@ -60,13 +60,13 @@ export const gamesTables = {
       person_id: text.orNull,
       /** The name that other players see. */
       name: text,
-      simulated: integer.as<0 | 1>(),
+      simulated: flag,
       /** From 0, or null without teams. */
       team: integer.orNull,
       /** The accommodation when they last connected, or got a question of their homework. 150 is time and a half. */
       time_percent: integer,
       /** Whether the host has removed them. They can't come back, and count nowhere. */
-      removed: integer.as<0 | 1>(),
+      removed: flag,
       /** In homework, the current question, from 1. One past the last at the podium. */
       number: integer,
       /** When they joined a live game. In homework, when the current question was shown. */
@@ -107,7 +107,7 @@ export const gamesTables = {
     personal: ["person_id", "response", "fraction", "points"],
     person: { theirs: ["person_id"], shown: { by: "games-played" } },
   }),
-};
+});
 
 export type GamesTables = RowsOf<typeof gamesTables>;
 export type GamesTable = GamesTables["games"];

@@ -54,8 +54,8 @@ export const addGradeColumn = operation({
         category_id: categoryId,
         title: input.title.trim(),
         hundredths_max: Math.round(input.pointsMax * 100),
-        posted: input.posted ? 1 : 0,
-        counts: 1,
+        posted: input.posted,
+        counts: true,
         created_at: now,
       })
       .execute();

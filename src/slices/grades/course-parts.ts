@@ -9,7 +9,7 @@ export const gradeParts = courseParts(async (database, courseId) => {
     .select("id")
     .where("course_id", "=", courseId)
     .where("assignment_id", "is", null)
-    .where("posted", "=", 1)
+    .where("posted", "=", true)
     .limit(1)
     .executeTakeFirst();
   return { grades: column !== undefined };

@@ -17,7 +17,7 @@ export async function excusedIn(
     .selectFrom("grade_cells")
     .select(["column_id", "student_id"])
     .where("course_id", "=", courseId)
-    .where("excused", "=", 1);
+    .where("excused", "=", true);
   if (studentId !== undefined) select = select.where("student_id", "=", studentId);
   const rows = await select.execute();
   return new Set(rows.map((row) => gradeKey(row.column_id, row.student_id)));
@@ -32,7 +32,7 @@ export async function hiddenColumns(
     .selectFrom("grade_columns")
     .select("id")
     .where("course_id", "in", courseIds)
-    .where("posted", "=", 0)
+    .where("posted", "=", false)
     .execute();
   return new Set(rows.map(({ id }) => id));
 }

@@ -14,7 +14,7 @@ export const usualScheme: Pick<GradingSchemesTable, "method" | "missing" | "lett
   method: "points",
   missing: "ignored",
   letters: "[]",
-  shows_total: 1,
+  shows_total: true,
 };
 
 export interface Book {
@@ -58,7 +58,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
       method: scheme.method,
       missing: scheme.missing,
       letters: lettersOf(scheme.letters).map(({ letter, from }) => ({ letter, from: from / 100 })),
-      showsTotal: scheme.shows_total === 1,
+      showsTotal: scheme.shows_total,
       categories: categories.map(({ id, title, weight, drop_lowest }) => ({
         categoryId: id,
         title,
@@ -106,7 +106,11 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
 function settingsOf(
   row: GradeColumnsTable | undefined,
 ): Pick<GradeColumn, "categoryId" | "posted" | "counts"> {
-  return { categoryId: row?.category_id ?? null, posted: row?.posted !== 0, counts: row?.counts !== 0 };
+  return {
+    categoryId: row?.category_id ?? null,
+    posted: row?.posted !== false,
+    counts: row?.counts !== false,
+  };
 }
 
 function lettersOf(json: string): { letter: string; from: number }[] {
@@ -208,7 +212,7 @@ function cellOf(
     isOverride: isOverride && assignmentId !== null,
     isReleased,
     isMissing: isOverdue && grade?.isExpected !== false && grade?.isSubmitted !== true && hundredths === null,
-    isExcused: set?.excused === 1,
+    isExcused: set?.excused === true,
     version: set?.version ?? 1,
   };
 }

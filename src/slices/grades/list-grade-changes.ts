@@ -39,8 +39,8 @@ export const listGradeChanges = operation({
       items: page.items.map((row) => ({
         pointsBefore: row.hundredths_before === null ? null : row.hundredths_before / 100,
         pointsAfter: row.hundredths_after === null ? null : row.hundredths_after / 100,
-        excusedBefore: row.excused_before === 1,
-        excusedAfter: row.excused_after === 1,
+        excusedBefore: row.excused_before,
+        excusedAfter: row.excused_after,
         reason: row.reason,
         changedBy: { personId: row.changed_by, name: people.get(row.changed_by)?.name ?? "" },
         changedAt: row.changed_at,

@@ -128,8 +128,8 @@ export async function addImportedColumn(
       category_id: category?.id ?? null,
       title: "",
       hundredths_max: 0,
-      posted: 1,
-      counts: counts ? 1 : 0,
+      posted: true,
+      counts,
       created_at: now,
     })
     .execute();

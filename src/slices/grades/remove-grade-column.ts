@@ -31,7 +31,7 @@ export const removeGradeColumn = operation({
       .selectFrom("grade_cells")
       .select("student_id")
       .where("column_id", "=", columnId)
-      .where((each) => each.or([each("hundredths", "is not", null), each("excused", "=", 1)]))
+      .where((each) => each.or([each("hundredths", "is not", null), each("excused", "=", true)]))
       .limit(1)
       .executeTakeFirst();
     if (graded !== undefined)

@@ -65,7 +65,7 @@ export const setGradeCells = operation({
       if ((before?.version ?? 1) !== request.version) throw await changedMeanwhile(tx, book, request);
       const after = {
         hundredths: request.points === null ? null : Math.round(request.points * 100),
-        excused: request.excused ? 1 : 0,
+        excused: request.excused,
       } as const;
       await writeCell(
         { tx, now, newId, emit },
@@ -138,7 +138,7 @@ async function changedMeanwhile(
   const grade = last?.hundredths_after == null ? "no grade" : `${last.hundredths_after / 100} points`;
   return new Refusal(
     "stale_version",
-    `${who} changed "${column?.title ?? ""}" for ${student} in the meantime, to ${grade}${last?.excused_after === 1 ? ", excused" : ""}. Check the new value, then try again.`,
+    `${who} changed "${column?.title ?? ""}" for ${student} in the meantime, to ${grade}${last?.excused_after === true ? ", excused" : ""}. Check the new value, then try again.`,
     { kind: "conflict" },
   );
 }

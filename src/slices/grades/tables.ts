@@ -1,14 +1,14 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
 import type { MissingPolicy, TotalMethod } from "./schema.ts";
 
-export const gradesTables = {
+export const gradesTables = declareTables({
   /** How a course calculates its totals. Without a row, the defaults apply. */
   grading_schemes: table({
     columns: {
@@ -17,7 +17,7 @@ export const gradesTables = {
       missing: text.as<MissingPolicy>(),
       /** JSON: a list of `{ letter, from }`, `from` in hundredths of a percent. */
       letters: text,
-      shows_total: integer.as<0 | 1>(),
+      shows_total: flag,
       version: integer,
       updated_by: text,
       updated_at: integer,
@@ -53,8 +53,8 @@ export const gradesTables = {
       category_id: text.orNull,
       title: text,
       hundredths_max: integer,
-      posted: integer.as<0 | 1>(),
-      counts: integer.as<0 | 1>(),
+      posted: flag,
+      counts: flag,
       created_at: integer,
     },
     key: ["id"],
@@ -69,7 +69,7 @@ export const gradesTables = {
       student_id: text,
       course_id: text,
       hundredths: integer.orNull,
-      excused: integer.as<0 | 1>(),
+      excused: flag,
       version: integer,
     },
     key: ["column_id", "student_id"],
@@ -87,8 +87,8 @@ export const gradesTables = {
       course_id: text,
       hundredths_before: integer.orNull,
       hundredths_after: integer.orNull,
-      excused_before: integer.as<0 | 1>(),
-      excused_after: integer.as<0 | 1>(),
+      excused_before: flag,
+      excused_after: flag,
       reason: text,
       changed_by: text,
       changed_at: integer,
@@ -158,9 +158,9 @@ export const gradesTables = {
       outcome: text.as<GradeImportOutcome>(),
       file_text: text,
       hundredths: integer.orNull,
-      excused: integer.as<0 | 1>(),
+      excused: flag,
       here_hundredths: integer.orNull,
-      here_excused: integer.as<0 | 1>(),
+      here_excused: flag,
       here_version: integer,
       here_by: text.orNull,
       here_at: integer.orNull,
@@ -192,7 +192,7 @@ export const gradesTables = {
       },
     },
   }),
-};
+});
 
 export type GradesTables = RowsOf<typeof gradesTables>;
 export type GradingSchemesTable = GradesTables["grading_schemes"];

@@ -50,8 +50,8 @@ export const updateGradeColumn = operation({
     if (pointsMax !== column.pointsMax) await requireNoGradeAbove(tx, columnId, pointsMax);
     const settings = {
       category_id: categoryId,
-      posted: posted ? (1 as const) : (0 as const),
-      counts: counts || isUncounted ? (1 as const) : (0 as const),
+      posted,
+      counts: counts || isUncounted,
       title: column.assignmentId === null ? title.trim() : "",
       hundredths_max: column.assignmentId === null ? Math.round(pointsMax * 100) : 0,
     };

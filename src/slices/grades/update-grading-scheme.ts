@@ -67,7 +67,7 @@ export const updateGradingScheme = operation({
       letters: JSON.stringify(
         input.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) })),
       ),
-      shows_total: input.showsTotal ? (1 as const) : (0 as const),
+      shows_total: input.showsTotal,
       ...nextVersion(input, changedBy(actor), now),
     };
     await tx

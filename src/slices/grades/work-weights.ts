@@ -29,7 +29,7 @@ export const gradebookWeights = instructorSettings(async ({ database }, courseId
   const manual = columns.filter(({ assignment_id }) => assignment_id === null);
   return [...work.filter(({ hasColumn }) => hasColumn), ...manual].map((each) => {
     const column = columns.find(({ id }) => id === each.id);
-    const { counts = 1, posted = 1, hundredths_max = 0 } = column ?? {};
+    const { counts = true, posted = true, hundredths_max = 0 } = column ?? {};
     const category = categories.find(({ id }) => id === column?.category_id);
     const share = scheme?.method === "weighted" ? [category?.id, category?.weight] : null;
     return {

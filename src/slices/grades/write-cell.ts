@@ -35,7 +35,8 @@ export async function writeCell(
   { tx, now, newId, emit }: Pick<Step<GradesTables>, "tx" | "now" | "newId" | "emit">,
   { courseId, columnId, studentId, before, after, reason, by, importId }: CellChange,
 ): Promise<void> {
-  if ((before?.hundredths ?? null) === after.hundredths && (before?.excused ?? 0) === after.excused) return;
+  if ((before?.hundredths ?? null) === after.hundredths && (before?.excused ?? false) === after.excused)
+    return;
   const key = { column_id: columnId, student_id: studentId, course_id: courseId };
   const row = { ...after, version: (before?.version ?? 1) + 1 };
   await tx
@@ -50,7 +51,7 @@ export async function writeCell(
       ...key,
       hundredths_before: before?.hundredths ?? null,
       hundredths_after: after.hundredths,
-      excused_before: before?.excused ?? 0,
+      excused_before: before?.excused ?? false,
       excused_after: after.excused,
       reason,
       changed_by: by,

@@ -127,7 +127,7 @@ export async function activeAdminIds(database: Database): Promise<string[]> {
     .innerJoin("people", "people.id", "person_roles.person_id")
     .select("people.id as id")
     .where("person_roles.role", "=", "admin")
-    .where("people.active", "=", 1)
+    .where("people.active", "=", true)
     .orderBy("people.id")
     .limit(100)
     .execute();
@@ -158,8 +158,8 @@ export async function schoolSettings(database: Database): Promise<SchoolSettings
   if (school === null) return null;
   return {
     name: school.name,
-    instructorsCreateCourses: school.instructors_create_courses === 1,
-    isDemo: school.demo === 1,
+    instructorsCreateCourses: school.instructors_create_courses,
+    isDemo: school.demo,
     timeZone: school.time_zone,
     language: school.language ?? "en",
   };

@@ -64,8 +64,8 @@ export async function buildSchool(
       .values({
         id: schoolId,
         name: "Lindenhof School",
-        instructors_create_courses: 1,
-        demo: 0,
+        instructors_create_courses: true,
+        demo: false,
         time_zone: "Europe/Vienna",
         set_up_at: now,
         version: 1,

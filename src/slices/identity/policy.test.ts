@@ -39,11 +39,11 @@ test("StudentLogin is for students, FacultyLogin for whoever teaches", () => {
 });
 
 test("a session holds until it is revoked, ends, or its person is shut out", () => {
-  const row = { revoked_at: null, ends_at: 1_000, active: 1 };
+  const row = { revoked_at: null, ends_at: 1_000, active: true };
   assert.equal(holds(row, 999), true);
   assert.equal(holds(row, 1_000), false);
   assert.equal(holds({ ...row, revoked_at: 5 }, 10), false);
-  assert.equal(holds({ ...row, active: 0 }, 10), false);
+  assert.equal(holds({ ...row, active: false }, 10), false);
 });
 
 test("the last admin is the one without whom nobody is left", () => {

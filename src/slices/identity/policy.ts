@@ -36,10 +36,10 @@ export function mayOpen(
 
 /** Whether a session or access token is still valid. */
 export function holds(
-  row: { readonly revoked_at: number | null; readonly ends_at: number; readonly active: number },
+  row: { readonly revoked_at: number | null; readonly ends_at: number; readonly active: boolean },
   now: number,
 ): boolean {
-  return row.revoked_at === null && row.ends_at > now && row.active === 1;
+  return row.revoked_at === null && row.ends_at > now && row.active;
 }
 
 /**

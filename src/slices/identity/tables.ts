@@ -1,11 +1,11 @@
 /** The tables of the identity slice: people, their roles, and how they sign in. */
 import type { Language } from "#base/languages.ts";
 import type { SchoolRole } from "#kernel/declare/actor.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { peopleImportTables } from "./imports/tables.ts";
 import { personalDataTables } from "./personal-data/tables.ts";
 import { signInTables } from "./sessions/tables.ts";
@@ -19,7 +19,7 @@ export type MailKind =
   | "confirm_address"
   | "address_changed";
 
-export const identityTables = {
+export const identityTables = declareTables({
   ...personalDataTables,
 
   school: table({
@@ -27,8 +27,8 @@ export const identityTables = {
       /** Always `school`, because each installation is one school. */
       id: text,
       name: text,
-      instructors_create_courses: integer,
-      demo: integer,
+      instructors_create_courses: flag,
+      demo: flag,
       set_up_at: integer,
       version: integer,
       /** The default time zone of courses, with its IANA name. */
@@ -146,12 +146,12 @@ export const identityTables = {
       search_key: text,
       /** Normalized and unique. */
       email: text,
-      active: integer,
+      active: flag,
       /** A PHC string. Null until the person has joined, and `noPassword` if they only sign in elsewhere. */
       password_hash: text.orNull,
       /** Increases with every new password, so that a check before a transaction can be trusted inside it. */
       password_version: integer,
-      demo: integer,
+      demo: flag,
       added_at: integer,
       version: integer,
       /** The account that this one was merged into. A merged account stays closed. */
@@ -194,7 +194,7 @@ export const identityTables = {
       ],
     },
   }),
-};
+});
 
 export type IdentityTables = RowsOf<typeof identityTables>;
 export type PersonMergesTable = IdentityTables["person_merges"];

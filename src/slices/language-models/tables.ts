@@ -1,13 +1,13 @@
 /** The tables of the language-models slice. Costs are in millionths of the school's currency. */
 import type { FailureKind } from "#engines/chat/port.ts";
-import { integer, real, text } from "#kernel/declare/column.ts";
+import { flag, integer, real, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { Consent, ModelKind, ServerKind, TestState, TrialOutcome } from "./schema.ts";
 
 /** When a person is erased, the totals of courses and the school stay. */
-export const languageModelsTables = {
+export const languageModelsTables = declareTables({
   /** The school's chat model and its web search. */
   language_model_servers: table({
     columns: {
@@ -17,8 +17,8 @@ export const languageModelsTables = {
       name: text,
       /** See `servers/sealed-key.ts`. */
       sealed_key: text.orNull,
-      is_hosted: integer,
-      sees_images: integer,
+      is_hosted: flag,
+      sees_images: flag,
       wait_seconds: integer,
       /** Per million tokens, which is also millionths per token. */
       input_price: real,
@@ -167,11 +167,11 @@ export const languageModelsTables = {
       sha256: text,
       bytes: integer,
       /** At least one machine has had all of it. */
-      is_ready: integer,
+      is_ready: flag,
       /** At most one of each kind, and none while a server of that kind is saved. */
-      is_used: integer,
+      is_used: flag,
       /** It will be used when it's ready. At most one of each kind. */
-      is_next: integer,
+      is_next: flag,
       requested_at: integer,
     },
     key: ["id"],
@@ -192,7 +192,7 @@ export const languageModelsTables = {
     key: ["file_id", "machine_id"],
     personal: [],
   }),
-};
+});
 
 export type LanguageModelsTables = RowsOf<typeof languageModelsTables>;
 export type ModelServersTable = LanguageModelsTables["language_model_servers"];

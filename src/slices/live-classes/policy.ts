@@ -42,7 +42,7 @@ export const followsClass: Policy<{ readonly classId: string }, FoundRow<ClassRo
       .where("class_id", "=", row.id)
       .where("person_id", "=", actor.personId)
       .executeTakeFirst();
-    return both(decision, allowIf(attendance?.removed !== 1, removedMessage));
+    return both(decision, allowIf(attendance?.removed !== true, removedMessage));
   },
 };
 

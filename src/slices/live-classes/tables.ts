@@ -1,14 +1,14 @@
 /** The tables of the live-classes slice. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { AttendanceStatus, StageKind } from "./schema.ts";
 
-export const liveClassesTables = {
+export const liveClassesTables = declareTables({
   /** Attendance that doesn't follow from joining online. */
   attendance_marks: table({
     columns: {
@@ -54,12 +54,12 @@ export const liveClassesTables = {
       notes_id: text.orNull,
       recording_id: text.orNull,
       ...versioned,
-      /** 1 if it meets in a room. It's then live while students can check in. */
-      in_room: integer.as<0 | 1>().orNull,
+      /** True if it meets in a room. It's then live while students can check in. */
+      in_room: flag.orNull,
       /** What the codes of its latest check-in are made from. */
       code_secret: text.orNull,
-      /** 1 if that check-in only works on the school's networks. */
-      network_only: integer.as<0 | 1>().orNull,
+      /** True if that check-in only works on the school's networks. */
+      network_only: flag.orNull,
     },
     key: ["id"],
     indexes: {
@@ -83,8 +83,8 @@ export const liveClassesTables = {
       board_revision: integer,
       game_id: text.orNull,
       game_code: text.orNull,
-      students_speak: integer.as<0 | 1>(),
-      students_draw: integer.as<0 | 1>(),
+      students_speak: flag,
+      students_draw: flag,
       /** Part of the name of its room on the media server. Raising it makes all earlier tokens useless. */
       media_round: integer,
     },
@@ -97,7 +97,7 @@ export const liveClassesTables = {
     columns: {
       class_id: text,
       person_id: text,
-      is_host: integer.as<0 | 1>(),
+      is_host: flag,
       joined_at: integer,
       /** Up to when `present_ms` has been counted. */
       seen_at: integer,
@@ -105,9 +105,9 @@ export const liveClassesTables = {
       /** When they raised their hand. Null if it's down. */
       hand_at: integer.orNull,
       /** Whether a host has invited them to speak. */
-      invited: integer.as<0 | 1>(),
+      invited: flag,
       /** Whether a host has removed them. */
-      removed: integer.as<0 | 1>(),
+      removed: flag,
       /** Their session on the media server that Lyceum has ended, or null. */
       ended_media_session: text.orNull,
     },
@@ -144,7 +144,7 @@ export const liveClassesTables = {
       question: text,
       /** JSON: a list of texts. */
       options: text,
-      is_open: integer.as<0 | 1>(),
+      is_open: flag,
     },
     key: ["class_id", "id"],
     personal: [],
@@ -197,7 +197,7 @@ export const liveClassesTables = {
     indexes: { live_class_files_by_course: ["course_id"] },
     personal: [],
   }),
-};
+});
 
 export type LiveClassesTables = RowsOf<typeof liveClassesTables>;
 export type MarkRow = LiveClassesTables["attendance_marks"];

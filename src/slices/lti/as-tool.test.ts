@@ -238,7 +238,7 @@ eachStage("Lyceum as a tool", (stage) => {
     await kernel.kernel.store.write(({ database }) =>
       tablesOf<SsoTables>(database)
         .updateTable("identity_providers")
-        .set({ is_enabled: 1 })
+        .set({ is_enabled: true })
         .where("id", "=", providerId)
         .execute(),
     );

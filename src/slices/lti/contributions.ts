@@ -85,7 +85,7 @@ const toolColumns = gradedWork({
       title: item.label,
       hundredthsMax: item.hundredths_max,
       dueAt: item.due_at,
-      isDraft: links.some(({ id, published }) => id === item.link_id && published === 0),
+      isDraft: links.some(({ id, published }) => id === item.link_id && !published),
       isStarted: () => hasScores(database, item),
     }));
   },
@@ -122,7 +122,7 @@ export const ltiContributions = [
   courseContents({
     about: linkSubject,
     inCourse: async (database, courseId) =>
-      (await linksIn(database, courseId)).map(({ id, published }) => ({ id, isDraft: published === 0 })),
+      (await linksIn(database, courseId)).map(({ id, published }) => ({ id, isDraft: !published })),
     changes: [
       on([linkSaved], ({ courseId, linkId: id, isPublished }) => ({
         courseId,

@@ -20,8 +20,7 @@ const links = part({
       course_id: courseId,
       source_id: row.id,
       // It was hidden with its module, so it must not appear without it.
-      published:
-        hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? (0 as const) : row.published,
+      published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? false : row.published,
       version: 1,
       updated_by: by,
       updated_at: now,

@@ -20,6 +20,3 @@ export async function requireRoomIn(
       `A school can have ${registrationsMax} of these. Remove one that you no longer use.`,
     );
 }
-
-/** A switch as it's stored. */
-export const flag = (isOn: boolean): 0 | 1 => (isOn ? 1 : 0);

@@ -1,11 +1,11 @@
 /** The tables of the lti slice. */
 
-import { integer, real, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, real, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const ltiTables = {
+export const ltiTables = declareTables({
   /** An RSA key that signs the school's messages. The newest one is in use. */
   lti_keys: table({
     columns: {
@@ -35,10 +35,10 @@ export const ltiTables = {
       /** Custom parameters as a JSON object. */
       custom: text,
       /** Whether it learns names and email addresses. */
-      shares_identity: integer.as<0 | 1>(),
-      sends_grades: integer.as<0 | 1>(),
-      reads_members: integer.as<0 | 1>(),
-      enabled: integer.as<0 | 1>(),
+      shares_identity: flag,
+      sends_grades: flag,
+      reads_members: flag,
+      enabled: flag,
       ...versioned,
     },
     key: ["id"],
@@ -56,7 +56,7 @@ export const ltiTables = {
       /** Null for the tool's launch URL. */
       url: text.orNull,
       custom: text,
-      published: integer.as<0 | 1>(),
+      published: flag,
       /** The link that it was copied from, so that the tool can copy its content too. */
       source_id: text.orNull,
       removed_at: integer.orNull,
@@ -126,8 +126,8 @@ export const ltiTables = {
       token_audience: text.orNull,
       jwks_url: text,
       /** Whether new accounts get the email address from the launch. */
-      trusts_email: integer.as<0 | 1>(),
-      enabled: integer.as<0 | 1>(),
+      trusts_email: flag,
+      enabled: flag,
       ...versioned,
     },
     key: ["id"],
@@ -166,8 +166,8 @@ export const ltiTables = {
       check_at: integer,
       /** No node sends before this time: one is sending, or the platform has just failed. */
       waits_until: integer,
-      /** 1 if a grade may have changed since the last comparison began. */
-      is_stale: integer.as<0 | 1>(),
+      /** True if a grade may have changed since the last comparison began. */
+      is_stale: flag,
       problem: text.orNull,
     },
     key: ["id"],
@@ -251,7 +251,7 @@ export const ltiTables = {
     distributedBy: "id",
     personal: [],
   }),
-};
+});
 
 export type LtiTables = RowsOf<typeof ltiTables>;
 export type LtiKeysTable = LtiTables["lti_keys"];

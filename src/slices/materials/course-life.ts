@@ -39,7 +39,7 @@ const materialRows = part({
   },
   idOf: (row) => row.id,
   notes: (row, isCopied) =>
-    row.isHidden && !isCopied(row.module_id) && (row.published === 1 || row.publish_at !== null)
+    row.isHidden && !isCopied(row.module_id) && (row.published || row.publish_at !== null)
       ? [{ kind: "unpublished", title: row.title }]
       : [],
   dates: (row) =>
@@ -54,9 +54,9 @@ const materialRows = part({
       const moduleId = newIdIfCopied(row.module_id);
       // It was hidden with its module, so it must not appear without it.
       const becomesDraft = isHidden && moduleId === null;
-      const published = becomesDraft ? 0 : row.published;
+      const published = !becomesDraft && row.published;
       const dates = {
-        published: published === 1,
+        published,
         publishAt: becomesDraft ? null : shift(row.publish_at),
         availableFrom: shift(row.available_from),
         availableUntil: shift(row.available_until),
@@ -72,7 +72,7 @@ const materialRows = part({
         available_from: dates.availableFrom,
         available_until: dates.availableUntil,
         // Students aren't notified about what is open from the start.
-        released_at: published === 1 && (dates.availableFrom ?? 0) <= now ? now : null,
+        released_at: published && (dates.availableFrom ?? 0) <= now ? now : null,
         release_due_at: releaseDueAt(dates, false, now),
         revision: 1,
         revision_note: "",

@@ -52,6 +52,6 @@ export async function datedMaterials({
 
 /** When students can open it. For a draft, that is when it publishes itself. */
 function opensAt({ published, publish_at, available_from }: MaterialsTable): number | null {
-  if (published === 1 || publish_at === null) return available_from;
+  if (published || publish_at === null) return available_from;
   return Math.max(publish_at, available_from ?? publish_at);
 }

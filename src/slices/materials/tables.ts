@@ -1,11 +1,11 @@
 /** The tables of the materials slice. */
 import type { DocumentFormat } from "#engines/documents/port.ts";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, type RowOf, text } from "#kernel/declare/column.ts";
+import { flag, integer, type RowOf, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { TranscriptProblem, TranscriptState } from "./transcripts/schema.ts";
 
 export type MaterialKindName = "file" | "link" | "page";
@@ -22,14 +22,14 @@ export type WasShown = (typeof wasShown)[keyof typeof wasShown];
 const revisionColumns = { ...fileColumns, url: text, pages: integer.orNull };
 export type RevisionColumns = RowOf<typeof revisionColumns>;
 
-export const materialsTables = {
+export const materialsTables = declareTables({
   materials: table({
     columns: {
       id: text,
       course_id: text,
       title: text,
       description: text,
-      published: integer.as<0 | 1>(),
+      published: flag,
       /** Ascending within the module. If two are equal, the id decides. */
       place: integer,
       ...revisionColumns,
@@ -80,7 +80,7 @@ export const materialsTables = {
       made_at: integer,
       shown: integer.as<WasShown>().withDefault(0),
       /** Whether it was withdrawn since, by an instructor or because the material opened to more students. */
-      withdrawn: integer.as<0 | 1>().withDefault(0),
+      withdrawn: flag.withDefault(false),
     },
     key: ["material_id", "revision"],
     indexes: { material_revisions_by_content: ["sha256"] },
@@ -183,7 +183,7 @@ export const materialsTables = {
       html_sha256: text,
       html_bytes: integer,
       /** Whether the HTML is incomplete. */
-      is_cut: integer.as<0 | 1>(),
+      is_cut: flag,
       reader_version: integer,
       asked_at: integer,
     },
@@ -210,9 +210,9 @@ export const materialsTables = {
     columns: {
       assignment_id: text,
       course_id: text,
-      published: integer.as<0 | 1>(),
+      published: flag,
       /** Whether it appears in the course's contents. */
-      placed: integer.as<0 | 1>(),
+      placed: flag,
       module_id: text,
       place: integer,
     },
@@ -227,8 +227,8 @@ export const materialsTables = {
       person_id: text,
       course_id: text,
       assignment_id: text,
-      /** 1 while the assignment is graded anonymously, so that graders can't find out that this person submitted it. */
-      names_hidden: integer.withDefault(0),
+      /** True while the assignment is graded anonymously, so that graders can't find out that this person submitted it. */
+      names_hidden: flag.withDefault(false),
     },
     key: ["person_id", "course_id", "assignment_id"],
     indexes: { assignments_submitted_by_assignment: ["course_id", "assignment_id"] },
@@ -256,7 +256,7 @@ export const materialsTables = {
     personal: ["person_id", "place", "opened_at", "read_at"],
     person: { theirs: ["person_id"], shown: "Materials read" },
   }),
-};
+});
 
 export type MaterialsTables = RowsOf<typeof materialsTables>;
 export type MaterialsTable = MaterialsTables["materials"];

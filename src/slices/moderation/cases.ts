@@ -41,7 +41,7 @@ export async function insertCase(
     author_id: content.authorId,
     body: content.text,
     flagged_text: null,
-    is_example: 0,
+    is_example: false,
     opened_at: now,
     decided_by: null,
     version: 1,

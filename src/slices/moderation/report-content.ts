@@ -51,7 +51,7 @@ export const reportContent = operation({
     const isNewReporter = !reporterIds.includes(personId) && reporterIds.length < reportsPerCaseMax;
     if (!isNewReporter && known?.body === content.text) return {};
     const row = await openCase({ ...context, tx }, address, content);
-    if (reason === row.concern && !content.isPrivate) await updateCase(tx, row, { is_example: 1 });
+    if (reason === row.concern && !content.isPrivate) await updateCase(tx, row, { is_example: true });
     if (isNewReporter)
       await tx
         .insertInto("moderation_reports")

@@ -1,13 +1,13 @@
 /** The tables of the moderation slice. */
 
 import type { Kysely } from "kysely";
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
 import type { CaseState, Concern, ReportReason } from "./schema.ts";
 
-export const moderationTables = {
+export const moderationTables = declareTables({
   /** One concern about one post or message. */
   moderation_cases: table({
     columns: {
@@ -23,7 +23,7 @@ export const moderationTables = {
       /** The passage that the classifier flagged. Null if it didn't. */
       flagged_text: text.orNull,
       /** Whether a decision teaches the classifier. Hidden spam says nothing about abuse. */
-      is_example: integer.as<0 | 1>(),
+      is_example: flag,
       opened_at: integer,
       decided_by: text.orNull,
       version: integer,
@@ -78,7 +78,7 @@ export const moderationTables = {
     personal: ["person_id"],
     person: { theirs: ["person_id"], shown: "Courses as support contact" },
   }),
-};
+});
 
 export type ModerationTables = RowsOf<typeof moderationTables>;
 export type CasesTable = ModerationTables["moderation_cases"];

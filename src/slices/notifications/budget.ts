@@ -22,7 +22,7 @@ export async function budgetOf(
     .selectFrom("notification_mails")
     .select("made_at")
     .where("person_id", "=", personId)
-    .where("is_digest", "=", 0)
+    .where("is_digest", "=", false)
     .where("made_at", ">", now - dayMs)
     .orderBy("made_at", "desc")
     .execute();
@@ -34,7 +34,7 @@ export async function budgetOf(
     .orderBy("made_at", "desc")
     .execute();
   const isLeft = mails.length + pushes.length < alertsPerDayMax;
-  const minorPushes = pushes.filter(({ is_urgent }) => is_urgent === 0).length;
+  const minorPushes = pushes.filter(({ is_urgent }) => !is_urgent).length;
   return {
     canMail: isLeft && mails.length < mailsPerDayMax,
     canPush: (isUrgent) => isLeft && (isUrgent || minorPushes < minorPushesPerDayMax),

@@ -119,7 +119,7 @@ async function contentOf(
     timeZone,
     language,
     notifications,
-    isDigest: mail.is_digest === 1,
+    isDigest: mail.is_digest,
     schoolName: school?.name ?? "Lyceum",
   };
 }

@@ -1,13 +1,13 @@
 /** The tables of the notifications slice. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { MailMode, NotificationKind } from "./schema.ts";
 
-export const notificationsTables = {
+export const notificationsTables = declareTables({
   /** A notification for one person. It has no text. That is written from its subject when it is shown. */
   notifications: table({
     columns: {
@@ -48,7 +48,7 @@ export const notificationsTables = {
     columns: {
       id: text,
       person_id: text,
-      is_digest: integer.as<0 | 1>(),
+      is_digest: flag,
       made_at: integer,
       /** When the mail server accepted it, or when there was nothing left to say. */
       ended_at: integer.orNull,
@@ -133,7 +133,7 @@ export const notificationsTables = {
 
   /** A push message to all of a person's devices. It's kept for their daily budget. */
   notification_pushes: table({
-    columns: { id: text, person_id: text, is_urgent: integer.as<0 | 1>(), made_at: integer },
+    columns: { id: text, person_id: text, is_urgent: flag, made_at: integer },
     key: ["id"],
     indexes: {
       notification_pushes_by_person: ["person_id", "made_at"],
@@ -148,7 +148,7 @@ export const notificationsTables = {
       whenMerged: "ended",
     },
   }),
-};
+});
 
 export type NotificationsTables = RowsOf<typeof notificationsTables>;
 export type NotificationsTable = NotificationsTables["notifications"];

@@ -71,7 +71,7 @@ async function takeUp(
   const mailId = newId();
   await tx
     .insertInto("notification_mails")
-    .values({ id: mailId, person_id: personId, is_digest: isDigest ? 1 : 0, made_at: now, ended_at: null })
+    .values({ id: mailId, person_id: personId, is_digest: isDigest, made_at: now, ended_at: null })
     .execute();
   await tx
     .updateTable("notifications")

@@ -2,9 +2,9 @@
 
 import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const observersTables = {
+export const observersTables = declareTables({
   /** A link between an observer and a student. The row is deleted when the link ends. The audit trail still shows it. */
   observer_links: table({
     columns: {
@@ -50,7 +50,7 @@ export const observersTables = {
       whenMerged: "ended",
     },
   }),
-};
+});
 
 export type ObserversTables = RowsOf<typeof observersTables>;
 export type ObserverLinksTable = ObserversTables["observer_links"];

@@ -3,12 +3,12 @@
 import { integer, real, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { StepOutcome, StepReason } from "./path/next-steps.ts";
 import type { QuestionReason } from "./rounds/plan-round.ts";
 import type { Goal, RoundKind, Rule, RuleKind, TermStatus } from "./schema.ts";
 
-export const practiceTables = {
+export const practiceTables = declareTables({
   /** What an instructor has pinned, allowed or excluded. */
   practice_rules: table({
     columns: { course_id: text, subject_id: text, kind: text.as<RuleKind>(), rule: text.as<Rule>() },
@@ -194,7 +194,7 @@ export const practiceTables = {
     personal: ["person_id", "goal", "interests", "minutes_per_week"],
     person: { theirs: ["person_id"], shown: "Learning goals and interests", isPrivate: true },
   }),
-};
+});
 
 export type PracticeTables = RowsOf<typeof practiceTables>;
 export type PracticeRulesTable = PracticeTables["practice_rules"];

@@ -1,14 +1,14 @@
 /** The tables of the predictions slice. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ExportKind, TrainingObstacle, TrainingReason, VersionStatus } from "./schema.ts";
 
 /** A trained model has sums over many people, and nothing about one of them. */
-export const predictionsTables = {
+export const predictionsTables = declareTables({
   /** What the last check of a model found. */
   prediction_models: table({
     columns: {
@@ -123,13 +123,13 @@ export const predictionsTables = {
       student_count: integer,
       /** Rows that were left out because their course has too few students in the export. */
       suppressed_count: integer,
-      is_sample: integer.as<0 | 1>(),
+      is_sample: flag,
     },
     key: ["id"],
     personal: ["created_by"],
     person: { authored: ["created_by"] },
   }),
-};
+});
 
 export type PredictionsTables = RowsOf<typeof predictionsTables>;
 export type PredictionVersionsTable = PredictionsTables["prediction_versions"];

@@ -2,11 +2,11 @@
 
 import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { DecisionTopic } from "./dashboard/schema.ts";
 import type { InterventionAction } from "./interventions/schema.ts";
 
-export const progressTables = {
+export const progressTables = declareTables({
   /** When someone visited their home page. What came after the previous visit is new to them. */
   today_visits: table({
     columns: {
@@ -50,7 +50,7 @@ export const progressTables = {
     personal: ["student_id"],
     person: { theirs: ["student_id"], shown: { by: "contacts" } },
   }),
-};
+});
 
 export type ProgressTables = RowsOf<typeof progressTables>;
 export type TodayVisitsTable = ProgressTables["today_visits"];

@@ -153,7 +153,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
               ...{
                 ...attempt,
                 received_at,
-                late: 0,
+                late: false,
                 submitted_by: null,
                 text_answer: "Here.",
                 receipt_text: null,

@@ -4,13 +4,13 @@ import { fileColumns } from "#kernel/attachments/file-columns.ts";
 import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { generationTables } from "./generation/tables.ts";
 import { itemImportTables } from "./imports/tables.ts";
 import type { ItemType } from "./item/content.ts";
 import type { Difficulty } from "./schema.ts";
 
-export const questionBankTables = {
+export const questionBankTables = declareTables({
   /** A question in a course's bank: where it's filed, and what lists need from its newest version. */
   items: table({
     columns: {
@@ -81,7 +81,7 @@ export const questionBankTables = {
   ...generationTables,
 
   ...itemImportTables,
-};
+});
 
 export type QuestionBankTables = RowsOf<typeof questionBankTables>;
 export type ItemsTable = QuestionBankTables["items"];

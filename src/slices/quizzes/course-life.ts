@@ -34,7 +34,8 @@ const quizRows = coursePartFor<QuizzesTables>()({
           id: newIdOf(row.id),
           course_id: courseId,
           // It was hidden with its module, so it must not appear without it.
-          published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? 0 : row.published,
+          published:
+            hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? false : row.published,
           instructions: relinked(row.instructions),
           opens_at: shift(row.opens_at),
           closes_at: shift(row.closes_at),

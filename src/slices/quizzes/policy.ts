@@ -41,7 +41,7 @@ export async function knownQuizzes(
 
 function quizRule(claim: (access: CourseAccess, isVisible: boolean) => boolean, otherwise: string) {
   return ({ row, access }: FoundRow<QuizzesTable>): Decision => {
-    const published = row.published === 1;
+    const published = row.published;
     const decision =
       published || teaches(access) ? allowIf(claim(access, published), otherwise) : denyNotFound("quiz");
     return withFact(decision, "quiz", row.id, { published });

@@ -95,7 +95,7 @@ export const quizzesSlice = {
       reason: "Taking graded quizzes, so that students miss no deadline.",
       only: [getQuiz, ...attemptOperations],
       except: [reviewAttempt],
-      when: ({ row, parent = row }: Record<string, QuizzesTable>) => parent?.graded === 1,
+      when: ({ row, parent = row }: Record<string, QuizzesTable>) => parent?.graded === true,
     },
   ],
   migrations,

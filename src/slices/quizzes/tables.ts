@@ -1,10 +1,10 @@
 /** The tables of the quizzes slice. Points are whole hundredths. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, type RowOf, real, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, real, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { QuizSettings, ReviewTime } from "./quiz/settings-schema.ts";
 
 /** The grade that a person gave an answer. It counts instead of the key. */
@@ -30,7 +30,7 @@ export const ungradedColumns: ManualGradeColumns = {
   grade_version: 0,
 };
 
-export const quizzesTables = {
+export const quizzesTables = declareTables({
   /** A quiz. `QuizSettings` explains the columns of its settings. */
   quizzes: table({
     columns: {
@@ -38,7 +38,7 @@ export const quizzesTables = {
       course_id: text,
       title: text,
       instructions: text,
-      graded: integer.as<0 | 1>(),
+      graded: flag,
       opens_at: integer.orNull,
       closes_at: integer.orNull,
       time_limit_minutes: integer.orNull,
@@ -46,18 +46,18 @@ export const quizzesTables = {
       grade_method: text.as<QuizSettings["gradeMethod"]>(),
       /** Not hashed, because instructors read it out in the room, like a join code. */
       password: text.orNull,
-      shuffle_options: integer.as<0 | 1>(),
+      shuffle_options: flag,
       feedback_mode: text.as<QuizSettings["feedback"]>(),
       tries_max: integer,
       try_penalty_percent: integer,
-      asks_certainty: integer.as<0 | 1>(),
+      asks_certainty: flag,
       review_grade: text.as<ReviewTime>(),
       review_answers: text.as<ReviewTime>(),
       review_solutions: text.as<ReviewTime>(),
       /** The totals of `parts`, so that lists needn't read those. */
       item_count: integer,
       points_max_hundredths: integer,
-      published: integer.as<0 | 1>(),
+      published: flag,
       /** When an instructor released the results, or null. */
       released_at: integer.orNull,
       ...versioned,
@@ -65,8 +65,8 @@ export const quizzesTables = {
       corrections: text,
       /** JSON: a list of `QuizPart`. */
       parts: text,
-      requires_exam_browser: integer.as<0 | 1>().withDefault(0),
-      requires_school_network: integer.as<0 | 1>().withDefault(0),
+      requires_exam_browser: flag.withDefault(false),
+      requires_school_network: flag.withDefault(false),
       /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
       quit_password: text.orNull,
     },
@@ -155,7 +155,7 @@ export const quizzesTables = {
       /** JSON: an `ItemResponse`, or null. */
       response: text.orNull,
       certainty: integer.as<1 | 2 | 3>().orNull,
-      flagged: integer.as<0 | 1>(),
+      flagged: flag,
       sequence: integer,
       saved_at: integer.orNull,
       /** JSON: the responses that were checked. */
@@ -228,7 +228,7 @@ export const quizzesTables = {
       authored: ["graded_by"],
     },
   }),
-};
+});
 
 export type QuizzesTables = RowsOf<typeof quizzesTables>;
 export type QuizzesTable = QuizzesTables["quizzes"];

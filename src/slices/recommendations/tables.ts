@@ -3,11 +3,11 @@
 import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { CatalogListing, CatalogMode } from "./schema.ts";
 
 /** Nothing is copied with a course: a copy has other students, and must not be open to everyone before its instructors say so. */
-export const recommendationsTables = {
+export const recommendationsTables = declareTables({
   /** How many people used an item, and what with. Only for items that at least `peopleMin` people used. */
   item_use: table({
     columns: {
@@ -35,7 +35,7 @@ export const recommendationsTables = {
     key: ["id"],
     personal: [],
   }),
-};
+});
 
 export type RecommendationsTables = RowsOf<typeof recommendationsTables>;
 

@@ -1,11 +1,11 @@
 /** The tables of the reviews slice. */
 import type { Kysely } from "kysely";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const reviewsTables = {
+export const reviewsTables = declareTables({
   /** The peer review of one assignment. */
   review_rounds: table({
     columns: {
@@ -13,11 +13,11 @@ export const reviewsTables = {
       course_id: text,
       assignment_id: text,
       title: text,
-      enabled: integer.as<0 | 1>(),
+      enabled: flag,
       reviews_each: integer,
       /** How long students have for their reviews. */
       days: integer,
-      anonymous: integer.as<0 | 1>(),
+      anonymous: flag,
       /** For writing all reviews. 0 for no column in the gradebook. */
       points_hundredths: integer,
       ...versioned,
@@ -49,7 +49,7 @@ export const reviewsTables = {
       /** The attempt that was the latest when the reviewer started. Until then it's null, and the submission can change. */
       attempt: integer.orNull,
       /** An optional review of work that would otherwise get none. */
-      is_extra: integer.as<0 | 1>(),
+      is_extra: flag,
       /** The round's days count from here. */
       assigned_at: integer,
       submitted_at: integer.orNull,
@@ -88,7 +88,7 @@ export const reviewsTables = {
     indexes: { review_files_by_course: ["course_id"], review_files_by_attempt: ["submission_id", "attempt"] },
     personal: [],
   }),
-};
+});
 
 export type ReviewsTables = RowsOf<typeof reviewsTables>;
 export type RoundsTable = ReviewsTables["review_rounds"];

@@ -1,12 +1,12 @@
 /** The tables of the rosters slice. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { Kind, Outcome } from "./schema.ts";
 
-export const rostersTables = {
+export const rostersTables = declareTables({
   /** The id that something has in the school's information system. After a merge, a person can have several. */
   external_ids: table({
     columns: {
@@ -50,9 +50,9 @@ export const rostersTables = {
       people_removed: integer,
       people_before: integer,
       enrollments_before: integer,
-      by_mail: integer.as<0 | 1>(),
-      /** 1 if new classes of one course become its sections. */
-      combines_classes: integer.as<1>().orNull,
+      by_mail: flag,
+      /** True if new classes of one course become its sections. */
+      combines_classes: flag.orNull,
     },
     key: ["id"],
     personal: ["made_by", "applied_by"],
@@ -88,7 +88,7 @@ export const rostersTables = {
       shown: { never: "the same as the account and its external ids" },
     },
   }),
-};
+});
 
 export type RostersTables = RowsOf<typeof rostersTables>;
 export type ExternalIdsTable = RostersTables["external_ids"];

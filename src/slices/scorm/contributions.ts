@@ -30,7 +30,7 @@ export const packageActs = actsOn({
 export const packagesInContents = courseContents({
   about,
   inCourse: async (database, courseId) =>
-    (await packagesIn(database, courseId)).map(({ id, published }) => ({ id, isDraft: published === 0 })),
+    (await packagesIn(database, courseId)).map(({ id, published }) => ({ id, isDraft: !published })),
   changes: [
     on([packageSaved], ({ courseId, packageId: id, isPublished }) => ({
       courseId,
@@ -59,7 +59,7 @@ export const packageColumns = gradedWork({
       hundredthsMax: row.points_max_hundredths,
       counts: isGraded(row),
       dueAt: null,
-      isDraft: row.published === 0,
+      isDraft: !row.published,
       isStarted: () => hasAttempts(database, row),
       loadText: async () => row.description,
     })),

@@ -19,7 +19,7 @@ const packages = coursePartFor<ScormTables>()({
         course_id: courseId,
         description: relinked(row.description),
         // It was hidden with its module, so it must not appear without it.
-        published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? 0 : row.published,
+        published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? false : row.published,
         version: 1,
         updated_by: by,
         updated_at: now,

@@ -1,12 +1,12 @@
 /** The tables of the scorm slice. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { Standard, Status } from "./schema.ts";
 
-export const scormTables = {
+export const scormTables = declareTables({
   /** A package. Its file is the ZIP archive as it was uploaded. */
   scorm_packages: table({
     columns: {
@@ -18,14 +18,14 @@ export const scormTables = {
       /** JSON: a list of `Part`. */
       parts: text,
       points_max_hundredths: integer,
-      published: integer.as<0 | 1>(),
+      published: flag,
       ...fileColumns,
       /** A second file, with the `PackageIndex` of the archive. */
       index_sha256: text,
       index_bytes: integer,
       ...versioned,
       /** Whether the instructor lets its points count. */
-      is_graded: integer.as<0 | 1>().withDefault(1),
+      is_graded: flag.withDefault(true),
     },
     key: ["id"],
     indexes: { scorm_packages_by_course: ["course_id", "id"] },
@@ -50,7 +50,7 @@ export const scormTables = {
       finished_at: integer.orNull,
       updated_at: integer,
       /** Set if an earlier try earned full points without a score. */
-      is_final: integer.as<0 | 1>().withDefault(0),
+      is_final: flag.withDefault(false),
     },
     key: ["id"],
     unique: { scorm_attempts_by_student: ["course_id", "student_id", "package_id", "part"] },
@@ -59,7 +59,7 @@ export const scormTables = {
     personal: ["student_id", "data", "status", "score"],
     person: { theirs: ["student_id"], shown: "Progress in SCORM packages" },
   }),
-};
+});
 
 export type ScormTables = RowsOf<typeof scormTables>;
 export type ScormPackagesTable = ScormTables["scorm_packages"];

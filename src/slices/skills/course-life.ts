@@ -47,7 +47,7 @@ const chosenMatches = part({
       .selectFrom("skill_matches")
       .selectAll()
       .where("course_id", "=", courseId)
-      .where("is_manual", "=", 1)
+      .where("is_manual", "=", true)
       .orderBy("task_id")
       .execute(),
   idOf: () => null,

@@ -1,12 +1,12 @@
 /** The tables of the skills slice. Evidence isn't among them: it stays with the slices that own it. */
 
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const skillsTables = {
+export const skillsTables = declareTables({
   /** Something that a course teaches. */
   skills: table({
     columns: {
@@ -48,7 +48,7 @@ export const skillsTables = {
       /** Null if it fits none. */
       skill_id: text.orNull,
       /** Whether an instructor chose it. */
-      is_manual: integer.as<0 | 1>(),
+      is_manual: flag,
       /** A hash of the task and the skills that it was compared with, so that it's only matched again if they change. */
       fingerprint: text,
     },
@@ -114,7 +114,7 @@ export const skillsTables = {
     personal: ["person_id"],
     person: { theirs: ["person_id"], shown: "Personalization turned off" },
   }),
-};
+});
 
 export type SkillsTables = RowsOf<typeof skillsTables>;
 export type SkillsTable = SkillsTables["skills"];

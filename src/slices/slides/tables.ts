@@ -1,15 +1,15 @@
 /** The tables of the slides slice. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ThemeName } from "./content/themes.ts";
 
 const ofDeckColumns = { id: text, course_id: text, deck_id: text };
 
-export const slidesTables = {
+export const slidesTables = declareTables({
   /** A slide deck. It's an outline at first, and then has slides. */
   slide_decks: table({
     columns: {
@@ -51,7 +51,7 @@ export const slidesTables = {
       previous: text.orNull,
       /** JSON: what was repaired when it was written. */
       repairs: text,
-      locked: integer.as<0 | 1>(),
+      locked: flag,
       /** What the instructor wants changed, which can be empty. Null unless the slide waits to be written. */
       wish: text.orNull,
       ...versioned,
@@ -91,7 +91,7 @@ export const slidesTables = {
     indexes: { slide_exports_by_deck: ["deck_id", "id"] },
     personal: [],
   }),
-};
+});
 
 export type SlidesTables = RowsOf<typeof slidesTables>;
 export type DeckRow = SlidesTables["slide_decks"];

@@ -1,20 +1,20 @@
 /** The tables of single sign-on: the providers, and the attempts that are under way. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { Preset } from "./schema.ts";
 
 /** Linked accounts belong to the identity slice. Here, people only appear in attempts, for minutes. */
-export const ssoTables = {
+export const ssoTables = declareTables({
   identity_providers: table({
     columns: {
       id: text,
       name: text,
       preset: text.as<Preset>(),
-      is_enabled: integer,
+      is_enabled: flag,
       /** What people's links are bound to. Null until the connection is saved. */
       issuer: text.orNull,
       /** JSON: `Connection`. */
@@ -64,7 +64,7 @@ export const ssoTables = {
       whenMerged: "ended",
     },
   }),
-};
+});
 
 export type SsoTables = RowsOf<typeof ssoTables>;
 export type IdentityProvidersTable = SsoTables["identity_providers"];

@@ -36,7 +36,7 @@ export const surveyThing: ThingKind = {
 };
 
 const publishedIn = async (database: Database, courseIds: readonly string[]) =>
-  (await surveysIn(database, courseIds)).filter((row) => row.published === 1);
+  (await surveysIn(database, courseIds)).filter((row) => row.published);
 
 /** A closing date, or the time when staff ended the survey before that. */
 const lastChance = ({ ended_at }: ListedRow, closesAt: number | null) =>
@@ -97,7 +97,7 @@ const surveyColumns = gradedWork({
       opensAt: row.opens_at,
       closesAt: lastChance(row, row.closes_at),
       missingAfter: lastChance(row, row.closes_at),
-      isDraft: row.published === 0,
+      isDraft: !row.published,
       isStarted: async () => (await countResponses(tablesOf(database), row)) > 0,
     })),
   async grades(database, { courseId, studentIds }) {
@@ -128,7 +128,7 @@ const datedSurveys = calendarDates({
     return rows.flatMap(({ id, course_id: courseId, title, published, version, updated_at: updatedAt }) => {
       const survey = seen.get(id);
       if (survey === undefined) return [];
-      const thing = { id, courseId, title, version, updatedAt, isDraft: published === 0 };
+      const thing = { id, courseId, title, version, updatedAt, isDraft: !published };
       const all = survey.assignedDates.length === 0 ? [survey] : survey.assignedDates;
       return all.map(({ closesAt }) => ({ ...thing, dates: { due: closesAt } }));
     });

@@ -47,13 +47,13 @@ export const getSurveyResults = operation({
       );
     return {
       questions: questionsOf(row).map((question, at) => tally(question, at, responses)),
-      isFinal: row.anonymous === 1,
+      isFinal: row.anonymous,
     };
   },
 });
 
 async function loadResponses(db: Kysely<SurveysTables>, { id, anonymous }: SurveyRow): Promise<Response[]> {
-  if (anonymous === 1) {
+  if (anonymous) {
     const ballots = await db
       .selectFrom("survey_ballots")
       .select("answers")

@@ -13,7 +13,7 @@ export async function countResponses(
   { id, anonymous }: Pick<SurveyRow, "id" | "anonymous">,
 ): Promise<number> {
   const { count } = await db
-    .selectFrom(anonymous === 1 ? "survey_ballots" : "survey_participants")
+    .selectFrom(anonymous ? "survey_ballots" : "survey_participants")
     .select(({ fn }) => fn.countAll().as("count"))
     .where("survey_id", "=", id)
     .executeTakeFirstOrThrow();
@@ -28,7 +28,7 @@ export function resultsState(
   { anonymous, ended_at }: SurveyRow,
   count: number,
 ): "shown" | "sealed" | "not_enough" {
-  if (anonymous === 0) return "shown";
+  if (!anonymous) return "shown";
   if (count < responsesMin) return "not_enough";
   return ended_at !== null ? "shown" : "sealed";
 }

@@ -44,7 +44,7 @@ export const questionsOf = (row: SurveyRow): SurveyQuestion[] => JSON.parse(row.
 
 /** Before asking who it's assigned to. Observers see no surveys. */
 export const knowsOf = (access: CourseAccess, row: ListedRow) =>
-  teaches(access) || (studies(access) && row.published === 1);
+  teaches(access) || (studies(access) && row.published);
 
 const datesOf = (row: ListedRow) => ({ opensAt: row.opens_at, closesAt: row.closes_at });
 
@@ -114,7 +114,7 @@ export function shownSurvey(
     surveyId: row.id,
     courseId: row.course_id,
     title: row.title,
-    isAnonymous: row.anonymous === 1,
+    isAnonymous: row.anonymous,
     points: row.points_hundredths / 100,
     opensAt: own.opensAt,
     closesAt: own.closesAt,
@@ -127,7 +127,7 @@ export function shownSurvey(
 
 /** Students can only answer while it's `open` for them. */
 export function stateOf(row: ListedRow, { opensAt, closesAt }: Own, now: number): Survey["state"] {
-  if (row.published === 0) return "draft";
+  if (!row.published) return "draft";
   if (row.ended_at !== null) return "ended";
   if (now < (opensAt ?? now)) return "upcoming";
   return closesAt !== null && closesAt <= now ? "closed" : "open";

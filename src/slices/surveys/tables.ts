@@ -1,10 +1,10 @@
 /** The tables of the surveys slice. Those with responses have no time and no generated id, which would contain one. */
 
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const surveysTables = {
+export const surveysTables = declareTables({
   /** A survey. Answering never changes this row. */
   surveys: table({
     columns: {
@@ -15,10 +15,10 @@ export const surveysTables = {
       /** JSON: a list of `SurveyQuestion`. */
       questions: text,
       /** Never changes. */
-      anonymous: integer.as<0 | 1>(),
+      anonymous: flag,
       /** For taking part. */
       points_hundredths: integer,
-      published: integer.as<0 | 1>(),
+      published: flag,
       /** When staff ended it, whatever anyone's dates say. */
       ended_at: integer.orNull,
       opens_at: integer.orNull,
@@ -50,7 +50,7 @@ export const surveysTables = {
     distributedBy: "survey_id",
     personal: [],
   }),
-};
+});
 
 export type SurveysTables = RowsOf<typeof surveysTables>;
 export type SurveyRow = SurveysTables["surveys"];

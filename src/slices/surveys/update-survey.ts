@@ -51,7 +51,7 @@ export const updateSurvey = operation({
       questions = questionsOf(row),
       opensAt = row.opens_at,
       closesAt = row.closes_at,
-      published = row.published === 1,
+      published = row.published,
       isEnded = row.ended_at !== null,
     } = input;
     const count = await countResponses(tx, row);
@@ -60,7 +60,7 @@ export const updateSurvey = operation({
         "survey_answered",
         "Students have answered this survey, so its questions can't change.",
       );
-    if (!isEnded && row.anonymous === 1 && resultsState(row, count) === "shown")
+    if (!isEnded && row.anonymous && resultsState(row, count) === "shown")
       throw new Refusal("survey_final", "An anonymous survey can't reopen once it shows its results.");
     if (published && questions.length === 0)
       throw invalidField("questions", "Add a question before you publish the survey.");
@@ -73,7 +73,7 @@ export const updateSurvey = operation({
       points_hundredths: input.points === undefined ? row.points_hundredths : Math.round(input.points * 100),
       opens_at: opensAt,
       closes_at: closesAt,
-      published: published ? 1 : 0,
+      published,
       ended_at: isEnded ? (row.ended_at ?? now) : null,
     });
     const isForMore = await saveAssignTo(
@@ -81,8 +81,7 @@ export const updateSurvey = operation({
       { courseId, id: row.id, dates: { opensAt, closesAt } },
       input.assignTo,
     );
-    if (published && (row.published === 0 || isForMore))
-      emit(surveyPublished, { surveyId: row.id, courseId });
+    if (published && (!row.published || isForMore)) emit(surveyPublished, { surveyId: row.id, courseId });
     return shownSurvey(updated, now);
   },
 });

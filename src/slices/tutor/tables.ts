@@ -1,21 +1,21 @@
 /** The tables of the tutor slice. */
 
 import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
 import type { WorkMode } from "./rules/schema.ts";
 
-export const tutorTables = {
+export const tutorTables = declareTables({
   /** The school's rules: one row, once an admin has changed something. */
   tutor_school_rules: table({
     columns: {
       id: text,
-      enabled: integer,
+      enabled: flag,
       /** The stages that differ from the defaults, as JSON: `{"hyde":false}`. */
       stages: text,
-      courses_choose_stages: integer,
+      courses_choose_stages: flag,
       /** Instructors see who asked the questions after this time. Null for no names at all. */
       names_shown_at: integer.orNull,
       support_contact: text,
@@ -30,7 +30,7 @@ export const tutorTables = {
   tutor_course_rules: table({
     columns: {
       course_id: text,
-      enabled: integer,
+      enabled: flag,
       /** The stages that differ from the school's, as JSON. */
       stages: text,
       ...versioned,
@@ -98,8 +98,8 @@ export const tutorTables = {
       conversation_id: text,
       course_id: text,
       person_id: text,
-      /** 0 if an instructor or admin tried the tutor. */
-      by_student: integer,
+      /** False if an instructor or admin tried the tutor. */
+      by_student: flag,
       question: text,
       /** The text that the question was about, or empty. */
       selection: text,
@@ -153,7 +153,7 @@ export const tutorTables = {
     encrypted: ["text"],
     person: { theirs: ["added_by"], shown: { by: "conversations" }, isPrivate: true },
   }),
-};
+});
 
 export type TutorTables = RowsOf<typeof tutorTables>;
 export type TutorSchoolRulesTable = TutorTables["tutor_school_rules"];

@@ -4,9 +4,9 @@ import { integer, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const webhooksTables = {
+export const webhooksTables = declareTables({
   /** An address that is told about events. */
   webhooks: table({
     columns: {
@@ -72,7 +72,7 @@ export const webhooksTables = {
       leaveOut: ["job_id", "problem"],
     },
   }),
-};
+});
 
 export type WebhooksTables = RowsOf<typeof webhooksTables>;
 export type WebhooksTable = WebhooksTables["webhooks"];

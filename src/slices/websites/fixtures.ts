@@ -119,7 +119,7 @@ export async function addSampleWebsite(
         mode: "fetch",
         start_url: url,
         addresses: 1,
-        is_cut: 0,
+        is_cut: false,
         counts: JSON.stringify({ new: 1, changed: 0, removed: 0, failed: 0, skipped: 0, unchanged: 0 }),
         problem: null,
         started_at: now,

@@ -1,11 +1,11 @@
 /** The tables of the websites slice. In the school's library, `course_id` is empty. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, type RowOf, text } from "#kernel/declare/column.ts";
+import { flag, integer, type RowOf, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { CheckInterval, RunMode, VisitOutcome, VisitReason, WebsiteKind } from "./schema.ts";
 
 export const inLibrary = "";
@@ -34,7 +34,7 @@ const pageContentColumns = {
 };
 export type PageContent = RowOf<typeof pageContentColumns>;
 
-export const websitesTables = {
+export const websitesTables = declareTables({
   /** An address that someone has added. */
   websites: table({
     columns: {
@@ -89,7 +89,7 @@ export const websitesTables = {
       /** The website's address after redirects. Only links below it are followed. */
       start_url: text,
       addresses: integer,
-      is_cut: integer.as<0 | 1>(),
+      is_cut: flag,
       /** `RunCounts` as JSON. */
       counts: text,
       problem: text.as<VisitReason>().orNull,
@@ -137,7 +137,7 @@ export const websitesTables = {
     personal: ["person_id", "opened_at"],
     person: { theirs: ["person_id"], shown: "Web pages opened" },
   }),
-};
+});
 
 export type WebsitesTables = RowsOf<typeof websitesTables>;
 export type WebsitesTable = WebsitesTables["websites"];

@@ -27,7 +27,7 @@ export async function predictionInputs({ kernel, clock }: TestKernel, adminId: s
         row_count: 0,
         student_count: 0,
         suppressed_count: 0,
-        is_sample: 0,
+        is_sample: false,
       })
       .execute(),
   );

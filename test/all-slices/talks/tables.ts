@@ -2,9 +2,9 @@
 
 import { integer, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const talksTables = {
+export const talksTables = declareTables({
   /** A talk that one student gives to the class. `points` is null until it's graded. */
   talks: table({
     columns: {
@@ -21,7 +21,7 @@ export const talksTables = {
     personal: ["student_id", "title", "points"],
     person: { theirs: ["student_id"], shown: "Talks" },
   }),
-};
+});
 
 export type TalksTables = RowsOf<typeof talksTables>;
 

@@ -117,7 +117,7 @@ export const featureMutants: readonly Mutant[] = [
   {
     name: "join-code-stays-on",
     file: "src/slices/courses/members/join-course.ts",
-    right: "if (course.join_code_off === 1)",
+    right: "if (course.join_code_off)",
     wrong: "if (false)",
     outcome: { caughtBy: "src/slices/courses/members/ways-in.test.ts" },
   },

@@ -18,7 +18,7 @@ import { eventType } from "#kernel/declare/event.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { denyForbidden, type Policy, signedIn } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { topic } from "#kernel/declare/topic.ts";
 import { Check, Checks, restMsMin } from "#kernel/live/checks.ts";
 import { sessionConnectionsMax } from "#kernel/live/live.ts";
@@ -31,9 +31,9 @@ import { sendRaw } from "../test-transport.ts";
 import { heartbeatMs, heartbeatsPerPing } from "./clients.ts";
 import { livePath } from "./routes.ts";
 
-const tables = {
+const tables = declareTables({
   lines: table({ columns: { id: text, room_id: text, text: text }, key: ["id"], personal: [] }),
-};
+});
 type Tables = RowsOf<typeof tables>;
 const operation = operationFor<Tables>();
 const said = eventType<{ roomId: string; text: string }>("line.said");

@@ -32,13 +32,13 @@ const tables = new Map<string, Relation<ConvertedColumn>>();
 const plans = new LRUCache<string, Plan>({ maxSize: sqlLengthMax, sizeCalculation: (_, sql) => sql.length });
 const noPlan: Plan = { written: new Map(), results: [] };
 
-/** Tells the store all columns of a table, and how to convert them. A table's declaration calls this. */
+/** Tells the store all columns of a table, and how to convert them. `declareTables` calls this. */
 export function declareConversions(
   table: string,
-  columns: Readonly<Record<string, { readonly conversion?: Conversion | undefined }>>,
+  columns: readonly (readonly [name: string, conversion: Conversion | undefined])[],
 ): void {
-  const converted = Object.entries(columns).map(
-    ([name, { conversion }]) => [name, conversion && { ...conversion, name: `${table}.${name}` }] as const,
+  const converted = columns.map(
+    ([name, conversion]) => [name, conversion && { ...conversion, name: `${table}.${name}` }] as const,
   );
   tables.set(table, new Map(converted));
   plans.clear();
@@ -58,7 +58,8 @@ function planOf(query: CompiledQuery): Plan {
   return plan;
 }
 
-function toStored(value: unknown): unknown {
+/** What the database has for a value. */
+export function toStored(value: unknown): unknown {
   if (typeof value === "boolean") return Number(value);
   const isJson = typeof value === "object" && value !== null && !(value instanceof Uint8Array);
   return isJson ? JSON.stringify(value) : value;

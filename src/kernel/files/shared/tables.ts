@@ -1,10 +1,10 @@
 /** What nodes with shared storage agree on through the database. The tables are empty if each node has its own files. */
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
-import { integer, text } from "../../declare/column.ts";
-import { type RowsOf, table } from "../../declare/table.ts";
+import { flag, integer, text } from "../../declare/column.ts";
+import { declareTables, type RowsOf, table } from "../../declare/table.ts";
 import type { BlobTables } from "../blob-holds.ts";
 
-export const sharedStorageTables = {
+export const sharedStorageTables = declareTables({
   /** One row, from the moment that the school uses shared storage. `school_id` names its folder in the bucket. */
   blob_storage: table({
     columns: { only_row: integer, school_id: text, location: text },
@@ -26,7 +26,7 @@ export const sharedStorageTables = {
       media_type: text.orNull,
       expires_at: integer,
       /** Deleted after it was finished. It still protects its blob, and counts for its owner. */
-      is_abandoned: integer,
+      is_abandoned: flag,
     },
     key: ["id"],
     indexes: {
@@ -50,7 +50,7 @@ export const sharedStorageTables = {
     key: ["sha256"],
     personal: [],
   }),
-};
+});
 
 type SharedStorageTables = RowsOf<typeof sharedStorageTables>;
 export type UploadsTable = SharedStorageTables["uploads"];

@@ -33,7 +33,7 @@ export function sharedUploads(
     const row = await rows.read((db) =>
       db.selectFrom("uploads").selectAll().where("id", "=", id).executeTakeFirst(),
     );
-    return row === undefined || row.is_abandoned === 1 || row.expires_at <= clock.now() ? null : row;
+    return row === undefined || row.is_abandoned || row.expires_at <= clock.now() ? null : row;
   }
 
   async function demand(id: string): Promise<UploadsTable> {
@@ -119,7 +119,7 @@ export function sharedUploads(
         sha256: null,
         media_type: null,
         expires_at: newExpiry(),
-        is_abandoned: 0,
+        is_abandoned: false,
       };
       // Stored before it's counted, so that many uploads started at the same time can't exceed the limits.
       await rows.write((db) => db.insertInto("uploads").values(row).execute());
@@ -183,7 +183,7 @@ export function sharedUploads(
       rows.write(async (db) => {
         const kept = await db
           .updateTable("uploads")
-          .set({ is_abandoned: 1, file_name: "" })
+          .set({ is_abandoned: true, file_name: "" })
           .where("id", "=", id)
           .where("media_type", "is not", null)
           .returning("id")

@@ -1,22 +1,22 @@
 /** A slice with one small room: people vote until the time is up, and can say that they are typing. */
 import { z } from "zod";
-import { integer, text } from "../../declare/column.ts";
+import { flag, integer, text } from "../../declare/column.ts";
 import { Refusal } from "../../declare/errors.ts";
 import { operationFor } from "../../declare/operation.ts";
 import { allow, denyNotFound, signedIn, signedInPolicy } from "../../declare/policy.ts";
 import { type RoomContext, roomFor } from "../../declare/room.ts";
 import type { Slice } from "../../declare/slice.ts";
-import { type RowsOf, table } from "../../declare/table.ts";
+import { declareTables, type RowsOf, table } from "../../declare/table.ts";
 import { withoutHistory } from "../../schema/difference.ts";
 
-const tables = {
+const tables = declareTables({
   polls: table({
-    columns: { id: text, code: text, closes_at: integer, is_closed: integer },
+    columns: { id: text, code: text, closes_at: integer, is_closed: flag },
     key: ["id"],
     personal: [],
   }),
   poll_votes: table({ columns: { id: text, poll_id: text, member_id: text }, key: ["id"], personal: [] }),
-};
+});
 type Tables = RowsOf<typeof tables>;
 
 interface Poll {
@@ -58,7 +58,7 @@ export const pollRoom = room({
     for (const { member_id } of rows) votes.set(member_id, (votes.get(member_id) ?? 0) + 1);
     return {
       closesAt: poll.closes_at,
-      isClosed: poll.is_closed === 1,
+      isClosed: poll.is_closed,
       total: rows.length,
       votes,
       present: new Set(),
@@ -93,7 +93,7 @@ export const pollRoom = room({
     const rows = votes.map((vote) => ({ id: vote.id, poll_id: id, member_id: vote.memberId }));
     if (rows.length > 0) await tx.insertInto("poll_votes").values(rows).execute();
     if (votes.length < changes.length)
-      await tx.updateTable("polls").set({ is_closed: 1 }).where("id", "=", id).execute();
+      await tx.updateTable("polls").set({ is_closed: true }).where("id", "=", id).execute();
   },
   view: (poll) => ({ result: poll.isClosed ? poll.total : null }),
   personalView: (poll, { id, profile }) =>
@@ -108,7 +108,7 @@ const createPoll = operation({
   output: z.strictObject({ id: z.string() }),
   policy: signedIn,
   async handle({ input, tx, now, newId }) {
-    const poll = { id: newId(), code: input.code, closes_at: now + input.seconds * 1_000, is_closed: 0 };
+    const poll = { id: newId(), code: input.code, closes_at: now + input.seconds * 1_000, is_closed: false };
     await tx.insertInto("polls").values(poll).execute();
     return { id: poll.id };
   },

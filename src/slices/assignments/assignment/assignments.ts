@@ -43,7 +43,7 @@ export function assignmentOf(
     assignedDates: [],
     attachments: [],
     isPastDue: isLate(row.due_at, now),
-    state: row.published === 1 ? "published" : "draft",
+    state: row.published ? "published" : "draft",
     version: row.version,
     createdAt: row.created_at,
     updatedAt: row.updated_at,

@@ -9,7 +9,7 @@ export const assignmentParts = courseParts(async (database, courseId) => {
     .selectFrom("assignments")
     .select(["id", "course_id", "published"])
     .where("course_id", "=", courseId)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .execute();
   const visible = await visibleToStudents(database, published);
   return { assignments: visible.length > 0, grades: published.length > 0 };

@@ -94,7 +94,7 @@ export async function insertAssignment(
     id,
     course_id: courseId,
     ...columnsOf(settings),
-    published: published ? 1 : 0,
+    published,
     version: 1,
     created_by: by,
     created_at: now,
@@ -102,7 +102,7 @@ export async function insertAssignment(
     updated_at: now,
   } as const;
   await tx.insertInto("assignments").values(row).execute();
-  if (row.anonymous === 1) await hideNames(tx, row, { by, now, random });
+  if (row.anonymous) await hideNames(tx, row, { by, now, random });
   emit(assignmentCreated, { assignmentId: row.id, courseId });
   if (published) emit(assignmentPublished, { assignmentId: row.id, courseId });
   return row;

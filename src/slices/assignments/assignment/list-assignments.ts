@@ -51,7 +51,7 @@ export const listAssignments = operation({
     const countsFor = async (rows: readonly AssignmentFacts[]) =>
       isTeacher ? countsOf(db, { courseId, access }, rows, now) : new Map<string, never>();
     let fits = all;
-    if (filter === "unpublished") fits = all.filter(({ published }) => published === 0);
+    if (filter === "unpublished") fits = all.filter(({ published }) => !published);
     else if (filter === "to_grade") {
       const counts = await countsFor(all);
       fits = all.filter(({ id }) => (counts.get(id)?.toGrade ?? 0) > 0);

@@ -107,7 +107,7 @@ export const portableAssignments = portableKindFor<AssignmentsTables>()({
         id: row.id,
         title,
         ...withImages(instructions),
-        isPublished: row.published === 1,
+        isPublished: row.published,
         settings,
       };
     });

@@ -98,5 +98,5 @@ export function visibilityOfRow(
   row: Pick<AssignmentsTable, "published" | "available_from">,
   now: number,
 ): Visibility {
-  return visibilityOf(access, { published: row.published === 1, availableFrom: row.available_from }, now);
+  return visibilityOf(access, { published: row.published, availableFrom: row.available_from }, now);
 }

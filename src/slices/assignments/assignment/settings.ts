@@ -40,12 +40,12 @@ export function columnsOf(settings: SettingsInput): SettingsColumns {
     accepted_endings: JSON.stringify([...new Set(settings.acceptedEndings)]),
     file_bytes_max: settings.fileBytesMax,
     files_max: settings.filesMax,
-    accepts_text: settings.acceptsText ? 1 : 0,
+    accepts_text: settings.acceptsText,
     attempts_max: settings.attemptsMax,
     resubmission: settings.resubmission,
     withdrawal: settings.withdrawal,
     group_set_id: settings.groupSetId,
-    anonymous: settings.isAnonymous ? 1 : 0,
+    anonymous: settings.isAnonymous,
   };
 }
 
@@ -65,12 +65,12 @@ export function settingsOf(row: AssignmentsTable) {
     acceptedEndings: JSON.parse(row.accepted_endings) as string[],
     fileBytesMax: row.file_bytes_max,
     filesMax: row.files_max,
-    acceptsText: row.accepts_text === 1,
+    acceptsText: row.accepts_text,
     attemptsMax: row.attempts_max,
     resubmission: row.resubmission,
     withdrawal: row.withdrawal,
     groupSetId: row.group_set_id,
-    isAnonymous: row.anonymous === 1,
+    isAnonymous: row.anonymous,
   } satisfies SettingsInput;
 }
 

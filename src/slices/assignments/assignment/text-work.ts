@@ -71,7 +71,7 @@ export async function submitText(command: TextSubmitting, assignmentId: string, 
   const decision = await submitsAssignment.decide({ actor, now, database: tx, input: { assignmentId } });
   if (!decision.allowed) throw refusalOfDecision(decision);
   const { row } = decision.found;
-  if (row.accepts_text === 0 || row.group_set_id !== null || row.anonymous === 1)
+  if (!row.accepts_text || row.group_set_id !== null || row.anonymous)
     throw new Refusal(
       "not_open",
       "This discussion's assignment doesn't accept replies. Ask your instructor.",

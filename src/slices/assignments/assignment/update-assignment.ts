@@ -53,8 +53,8 @@ export const updateAssignment = operation({
     const { assignmentId, version, published, rubric, assignTo, ...changed } = input;
     await assignmentRows.requireVersion(tx, found.row, version);
     const row = await withRubric(context, found.row, rubric);
-    const isPublished = published ?? row.published === 1;
-    if (row.published === 1 && !isPublished) await requireNoWork(tx, row.id);
+    const isPublished = published ?? row.published;
+    if (row.published && !isPublished) await requireNoWork(tx, row.id);
     const columns = columnsOf(withChanges(settingsOf(row), changed));
     if (columns.points_max_hundredths < row.points_max_hundredths)
       await requireNoGradeAbove(tx, row.id, columns.points_max_hundredths);
@@ -62,7 +62,7 @@ export const updateAssignment = operation({
       await requireRubricGives(tx, row.id, columns.points_max_hundredths);
     const by = changedBy(actor);
     if (columns.anonymous !== row.anonymous) {
-      if (columns.anonymous === 1) {
+      if (columns.anonymous) {
         await hideNames(tx, row, { by, now, random });
         emit(namesHidden, { assignmentId: row.id, courseId: row.course_id });
       } else {
@@ -73,14 +73,14 @@ export const updateAssignment = operation({
     await requireNoWorkOfOthers(tx, row, columns.group_set_id);
     const updated = await assignmentRows.update({ tx, actor, now }, row, {
       ...columns,
-      published: isPublished ? 1 : 0,
+      published: isPublished,
     });
     const facts = { assignmentId: row.id, courseId: row.course_id };
     emit(assignmentUpdated, facts);
     const isForMore = await saveAssignTo(context, activityOf(updated), assignTo);
-    if (isForMore && row.published === 1) emit(assignmentAssigned, facts);
+    if (isForMore && row.published) emit(assignmentAssigned, facts);
     // No one relied on the dates of a draft.
-    if (row.published === 1 && (hasMoved(row, updated) || assignTo !== undefined))
+    if (row.published && (hasMoved(row, updated) || assignTo !== undefined))
       emit(assignmentDueChanged, facts);
     if (updated.published !== row.published)
       emit(isPublished ? assignmentPublished : assignmentUnpublished, facts);

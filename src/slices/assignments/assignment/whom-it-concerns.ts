@@ -33,6 +33,6 @@ export async function peopleOfExtension(database: Database, extensionId: string)
     .where("assignment_extensions.id", "=", extensionId)
     .executeTakeFirst();
   // No one hears about a draft. Once it is published, the date is shown with it.
-  if (row === undefined || row.published === 0) return [];
+  if (row === undefined || row.published === false) return [];
   return row.groupSetId === null ? [row.ownerKey] : membersOfGroup(database, row.ownerKey);
 }

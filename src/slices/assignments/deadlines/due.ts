@@ -20,7 +20,7 @@ export async function datesDueBetween(
   const common = await db
     .selectFrom("assignments")
     .select(["id", "course_id as courseId", "due_at as dueAt"])
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .where("due_at", ">", from)
     .where("due_at", "<=", to)
     .orderBy("due_at")
@@ -35,7 +35,7 @@ export async function datesDueBetween(
       "assignment_extensions.due_at as dueAt",
     ])
     .distinct()
-    .where("assignments.published", "=", 1)
+    .where("assignments.published", "=", true)
     .where("assignment_extensions.due_at", ">", from)
     .where("assignment_extensions.due_at", "<=", to)
     .orderBy("assignment_extensions.due_at")
@@ -53,7 +53,7 @@ export async function datesDueBetween(
             "in",
             ofAssignees.map(({ id }) => id),
           )
-          .where("published", "=", 0)
+          .where("published", "=", false)
           .execute();
   const assigned = ofAssignees.filter(({ id }) => !drafts.some((draft) => draft.id === id)).slice(0, limit);
   return [...common, ...assigned, ...own].flatMap(({ dueAt, ...rest }) =>

@@ -56,5 +56,5 @@ export async function outdatedDeductions(
 
 /** A grader's waiver stays. If we don't know whether there was one, nothing more is deducted. */
 function isWaived({ late_waived, late_percent }: GradesTable, percent: number): boolean {
-  return late_waived === 1 || (late_waived === null && late_percent === 0 && percent > 0);
+  return late_waived === true || (late_waived === null && late_percent === 0 && percent > 0);
 }

@@ -32,7 +32,7 @@ export const saveDraft = operation({
     const submitter = await loadSubmissionContext(tx, found.row, personId);
     requireOpen(submitter, now);
     // A text from when it was still accepted can be removed.
-    if (submitter.assignment.accepts_text === 0 && input.text.trim() !== "")
+    if (!submitter.assignment.accepts_text && input.text.trim() !== "")
       throw new Refusal("no_text", "This assignment accepts only files, no text.");
     const row = await draftRow(tx, submitter);
     requireDraftVersion(row, input.version);

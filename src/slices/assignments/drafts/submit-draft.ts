@@ -87,7 +87,7 @@ function requireWork(
       "too_many_files",
       `This assignment now accepts only ${assignment.files_max} files. Remove some from your draft, then submit it.`,
     );
-  if (text !== null && assignment.accepts_text === 0)
+  if (text !== null && !assignment.accepts_text)
     throw new Refusal("no_text", "This assignment now accepts only files. Delete the text, then submit.");
   for (const file of files) requireAccepted(fileOf(file), assignment);
 }

@@ -79,7 +79,7 @@ export async function gradableAssignment(
         kind: "graded",
         reason: "",
         adjustments: [],
-        waivesLateness: earlier.some((grade) => grade.late_waived === 1),
+        waivesLateness: earlier.some((grade) => grade.late_waived === true),
       });
       await markAsChanged(context, work);
     },

@@ -192,7 +192,6 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
   const members = await membersOf(tx, work);
   const late = await latenessOf(tx, assignment, work);
   const percent = planned.waivesLateness ? 0 : late.percent;
-  const waived: 0 | 1 = planned.waivesLateness ? 1 : 0;
   const before = await gradesOf(tx, work.id);
   for (const studentId of members) {
     const raw = planned.adjusted.get(studentId) ?? grade.hundredths;
@@ -203,7 +202,7 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
       raw_hundredths: raw,
       late_percent: percent,
       late_due_at: percent === 0 ? null : late.dueAt,
-      late_waived: waived,
+      late_waived: planned.waivesLateness,
       levels: grade.levels,
       rubric_version: grade.rubricVersion,
       feedback: grade.feedback,

@@ -1,10 +1,10 @@
 /** The rows of grading: rubrics, grades, releases, regrade requests and saved comments. Points are whole hundredths. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text } from "#kernel/declare/column.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
-export const gradingTables = {
+export const gradingTables = declareTables({
   /** A grader's highlight, comment or drawing on a submitted file or text. */
   annotations: table({
     columns: {
@@ -193,7 +193,7 @@ export const gradingTables = {
       answered_by: text.orNull,
       answered_at: integer.orNull,
       /** Whether the student may request a regrade again for the same release. */
-      reopened: integer.as<0 | 1>(),
+      reopened: flag,
       version: integer,
       updated_by: text,
       updated_at: integer,
@@ -236,7 +236,7 @@ export const gradingTables = {
     personal: ["owner_id", "text"],
     person: { theirs: ["owner_id"], shown: "Saved comments" },
   }),
-};
+});
 
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type AnnotationsTable = GradingTables["annotations"];

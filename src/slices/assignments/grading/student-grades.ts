@@ -55,7 +55,7 @@ export async function gradesOfStudents(
     .selectFrom("assignments")
     .select([...datedColumns, "group_set_id"])
     .where("course_id", "=", courseId)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .execute();
   const since = await joinedAt(db, { courseIds: [courseId], personIds: studentIds });
   const { groupIds, ownerKeyOf } = await loadOwners(db, assignments);

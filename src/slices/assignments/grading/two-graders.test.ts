@@ -42,7 +42,7 @@ test("blind graders see their own; both, once both are there; a second reader se
 
 test("one regrade request a release, within its days, and once more when it is reopened", () => {
   const day = 24 * 3_600_000;
-  const answered = { released_at: 0, state: "answered", reopened: 0 } as const;
+  const answered = { released_at: 0, state: "answered", reopened: false } as const;
   for (const [about, facts, may] of [
     ["private", { releasedAt: null }, "not_released"],
     ["at the last moment", { now: 7 * day }, "yes"],
@@ -50,7 +50,7 @@ test("one regrade request a release, within its days, and once more when it is r
     ["where none is offered", { regradeRequestDays: null }, "not_offered"],
     ["while one is open", { earlier: { ...answered, state: "open" } }, "open"],
     ["once answered", { earlier: answered }, "answered"],
-    ["reopened, late", { earlier: { ...answered, reopened: 1 }, now: 9 * day }, "yes"],
+    ["reopened, late", { earlier: { ...answered, reopened: true }, now: 9 * day }, "yes"],
     ["against another release", { earlier: answered, releasedAt: 1 }, "yes"],
   ] as const) {
     const asked = { releasedAt: 0, regradeRequestDays: 7, earlier: null, now: 1, ...facts };

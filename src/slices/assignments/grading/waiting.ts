@@ -42,7 +42,7 @@ export async function waitingWork(
       each.fn.min<number>("submissions.updated_at").as("waitingSince"),
     ])
     .where("assignments.course_id", "in", taught)
-    .where("assignments.published", "=", 1)
+    .where("assignments.published", "=", true)
     .where("submissions.withdrawn_at", "is", null)
     .where(isAmong("submissions.student_id", among))
     .where("grades.released_at", "is", null)
@@ -109,7 +109,7 @@ export async function gradesReleasedSince(
     .where("grades.course_id", "in", courseIds)
     .where("grades.student_id", "=", personId)
     .where("grades.released_at", ">", since)
-    .where("assignments.published", "=", 1)
+    .where("assignments.published", "=", true)
     .$if(inHiddenModules.length > 0, (query) => query.where("assignments.id", "not in", inHiddenModules))
     .orderBy("grades.released_at", "desc")
     .limit(limit)

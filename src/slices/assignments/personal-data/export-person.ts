@@ -51,7 +51,7 @@ export const submissionsSection = section({
           attempt: attempt.attempt,
           received_at: attempt.received_at,
           queued_at: attempt.queued_at ?? null,
-          late: attempt.late === 1,
+          late: attempt.late,
           withdrawn_at: attempt.withdrawn_at,
           text: attempt.text_answer,
           // If another member submitted it, the receipt has that person's name.

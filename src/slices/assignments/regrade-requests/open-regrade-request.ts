@@ -61,7 +61,7 @@ export const openRegradeRequest = operation({
       opened_at: now,
       answered_by: null,
       answered_at: null,
-      reopened: 0,
+      reopened: false,
       version: 1,
       updated_by: studentId,
       updated_at: now,

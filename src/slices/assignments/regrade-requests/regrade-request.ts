@@ -31,7 +31,7 @@ export function mayRequestRegrade({
   const until = releasedAt + (regradeRequestDays ?? 0) * dayMs;
   if (earlier?.state === "open") return { may: false, why: "open" };
   const isSameRelease = earlier !== null && earlier.released_at === releasedAt;
-  if (isSameRelease && earlier.reopened === 1) return { may: true, until: Math.max(until, now) };
+  if (isSameRelease && earlier.reopened) return { may: true, until: Math.max(until, now) };
   if (regradeRequestDays === null) return { may: false, why: "not_offered" };
   if (isSameRelease) return { may: false, why: "answered" };
   return now > until ? { may: false, why: "over" } : { may: true, until };
@@ -139,7 +139,7 @@ async function regradeRequestsOf(
         ? null
         : { personId: row.answered_by, name: people.get(row.answered_by)?.name ?? "" },
     answeredAt: row.answered_at,
-    isReopened: row.reopened === 1,
+    isReopened: row.reopened,
     version: row.version,
   }));
 }

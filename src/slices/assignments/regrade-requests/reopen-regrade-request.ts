@@ -30,7 +30,7 @@ export const reopenRegradeRequest = operation({
         "regrade_request_open",
         "This regrade request hasn't been answered yet. Answer it instead.",
       );
-    const updated = await regradeRequestRows.update({ tx, actor, now }, row, { reopened: 1 });
+    const updated = await regradeRequestRows.update({ tx, actor, now }, row, { reopened: true });
     return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
   },
 });

@@ -34,7 +34,7 @@ export const listObservedWork = operation({
       .selectFrom("assignments")
       .select(factColumns)
       .where("course_id", "=", courseId)
-      .where("published", "=", 1);
+      .where("published", "=", true);
     const assigned = await loadAssigned(db, [courseId], [studentId]);
     const hidden = [...(await hiddenActivities(db, [courseId])).keys(), ...assigned.hiddenFrom(studentId)];
     if (hidden.length > 0) select = select.where("id", "not in", hidden);

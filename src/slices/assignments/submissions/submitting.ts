@@ -104,7 +104,7 @@ export async function takeAttempt(
   if (earlier !== undefined && files.length > 0) await requireRoomForFiles(tx, assignment, earlier.id);
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
-  const freshId = () => (assignment.anonymous === 1 ? uuidv4(random(16)) : newId());
+  const freshId = () => (assignment.anonymous ? uuidv4(random(16)) : newId());
   const submissionId = earlier?.id ?? freshId();
   // Graders find the grade of a group's submission by this student, who must therefore still be in the group.
   const isStillMember = earlier !== undefined && owner.memberIds.includes(earlier.student_id);
@@ -153,7 +153,7 @@ export async function takeAttempt(
     ...ofAttempt,
     ...fileColumnsOf(first ?? noFile),
     received_at: now,
-    late: late ? 1 : 0,
+    late,
     submitted_by: personId,
     text_answer: text,
     text_sha256: textFacts?.sha256 ?? null,

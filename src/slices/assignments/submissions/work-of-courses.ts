@@ -32,7 +32,7 @@ export async function workOfPerson(
     .selectFrom("assignments")
     .select(factColumns)
     .where("course_id", "in", courseIds)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .orderBy("due_key")
     .orderBy("id")
     .limit(assignmentsMax)
@@ -51,7 +51,7 @@ export async function workOfPerson(
 
 async function hiddenOf(db: Db, rows: readonly AssignmentFacts[]): Promise<ReadonlySet<string>> {
   const hidden = new Set<string>();
-  for (const courseId of new Set(rows.filter(({ anonymous }) => anonymous === 1).map((row) => row.course_id)))
+  for (const courseId of new Set(rows.filter(({ anonymous }) => anonymous).map((row) => row.course_id)))
     for (const row of await hiddenAssignments(db, courseId).execute()) hidden.add(row.assignment_id);
   return hidden;
 }
@@ -70,7 +70,7 @@ export async function workOfCourse(
     .selectFrom("assignments")
     .select(factColumns)
     .where("course_id", "=", courseId)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .execute();
   const all = await visibleToStudents(db, published);
   const assignments = all.filter(({ id }) => !hidden.has(id));

@@ -102,7 +102,7 @@ async function outsidersAmong(
 
 async function notify({ tx, emit }: Step<ChatTables>, room: ChatRoomsTable, personId: string): Promise<void> {
   const { is_muted, read_seq: readSeq } = await memberState(tx, room, personId);
-  if (is_muted === 0)
+  if (!is_muted)
     emit(personAddressed, {
       courseId: room.course_id,
       roomId: room.id,

@@ -30,7 +30,7 @@ export const countUnreadMessages = operation({
   async handle({ input: { courseId, exceptRoomId }, db, actor, found }) {
     const listed = (await listedRooms(db, { ...found, actor })).map(({ id }) => id);
     const own = await memberRows(db, { courseId, personId: personIdOf(actor), roomIds: listed });
-    const counted = listed.filter((id) => id !== exceptRoomId && own.get(id)?.is_muted !== 1);
+    const counted = listed.filter((id) => id !== exceptRoomId && own.get(id)?.is_muted !== true);
     if (counted.length === 0) return { rooms: [] };
     const counters = await db
       .selectFrom("chat_counters")

@@ -64,7 +64,7 @@ export const findChatPeople = operation({
       .select(["id", "name"])
       .where("id", "in", few ?? everEnrolledQuery(db, courseId))
       .where("id", "!=", ownId)
-      .where("active", "=", 1)
+      .where("active", "=", true)
       .where((person) => person.or(patterns.map((pattern) => person("search_key", "like", pattern))))
       .orderBy("name_key")
       .orderBy("id")

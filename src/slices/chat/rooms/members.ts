@@ -5,7 +5,7 @@ import type { ChatMembersTable, ChatRoomsTable, ChatTables } from "../tables.ts"
 /** Enough to find a room's rows on their shard. */
 export type RoomKey = Pick<ChatRoomsTable, "id" | "course_id">;
 
-const defaults = { read_seq: 0, is_muted: 0, is_banned: 0 } as const;
+const defaults = { read_seq: 0, is_muted: false, is_banned: false } as const;
 type MemberState = Pick<ChatMembersTable, keyof typeof defaults>;
 
 /** One person's rows in these rooms, by the room's id. */

@@ -16,7 +16,7 @@ export const muteRoom = operation({
   output: z.object({}),
   policy: isInRoom,
   async handle({ input, actor, tx, found }) {
-    await updateMember(tx, found.row, personOf(actor).personId, { is_muted: input.isMuted ? 1 : 0 });
+    await updateMember(tx, found.row, personOf(actor).personId, { is_muted: input.isMuted });
     return {};
   },
 });

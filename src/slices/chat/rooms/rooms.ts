@@ -112,7 +112,7 @@ export async function shownRooms(
     name: nameOf(room),
     groupId: room.group_id,
     isClosed: room.closed_at !== null,
-    isMuted: own.get(room.id)?.is_muted === 1,
+    isMuted: own.get(room.id)?.is_muted === true,
   }));
 }
 

@@ -75,7 +75,7 @@ export async function saveChoice(
   { personId, isGiven, source, by, note = "" }: NewChoice,
 ): Promise<void> {
   const db = consentTablesOf(tx);
-  const latest = { is_given: Number(isGiven), source, chosen_at: now };
+  const latest = { is_given: isGiven, source, chosen_at: now };
   const row = { person_id: personId, purpose, ...latest };
   await db
     .insertInto("consent_choices")

@@ -85,7 +85,7 @@ async function readFacts(database: Database, purpose: Purpose, among: readonly s
     choices: new Map<string, Choice>(
       (await choices.execute()).map((row) => [
         row.person_id,
-        { isGiven: row.is_given === 1, source: row.source, at: row.chosen_at },
+        { isGiven: row.is_given, source: row.source, at: row.chosen_at },
       ]),
     ),
     minors: new Set((await minors.execute()).map((row) => row.person_id)),
@@ -101,5 +101,5 @@ export async function isGivenByDefault(database: Database, { name, mode }: Purpo
     .select("is_given")
     .where("purpose", "=", name)
     .executeTakeFirst();
-  return row?.is_given !== 0;
+  return row?.is_given !== false;
 }

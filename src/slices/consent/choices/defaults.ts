@@ -56,11 +56,10 @@ export const setConsentDefault = operation({
   async handle({ input: { purpose, isGivenByDefault }, tx, slices }) {
     if (isGivenByDefault && purposeNamed(slices, purpose).mode === "opt_in")
       throw invalidField("purpose", "People always have to be asked first for this.");
-    const is_given = Number(isGivenByDefault);
     await tx
       .insertInto("consent_defaults")
-      .values({ purpose, is_given })
-      .onConflict((conflict) => conflict.column("purpose").doUpdateSet({ is_given }))
+      .values({ purpose, is_given: isGivenByDefault })
+      .onConflict((conflict) => conflict.column("purpose").doUpdateSet({ is_given: isGivenByDefault }))
       .execute();
     return { isGivenByDefault };
   },

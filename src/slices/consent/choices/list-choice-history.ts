@@ -40,7 +40,7 @@ export const listChoiceHistory = operation({
       items: items.map((row) => ({
         entryId: row.id,
         purpose: row.purpose,
-        isGiven: row.is_given === 1,
+        isGiven: row.is_given,
         source: row.source,
         chosenBy: nameOf(row.chosen_by),
         chosenAt: row.chosen_at === 0 ? null : row.chosen_at,

@@ -34,6 +34,6 @@ export const applyCourseImport = operation({
           "preview_outdated",
           "This preview is too old, or another import has changed the course since. Upload the file again.",
         );
-      return { as_drafts: Number(input.asDrafts), without_dates: Number(input.withoutDates) };
+      return { as_drafts: input.asDrafts, without_dates: input.withoutDates };
     }),
 });

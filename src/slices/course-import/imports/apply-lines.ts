@@ -62,11 +62,11 @@ const settingsWithDates = [...dateSettings, "latePolicy", "withdrawal"];
 
 function asChosen(item: PortableItem, row: CourseImportsTable): PortableItem {
   const settings = Object.entries(item.settings).filter(
-    ([name]) => row.without_dates === 0 || !settingsWithDates.includes(name),
+    ([name]) => !row.without_dates || !settingsWithDates.includes(name),
   );
   return {
     ...item,
-    isPublished: item.isPublished && row.as_drafts === 0,
+    isPublished: item.isPublished && !row.as_drafts,
     settings: Object.fromEntries(settings),
   };
 }

@@ -108,8 +108,8 @@ export function denyOutside(access: CourseAccess, thing: string): Denial {
 
 /** What the state of a course means for permissions. */
 export interface CourseLifeFacts {
-  readonly published: 0 | 1;
-  readonly staged: 0 | 1;
+  readonly published: boolean;
+  readonly staged: boolean;
   readonly trashedAt: number | null;
 }
 
@@ -121,8 +121,8 @@ export function limitByCourseState(
   access: CourseAccess,
   { published, staged, trashedAt }: CourseLifeFacts,
 ): CourseAccess {
-  if (staged === 1 || trashedAt !== null) return { kind: "outsider" };
-  return published === 1 || teaches(access) ? access : { kind: "outsider" };
+  if (staged || trashedAt !== null) return { kind: "outsider" };
+  return published || teaches(access) ? access : { kind: "outsider" };
 }
 
 /** The roles that see the drafts of a course. */

@@ -128,7 +128,7 @@ async function factsOf(
   course: CourseWithRole | null,
 ): Promise<Fact[]> {
   const state = course && {
-    published: course.published === 1,
+    published: course.published,
     archived: course.archivedAt !== null,
     inTrash: course.trashedAt !== null,
   };

@@ -97,7 +97,7 @@ async function accessTo(
   if (course === null || !(await mayStillView(database, actor, courseId))) return { kind: "outsider" };
   // You can preview a draft before you publish it.
   if (previewsCourse(actor, courseId))
-    return limitByCourseState(courseAccessOf(actor, "student"), { ...course, published: 1 });
+    return limitByCourseState(courseAccessOf(actor, "student"), { ...course, published: true });
   const access = courseAccessOf(actor, course.role);
   if (access.kind === "member" && access.role === "teaching_assistant" && course.isLimited)
     return limitByCourseState({ ...access, limitedId: personIdOf(actor) }, course);
@@ -119,7 +119,7 @@ function withRole(row: Awaited<ReturnType<typeof courseAndEnrollment>>[number]):
   const { role, ended_at, limited, published, staged, archivedAt, trashedAt } = row;
   const hasLeft = role !== null && ended_at !== null;
   const course = { published, staged, archivedAt, trashedAt };
-  return { ...course, role: hasLeft ? null : role, hasLeft, isLimited: limited === 1 };
+  return { ...course, role: hasLeft ? null : role, hasLeft, isLimited: limited === true };
 }
 
 /**

@@ -32,7 +32,7 @@ export function decideAnnouncement(
 
 const ofAnnouncement = (claim: string, changes: boolean) =>
   announcementRows.policy(claim, ({ row, access }) =>
-    decideAnnouncement(access, { isSeen: row.posted === 1 && row.removed_at === null, changes }),
+    decideAnnouncement(access, { isSeen: row.posted && row.removed_at === null, changes }),
   );
 
 /** Everyone in the course for posted announcements, instructors for all others. */

@@ -21,7 +21,7 @@ export async function requirePinnable(tx: Kysely<CoursesTables>, courseId: strin
     .selectFrom("announcements")
     .select((each) => each.fn.countAll<number>().as("pinned"))
     .where("course_id", "=", courseId)
-    .where("pinned", "=", 1)
+    .where("pinned", "=", true)
     .where("removed_at", "is", null)
     .executeTakeFirstOrThrow();
   if (Number(pinned) >= pinnedMax)

@@ -17,7 +17,7 @@ import type { Announcement, AnnouncementState, ReadCount } from "./announcement-
 type Db = Kysely<CoursesTables>;
 
 function stateOfAnnouncement({ posted }: Pick<AnnouncementsTable, "posted">): AnnouncementState {
-  return posted === 1 ? "posted" : "scheduled";
+  return posted ? "posted" : "scheduled";
 }
 
 /** The rows of one course as `actor` sees them, in the given order, with names, files and readers. */
@@ -48,8 +48,8 @@ export async function announcementsOf(
     postedAt: row.posted_at,
     removedAt: row.removed_at,
     state: stateOfAnnouncement(row),
-    isPinned: row.pinned === 1,
-    isUnread: personId !== "" && row.posted === 1 && row.posted_by !== personId && !read.has(row.id),
+    isPinned: row.pinned,
+    isUnread: personId !== "" && row.posted && row.posted_by !== personId && !read.has(row.id),
     editedAt: row.edited_at,
     files: files.filter((file) => file.announcement_id === row.id).map(announcementFileOf),
     readers: counts === null ? null : (counts.get(row.id) ?? null),

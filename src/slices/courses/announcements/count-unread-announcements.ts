@@ -33,7 +33,7 @@ export const countUnreadAnnouncements = operation({
       )
       .select("announcements.course_id as courseId")
       .where("announcements.course_id", "in", ids)
-      .where("announcements.posted", "=", 1)
+      .where("announcements.posted", "=", true)
       .$if(hidden.length > 0, (all) => all.where("announcements.id", "not in", hidden))
       .where("announcements.removed_at", "is", null)
       .where("announcements.posted_by", "!=", personId)

@@ -33,10 +33,10 @@ export const listAnnouncements = operation({
       .orderBy("pinned", "desc")
       .orderBy("posted_at", "desc")
       .orderBy("id", "desc");
-    if (list !== "removed") select = select.where("posted", "=", list === "posted" ? 1 : 0);
+    if (list !== "removed") select = select.where("posted", "=", list === "posted");
     if (input.cursor !== undefined) {
       const [pinned, postedAt, id] = decodeCursor(input.cursor, ["integer", "integer", "text"]);
-      const above = pinned === 1 ? 1 : 0;
+      const above = pinned === 1;
       select = select.where((each) =>
         each.or([
           each("pinned", "<", above),
@@ -53,7 +53,7 @@ export const listAnnouncements = operation({
     const page = cutPage(
       await select.limit(input.limit + 1).execute(),
       input.limit,
-      (row) => [row.pinned, row.posted_at, row.id],
+      (row) => [Number(row.pinned), row.posted_at, row.id],
       (row) => row,
     );
     return { items: await announcementsOf(db, page.items, actor), nextCursor: page.nextCursor };

@@ -42,7 +42,7 @@ export const markAnnouncementsRead = operation({
       )
       .select("announcements.id as id")
       .where("announcements.course_id", "=", courseId)
-      .where("announcements.posted", "=", 1)
+      .where("announcements.posted", "=", true)
       .$if(hidden.length > 0, (all) => all.where("announcements.id", "not in", hidden))
       .where("announcements.removed_at", "is", null)
       .where("announcements.posted_by", "!=", personId)

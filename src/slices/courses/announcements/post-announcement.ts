@@ -81,7 +81,7 @@ export const postAnnouncement = operation({
       if (publishAt !== undefined) requireScheduled(publishAt, now);
       if (input.pinned) await requirePinnable(tx, courseId);
       // In a draft no one would notice it, so it waits until the course is published.
-      const isPosted = publishAt === undefined && course.published === 1;
+      const isPosted = publishAt === undefined && course.published;
       const row = {
         id: newId(),
         course_id: courseId,
@@ -89,8 +89,8 @@ export const postAnnouncement = operation({
         body: input.body,
         posted_by: by,
         posted_at: publishAt ?? now,
-        posted: isPosted ? 1 : 0,
-        pinned: input.pinned ? 1 : 0,
+        posted: isPosted,
+        pinned: input.pinned,
         edited_at: null,
         removed_at: null,
         version: 1,

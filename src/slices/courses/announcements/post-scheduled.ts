@@ -15,11 +15,11 @@ export const postScheduled = scheduleFor<CoursesTables>()({
         .selectFrom("announcements")
         .innerJoin("courses", "courses.id", "announcements.course_id")
         .select("announcements.id as id")
-        .where("announcements.posted", "=", 0)
+        .where("announcements.posted", "=", false)
         .where("announcements.posted_at", "<=", now)
         .where("announcements.removed_at", "is", null)
-        .where("courses.published", "=", 1)
-        .where("courses.staged", "=", 0)
+        .where("courses.published", "=", true)
+        .where("courses.staged", "=", false)
         .where("courses.archived_at", "is", null)
         .where("courses.trashed_at", "is", null)
         .orderBy("announcements.posted_at")
@@ -31,13 +31,13 @@ export const postScheduled = scheduleFor<CoursesTables>()({
       // It may have been removed or postponed a moment ago.
       const posted = await tx
         .updateTable("announcements")
-        .set((each) => ({ posted: 1, posted_at: postedAt, version: each("version", "+", 1) }))
+        .set((each) => ({ posted: true, posted_at: postedAt, version: each("version", "+", 1) }))
         .where(
           "id",
           "in",
           due.map(({ id }) => id),
         )
-        .where("posted", "=", 0)
+        .where("posted", "=", false)
         .where("posted_at", "<=", postedAt)
         .where("removed_at", "is", null)
         .returning(["id", "course_id", "posted_by"])

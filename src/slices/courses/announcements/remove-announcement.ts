@@ -27,7 +27,7 @@ export const removeAnnouncement = operation({
     if (isRemoved !== input.restore) return announcementOf(tx, row, actor);
     const updated = await announcementRows.update({ tx, actor, now }, row, {
       removed_at: input.restore ? null : now,
-      pinned: 0,
+      pinned: false,
     });
     emit(input.restore ? announcementRestored : announcementRemoved, {
       announcementId: row.id,

@@ -35,7 +35,7 @@ export async function announcementsSeenBy(
   return new Map(
     (await onlyAssigned({ database, actor }, rows)).flatMap((row) => {
       const access = accessByCourse.get(row.course_id) ?? { kind: "outsider" };
-      const isSeen = row.posted === 1;
+      const isSeen = row.posted;
       if (!decideAnnouncement(access, { isSeen, changes: false }).allowed) return [];
       const { course_id: courseId, title } = row;
       return [[row.id, { courseId, title, edition: editionOf(title, row.body) }]];

@@ -1,7 +1,7 @@
 /** The tables of announcements. */
 
 import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { table } from "#kernel/declare/table.ts";
 
 export const announcementTables = {
@@ -15,9 +15,9 @@ export const announcementTables = {
       /** When it was posted, or will be. */
       posted_at: integer,
       removed_at: integer.orNull,
-      /** 0 if scheduled. Only instructors can see it then. */
-      posted: integer.as<0 | 1>().withDefault(1),
-      pinned: integer.as<0 | 1>().withDefault(0),
+      /** False if scheduled. Only instructors can see it then. */
+      posted: flag.withDefault(true),
+      pinned: flag.withDefault(false),
       /** When its text last changed after it was posted. */
       edited_at: integer.orNull,
       version: integer.withDefault(1),

@@ -54,13 +54,13 @@ export const updateAnnouncement = operation({
       throw new Refusal("announcement_removed", "This announcement was removed. Restore it first.");
     await announcementRows.requireVersion(tx, row, input.version);
     const { publishAt } = input;
-    if (publishAt !== undefined && row.posted === 1)
+    if (publishAt !== undefined && row.posted)
       throw new Refusal(
         "already_posted",
         "This announcement was already posted, so you can't change its time.",
       );
     if (publishAt != null) requireScheduled(publishAt, now);
-    if (input.pinned === true && row.pinned === 0) await requirePinnable(tx, row.course_id);
+    if (input.pinned === true && !row.pinned) await requirePinnable(tx, row.course_id);
     const by = changedBy(actor);
     const { id: announcementId, course_id: courseId } = row;
     const title = (input.title ?? row.title).trim();
@@ -71,14 +71,14 @@ export const updateAnnouncement = operation({
       .select("published")
       .where("id", "=", courseId)
       .executeTakeFirstOrThrow();
-    const isPostedNow = publishAt === null && course.published === 1;
+    const isPostedNow = publishAt === null && course.published;
     const updated = await announcementRows.update({ tx, actor, now }, row, {
       title,
       body,
-      pinned: (input.pinned ?? row.pinned === 1) ? 1 : 0,
+      pinned: input.pinned ?? row.pinned,
       posted_at: publishAt === null ? now : (publishAt ?? row.posted_at),
-      posted: isPostedNow ? 1 : row.posted,
-      edited_at: row.posted === 1 && isOther ? now : row.edited_at,
+      posted: isPostedNow ? true : row.posted,
+      edited_at: row.posted && isOther ? now : row.edited_at,
     });
     await saveAssignTo(context, { courseId, id: announcementId }, input.assignTo);
     if (input.fileIds !== undefined)

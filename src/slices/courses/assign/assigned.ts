@@ -117,7 +117,7 @@ async function loadActivities(
     rows.map((row) => {
       const own = assignees.get(row.id) ?? [];
       const dates = new Map(own.map((each) => [each.assignee_id, datesOfAssignee(each)]));
-      if (row.everyone_else === 1) dates.set(everyoneElse, noDates);
+      if (row.everyone_else) dates.set(everyoneElse, noDates);
       const namedIds = own.flatMap(({ kind, assignee_id }) => (kind === "student" ? assignee_id : []));
       return [row.id, { courseId: row.course_id, dates, namedIds, teams: teams.get(row.group_set_id) }];
     }),

@@ -14,7 +14,7 @@ export async function ownActivityIds(database: Database, found: InCourse): Promi
     .innerJoin("assigned_activities", "assigned_activities.id", "activity_id")
     .select(["activity_id", "assignee_id as id"])
     .where("assignees.course_id", "=", found.courseId)
-    .where("everyone_else", "=", 0)
+    .where("everyone_else", "=", false)
     .orderBy("activity_id")
     .execute();
   return [...Map.groupBy(assignees, (row) => row.activity_id)].flatMap(([id, all]) =>

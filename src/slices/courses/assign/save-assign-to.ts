@@ -41,7 +41,7 @@ export async function assignToOf(database: Database, courseId: string, id: strin
     .orderBy("id")
     .execute();
   return {
-    everyoneElse: activity.everyone_else === 1,
+    everyoneElse: activity.everyone_else,
     assignees: rows.map((row) => ({ kind: row.kind, id: row.assignee_id, ...datesOfAssignee(row) })),
   };
 }
@@ -109,7 +109,7 @@ export async function insertAssignTo(
     .values({
       id,
       course_id: courseId,
-      everyone_else: assignTo.everyoneElse ? 1 : 0,
+      everyone_else: assignTo.everyoneElse,
       group_set_id: groupSetId,
     })
     .execute();

@@ -1,7 +1,7 @@
 /** The rows of "Assign to". An activity without any is for everyone. */
 import { z } from "zod";
-import { integer, text } from "#kernel/declare/column.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
 export const KeptActivity = z.object({
   id: z.string(),
@@ -14,13 +14,13 @@ export const KeptActivity = z.object({
 });
 export type KeptActivity = z.output<typeof KeptActivity>;
 
-export const assignTables = {
+export const assignTables = declareTables({
   /** An activity of any slice that has assignees. It outlives them, so that losing the last doesn't open it to everyone. */
   assigned_activities: table({
     columns: {
       id: text,
       course_id: text,
-      everyone_else: integer.as<0 | 1>(),
+      everyone_else: flag,
       /** For group work, whose members share their dates. */
       group_set_id: text.orNull,
     },
@@ -66,7 +66,7 @@ export const assignTables = {
     personal: ["student_id", "activities"],
     person: { theirs: ["student_id"], shown: "Work kept after changing sections" },
   }),
-};
+});
 
 export type AssignTables = RowsOf<typeof assignTables>;
 export type AssigneesTable = AssignTables["assignees"];

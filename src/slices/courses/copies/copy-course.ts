@@ -59,7 +59,7 @@ export const copyCourse = operation({
       term_key: foldKey(input.term),
       title: cleanLine(input.title ?? source.title),
       join_code: newJoinCode(random),
-      staged: 1,
+      staged: true,
       version: 1,
       created_by: by,
       created_at: now,

@@ -105,7 +105,7 @@ async function openCopy(step: Step<CoursesTables>, copy: CourseCopiesTable, summ
   const { course_id: courseId, source_id: sourceId, asked_by: personId } = copy;
   await tx
     .updateTable("courses")
-    .set({ staged: 0, summary, updated_at: now })
+    .set({ staged: false, summary, updated_at: now })
     .where("id", "=", courseId)
     .execute();
   await tx

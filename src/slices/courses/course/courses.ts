@@ -49,7 +49,7 @@ export function courseOf(row: TimedCourse, actor: Actor, role: CourseRole | null
     myRole: access.kind === "member" || access.kind === "administration" ? access.role : null,
     mayTeach: belongs(access) && teaches(access),
     mayManage: belongs(access) && manages(access),
-    joinCode: manages(access) && row.join_code_off === 0 ? showJoinCode(row.join_code) : null,
+    joinCode: manages(access) && !row.join_code_off ? showJoinCode(row.join_code) : null,
     version: row.version,
     createdAt: row.created_at,
     updatedAt: row.updated_at,
@@ -62,20 +62,20 @@ export function courseOf(row: TimedCourse, actor: Actor, role: CourseRole | null
 /** The state of a course that isn't in the trash. */
 function stateOf({ archived_at, published }: Pick<CoursesTable, "archived_at" | "published">): CourseState {
   if (archived_at !== null) return "archived";
-  return published === 1 ? "published" : "draft";
+  return published ? "published" : "draft";
 }
 
 /** The state columns of a new course. */
 export function freshLife(published: boolean) {
   return {
-    published: published ? 1 : 0,
-    staged: 0,
+    published,
+    staged: false,
     archived_at: null,
     archived_by: null,
     trashed_at: null,
     trashed_by: null,
     storage_bytes_max: null,
-    join_code_off: 0,
+    join_code_off: false,
   } as const;
 }
 

@@ -32,7 +32,7 @@ export const emptyTrash = scheduleFor<CoursesTables>()({
         .innerJoin("courses", "courses.id", "course_copies.course_id")
         .select("courses.id")
         .where("course_copies.state", "=", "failed")
-        .where("courses.staged", "=", 1)
+        .where("courses.staged", "=", true)
         .limit(1)
         .executeTakeFirst();
       const old = await db

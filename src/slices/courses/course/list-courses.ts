@@ -42,7 +42,7 @@ export const listCourses = operation({
       )
       .selectAll("courses")
       .select("enrollments.role as role");
-    select = select.where("courses.trashed_at", "is", null).where("courses.staged", "=", 0);
+    select = select.where("courses.trashed_at", "is", null).where("courses.staged", "=", false);
     const shown = actor.kind === "person" ? actor.view?.courseId : undefined;
     if (shown != null) select = select.where("courses.id", "=", shown);
     const isPreview = actor.kind === "person" && actor.view?.preview !== undefined;
@@ -58,7 +58,7 @@ export const listCourses = operation({
     if (!seesDrafts(actor) && !isPreview)
       select = select.where((each) =>
         each.or([
-          each("courses.published", "=", 1),
+          each("courses.published", "=", true),
           ...(scopeTeaches(actor) ? [each("enrollments.role", "in", teachingRoles)] : []),
         ]),
       );
@@ -66,7 +66,7 @@ export const listCourses = operation({
     if (input.state !== undefined)
       select = select.where("courses.archived_at", input.state === "archived" ? "is not" : "is", null);
     if (input.state === "draft" || input.state === "published")
-      select = select.where("courses.published", "=", input.state === "draft" ? 0 : 1);
+      select = select.where("courses.published", "=", !(input.state === "draft"));
     const page = await pageById(select, input, "newest first", "courses.id");
     const rows = await withTimeZone(db, page.items);
     return {

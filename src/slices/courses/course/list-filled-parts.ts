@@ -30,7 +30,7 @@ export const announcementsAndGroups = courseParts(async (database, courseId) => 
     .selectFrom("announcements")
     .select("id")
     .where("course_id", "=", courseId)
-    .where("posted", "=", 1)
+    .where("posted", "=", true)
     .where("removed_at", "is", null)
     .limit(1)
     .executeTakeFirst();

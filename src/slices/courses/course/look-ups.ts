@@ -73,7 +73,7 @@ export async function liveCourseIds(database: Database): Promise<string[]> {
     .selectFrom("courses")
     .select("id")
     .where("trashed_at", "is", null)
-    .where("staged", "=", 0)
+    .where("staged", "=", false)
     .orderBy("id")
     .execute();
   return rows.map(({ id }) => id);
@@ -86,7 +86,7 @@ export async function isLiveCourse(database: Database, courseId: string): Promis
     .select("id")
     .where("id", "=", courseId)
     .where("trashed_at", "is", null)
-    .where("staged", "=", 0)
+    .where("staged", "=", false)
     .executeTakeFirst();
   return row !== undefined;
 }
@@ -101,7 +101,7 @@ export async function coursesTaughtBy(database: Database, personId: string): Pro
     .where("enrollments.ended_at", "is", null)
     .where("enrollments.role", "in", ["instructor", "teaching_assistant"])
     .where("courses.trashed_at", "is", null)
-    .where("courses.staged", "=", 0)
+    .where("courses.staged", "=", false)
     .orderBy("courses.id", "desc")
     .execute();
   return rows;
@@ -131,7 +131,7 @@ export async function draftCourseIds(
     .selectFrom("courses")
     .select("id")
     .where("id", "in", [...new Set(ids)])
-    .where("published", "=", 0)
+    .where("published", "=", false)
     .execute();
   return new Set(rows.map(({ id }) => id));
 }

@@ -17,8 +17,8 @@ export const publishCourse = operation({
   async handle(context) {
     const { courseId } = context.input;
     return setCourseState(context, courseId, {
-      isThere: (row) => row.published === 1,
-      changes: { published: 1 },
+      isThere: (row) => row.published,
+      changes: { published: true },
       onChange: () => context.emit(coursePublished, { courseId, publishedBy: changedBy(context.actor) }),
     });
   },

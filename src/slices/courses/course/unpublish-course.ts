@@ -15,8 +15,8 @@ export const unpublishCourse = operation({
   async handle(context) {
     const { input } = context;
     return setCourseState(context, input.courseId, {
-      isThere: (row) => row.published === 0,
-      changes: { published: 0 },
+      isThere: (row) => !row.published,
+      changes: { published: false },
     });
   },
 });

@@ -61,7 +61,7 @@ export const createGroupSet = operation({
       name,
       name_key: foldKey(name),
       size_max: input.sizeMax,
-      sign_up: input.signUp ? 1 : 0,
+      sign_up: input.signUp,
       sign_up_until: input.signUpUntil,
       removed_at: null,
       version: 1,

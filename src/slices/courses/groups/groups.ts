@@ -15,9 +15,7 @@ function isSignUpOpen(
   set: Pick<GroupSetsTable, "sign_up" | "sign_up_until" | "removed_at">,
   now: number,
 ): boolean {
-  return (
-    set.sign_up === 1 && set.removed_at === null && (set.sign_up_until === null || now < set.sign_up_until)
-  );
+  return set.sign_up && set.removed_at === null && (set.sign_up_until === null || now < set.sign_up_until);
 }
 
 /** Refuses with `sign_up_closed`, and says whom to ask, unless students can choose their group now. */
@@ -25,7 +23,7 @@ export function requireSignUpOpen(set: GroupSetsTable, now: number): void {
   if (isSignUpOpen(set, now)) return;
   throw new Refusal(
     "sign_up_closed",
-    set.sign_up === 1
+    set.sign_up
       ? "You can no longer choose a group. Ask your instructor."
       : "You can't choose a group yourself. Ask your instructor.",
   );
@@ -85,7 +83,7 @@ export async function groupSetsOf(
       courseId: row.course_id,
       name: row.name,
       sizeMax: row.size_max,
-      signUp: row.sign_up === 1,
+      signUp: row.sign_up,
       signUpUntil: row.sign_up_until,
       signUpOpen: isSignUpOpen(row, now),
       groupCount: count(groupCounts, row.id),

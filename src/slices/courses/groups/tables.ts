@@ -1,6 +1,6 @@
 /** The tables of groups and their members. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { table } from "#kernel/declare/table.ts";
 
 export const groupTables = {
@@ -12,8 +12,8 @@ export const groupTables = {
       /** The normalized name, which must be unique in the course. */
       name_key: text,
       size_max: integer.orNull,
-      /** 1 if students choose their own groups. */
-      sign_up: integer,
+      /** True if students choose their own groups. */
+      sign_up: flag,
       sign_up_until: integer.orNull,
       removed_at: integer.orNull,
       version: integer,

@@ -44,7 +44,7 @@ export const updateGroupSet = operation({
       name,
       name_key: foldKey(name),
       size_max: input.sizeMax === undefined ? row.size_max : input.sizeMax,
-      sign_up: (input.signUp ?? row.sign_up === 1) ? 1 : 0,
+      sign_up: input.signUp ?? row.sign_up,
       sign_up_until: input.signUpUntil === undefined ? row.sign_up_until : input.signUpUntil,
     });
     emit(groupSetUpdated, { groupSetId: row.id, courseId: row.course_id });

@@ -183,11 +183,11 @@ async function invite(
     return skip(
       "This person was added to the school after the preview. Import the file again to enroll them.",
     );
-  if (row.invite_unknown === 0 || line.name === "") return applied;
+  if (!row.invite_unknown || line.name === "") return applied;
   if ((await memberCount(step.tx, row.course_id)) >= enrollmentsMax)
     return skip(`A course can have at most ${enrollmentsMax} people.`);
   const { name, email } = line;
-  const personId = await inviteNewcomer(step, { name, email, byMail: row.by_mail === 1 });
+  const personId = await inviteNewcomer(step, { name, email, byMail: row.by_mail });
   if (personId === null) return changedMeanwhile;
   return { ...(await bringIn(step, row, line, personId)), person_id: personId };
 }
@@ -199,7 +199,7 @@ async function remove(step: ImportStep, row: MemberImportsTable, line: Line): Pr
   await endNow(step, enrollment, row.applied_by ?? row.made_by);
   await step.tx
     .updateTable("course_roster")
-    .set({ removed: 1 })
+    .set({ removed: true })
     .where("course_id", "=", row.course_id)
     .where("person_id", "=", enrollment.person_id)
     .execute();
@@ -221,7 +221,7 @@ async function remember(
     role: line.said_role ?? line.role ?? "student",
     group_name: line.said_group,
     ...(line.sections != null && { sections: line.sections }),
-    removed: 0,
+    removed: false,
   } as const;
   await tx
     .insertInto("course_roster")

@@ -51,6 +51,6 @@ export const applyMemberImport = operation({
           problems: [{ field: "confirmRemovals", message }],
         });
       }
-      return { invite_unknown: input.inviteUnknown === true ? 1 : 0, by_mail: facts.byMail ? 1 : 0 };
+      return { invite_unknown: input.inviteUnknown === true, by_mail: facts.byMail };
     }),
 });

@@ -54,7 +54,7 @@ async function importsOf(
       row.group_set_id === null
         ? null
         : { groupSetId: row.group_set_id, name: sets.get(row.group_set_id) ?? "" },
-    removeMissing: row.remove_missing === 1,
+    removeMissing: row.remove_missing,
     rowsRead: row.rows_read,
     rowsApplied: row.rows_applied,
     adds: row.adds,

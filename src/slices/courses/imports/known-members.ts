@@ -75,7 +75,7 @@ export async function membersByEmail(
                   role: base.role,
                   group: base.group_name,
                   sections: base.sections ?? undefined,
-                  removed: base.removed === 1,
+                  removed: base.removed,
                 },
         },
       ];

@@ -44,7 +44,7 @@ export async function previewMembers(
   });
   const reading = await read((db) => beginReading(db, row));
   for await (const chunk of inChunks(file.rows)) await save(await read((db) => compare(db, chunk, reading)));
-  let after = row.remove_missing === 1 ? "" : null;
+  let after = row.remove_missing ? "" : null;
   while (after !== null) {
     const lines: NewRow[] = await read((db) => missing(db, row, after ?? ""));
     await save(lines);
@@ -140,7 +140,7 @@ async function missing(db: Db, memberImport: MemberImportsTable, after: string):
     .select(["course_roster.person_id as personId", "enrollments.role as role"])
     .where("course_roster.course_id", "=", memberImport.course_id)
     .where("course_roster.person_id", ">", after)
-    .where("course_roster.removed", "=", 0)
+    .where("course_roster.removed", "=", false)
     .where("enrollments.ended_at", "is", null)
     .where((each) =>
       each.not(

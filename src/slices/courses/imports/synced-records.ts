@@ -49,7 +49,7 @@ export type CourseFields = { readonly title: string; readonly code: string; read
 /** Refuses if it's archived or in the trash. */
 async function requireOpenCourse(database: Database, id: string) {
   const row = await own(database).selectFrom("courses").selectAll().where("id", "=", id).executeTakeFirst();
-  if (row === undefined || row.trashed_at !== null || row.staged === 1)
+  if (row === undefined || row.trashed_at !== null || row.staged)
     throw new Refusal("not_found", "This course is in the trash, or is still being copied.");
   if (row.archived_at !== null) throw courseArchived();
   return row;

@@ -1,12 +1,12 @@
 /** The tables of imports of members. */
 
 import type { CourseRole } from "#contributions/membership.ts";
-import { integer, text } from "#kernel/declare/column.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { MemberImportOutcome } from "./schema.ts";
 
-export const memberImportTables = {
+export const memberImportTables = declareTables({
   /** An import of members, with its progress. */
   roster_imports: table({
     columns: {
@@ -14,9 +14,9 @@ export const memberImportTables = {
       course_id: text,
       /** The group set for the file's groups, or null. */
       group_set_id: text.orNull,
-      remove_missing: integer.as<0 | 1>(),
-      invite_unknown: integer.as<0 | 1>(),
-      by_mail: integer.as<0 | 1>(),
+      remove_missing: flag,
+      invite_unknown: flag,
+      by_mail: flag,
       rows_read: integer,
       rows_applied: integer,
       adds: integer,
@@ -74,8 +74,8 @@ export const memberImportTables = {
       import_id: text,
       role: text.as<CourseRole>(),
       group_name: text.orNull,
-      /** 1 if an import removed the person. */
-      removed: integer.as<0 | 1>(),
+      /** True if an import removed the person. */
+      removed: flag,
       /** Their names. */
       sections: text.orNull,
     },
@@ -84,7 +84,7 @@ export const memberImportTables = {
     personal: ["person_id"],
     person: { theirs: ["person_id"], shown: "Last import" },
   }),
-};
+});
 
 type MemberImportTables = RowsOf<typeof memberImportTables>;
 export type MemberImportsTable = MemberImportTables["roster_imports"];

@@ -45,9 +45,9 @@ export const uploadMemberImport = operation({
     return memberImporter.upload(context, {
       course_id: input.courseId,
       group_set_id: set?.groupSetId ?? null,
-      remove_missing: input.removeMissing === true ? 1 : 0,
-      invite_unknown: 0,
-      by_mail: 0,
+      remove_missing: input.removeMissing === true,
+      invite_unknown: false,
+      by_mail: false,
       rows_applied: 0,
       invited: 0,
       members: 0,

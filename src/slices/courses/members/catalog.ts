@@ -31,8 +31,8 @@ export async function runningCourses(
       sql<string>`substr(summary, 1, 600)`.as("summary"),
     ])
     .$if(ids !== undefined, (select) => select.where("courses.id", "in", ids ?? []))
-    .where("published", "=", 1)
-    .where("staged", "=", 0)
+    .where("published", "=", true)
+    .where("staged", "=", false)
     .where("archived_at", "is", null)
     .where("trashed_at", "is", null)
     .where((each) => each.or([each("last_day", "is", null), each("last_day", ">=", today)]))

@@ -80,7 +80,7 @@ export async function findLink(db: Db, tokenOrLink: string) {
     .selectAll()
     .where("id", "=", link.course_id)
     .executeTakeFirstOrThrow();
-  return course.trashed_at !== null || course.staged === 1 ? null : { link, course };
+  return course.trashed_at !== null || course.staged ? null : { link, course };
 }
 
 /** The link and its course if it can be used now. Otherwise refuses with the reason. */
@@ -93,7 +93,7 @@ export async function usableLink(db: Db, tokenOrLink: string, now: number) {
   const state = stateOfLink(found.link, now);
   if (state !== "open") throw new Refusal(`link_${state}`, closedWords[state]);
   if (found.course.archived_at !== null) throw courseArchived();
-  if (found.course.published === 0)
+  if (!found.course.published)
     throw new Refusal(
       "course_not_open",
       "This course isn't open yet. Keep the link and try again when your instructor says so.",

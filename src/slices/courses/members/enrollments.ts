@@ -217,7 +217,7 @@ function enrollmentOf(
     sortName: person?.sortName ?? "",
     email: person?.email ?? "",
     role: row.role,
-    isLimited: row.role === "teaching_assistant" && row.limited === 1,
+    isLimited: row.role === "teaching_assistant" && row.limited === true,
     origin: row.origin,
     active: person?.active ?? false,
     hasJoined: person?.hasJoined ?? false,

@@ -87,7 +87,7 @@ export async function coursesTakenBy(
     .where("person_id", "in", personIds)
     .where("role", "=", "student")
     .where("ended_at", "is", null)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .where("trashed_at", "is", null)
     .orderBy("since")
     .orderBy("enrollments.id")

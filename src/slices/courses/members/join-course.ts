@@ -57,7 +57,7 @@ export const joinCourse = operation({
       .selectAll()
       .where("join_code", "=", readJoinCode(input.joinCode))
       .executeTakeFirst();
-    if (course === undefined || course.trashed_at !== null || course.staged === 1)
+    if (course === undefined || course.trashed_at !== null || course.staged)
       throw new Refusal(
         "unknown_join_code",
         "No course has this join code. Ask your instructor for the current one.",
@@ -65,13 +65,13 @@ export const joinCourse = operation({
           kind: "not_found",
         },
       );
-    if (course.join_code_off === 1)
+    if (course.join_code_off)
       throw new Refusal(
         "join_code_off",
         "This course's join code is turned off. Ask an instructor to enroll you.",
       );
     if (course.archived_at !== null) throw courseArchived();
-    if (course.published === 0)
+    if (!course.published)
       throw new Refusal(
         "course_not_open",
         "This course isn't open yet. Keep the code and try again when your instructor says so.",

@@ -18,7 +18,7 @@ export const renewJoinCode = operation({
     const { courseId } = input;
     await tx
       .updateTable("courses")
-      .set({ join_code: newJoinCode(random), join_code_off: 0 })
+      .set({ join_code: newJoinCode(random), join_code_off: false })
       .where("id", "=", courseId)
       .execute();
     emit(joinCodeRenewed, { courseId });

@@ -18,12 +18,11 @@ export const setJoinCode = operation({
   policy: managesCourse,
   async handle({ input, actor, tx, emit }) {
     const { courseId, on } = input;
-    const wanted = on ? 0 : 1;
     const changed = await tx
       .updateTable("courses")
-      .set({ join_code_off: wanted })
+      .set({ join_code_off: !on })
       .where("id", "=", courseId)
-      .where("join_code_off", "!=", wanted)
+      .where("join_code_off", "=", on)
       .returning("id")
       .execute();
     if (changed.length > 0) emit(joinCodeSwitched, { courseId });

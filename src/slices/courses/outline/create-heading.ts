@@ -37,7 +37,7 @@ export const createHeading = operation({
       id: newId(),
       course_id: courseId,
       title: cleanLine(input.title),
-      published: input.published ? 1 : 0,
+      published: input.published,
       position: Number(last ?? 0) + 1,
       version: 1,
       updated_by: changedBy(actor),

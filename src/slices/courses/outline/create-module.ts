@@ -61,7 +61,7 @@ export async function addModule(
     heading_id: headingId,
     title: cleanLine(input.title),
     summary: input.summary,
-    published: input.published ? 1 : 0,
+    published: input.published,
     position: (await lastModulePosition(tx, courseId, headingId)) + 1,
     version: 1,
     updated_by: changedBy(actor),

@@ -122,7 +122,7 @@ export async function liftModules(
   for (const row of rows)
     await tx
       .updateTable("course_modules")
-      .set({ heading_id: target, position: ++position, ...(published === 1 ? {} : { published: 0 }) })
+      .set({ heading_id: target, position: ++position, ...(published ? {} : { published: false }) })
       .where("id", "=", row.id)
       .execute();
 }

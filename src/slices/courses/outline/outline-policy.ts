@@ -32,7 +32,7 @@ export const seesOutline = coursePolicy<{ readonly courseId: string; readonly re
 
 /** Instructors of the course. */
 export const changesHeading = headingRows.policy("teaches the heading's course", ({ row, access }) => {
-  const isSeen = teaches(access) || (belongs(access) && row.published === 1);
+  const isSeen = teaches(access) || (belongs(access) && row.published);
   return isSeen ? onlyStaff({ access }) : denyNotFound("heading");
 });
 

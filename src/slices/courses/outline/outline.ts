@@ -35,7 +35,7 @@ export async function outlineOf(
   { drafts }: { readonly drafts: boolean },
 ): Promise<CourseOutline> {
   const { headingRows, moduleRows } = await outlineRows(database, courseId);
-  const isSeen = ({ published }: { readonly published: 0 | 1 }) => drafts || published === 1;
+  const isSeen = ({ published }: { readonly published: boolean }) => drafts || published;
   const modulesIn = (headingId: string | null) =>
     moduleRows.filter((row) => row.heading_id === headingId && isSeen(row)).map(moduleOfRow);
   return {
@@ -61,8 +61,8 @@ export const hiddenModuleIds = oncePerSnapshot(async (database, courseIds: reado
     .where("module.course_id", "in", courseIds)
     .where((each) =>
       each.or([
-        each("module.published", "=", 0),
-        each("heading.published", "=", 0),
+        each("module.published", "=", false),
+        each("heading.published", "=", false),
         each("module.removed_at", "is not", null),
       ]),
     )
@@ -111,7 +111,7 @@ export async function moduleOf(database: Database, moduleId: string): Promise<Mo
   if (row === undefined) return null;
   const { courseId, title, removedAt } = row;
   const isRemoved = removedAt !== null;
-  const isSeen = !isRemoved && row.published === 1 && row.headingPublished !== 0;
+  const isSeen = !isRemoved && row.published && row.headingPublished !== false;
   return { moduleId, courseId, title, isSeen, isRemoved };
 }
 
@@ -124,7 +124,7 @@ export async function studentsSeeModule(
     .selectFrom("courses")
     .select("id")
     .where("id", "=", courseId)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .executeTakeFirst();
   if (course === undefined) return false;
   return moduleId === "" || ((await moduleOf(database, moduleId))?.isSeen ?? false);
@@ -135,7 +135,7 @@ export function headingOfRow(row: CourseHeadingsTable): CourseHeading {
     headingId: row.id,
     courseId: row.course_id,
     title: row.title,
-    state: row.published === 1 ? "published" : "draft",
+    state: row.published ? "published" : "draft",
     version: row.version,
   };
 }
@@ -147,7 +147,7 @@ export function moduleOfRow(row: CourseModulesTable): CourseModule {
     headingId: row.heading_id,
     title: row.title,
     summary: row.summary,
-    state: row.published === 1 ? "published" : "draft",
+    state: row.published ? "published" : "draft",
     version: row.version,
     removedAt: row.removed_at,
   };

@@ -22,11 +22,11 @@ export const updateHeading = operation({
   refusals: { stale_version: "conflict" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     await headingRows.requireVersion(tx, row, input.version);
-    const isPublished = input.published ?? row.published === 1;
+    const isPublished = input.published ?? row.published;
     const shown = await shownModuleIds(tx, row.course_id);
     const updated = await headingRows.update({ tx, actor, now }, row, {
       title: cleanLine(input.title ?? row.title),
-      published: isPublished ? 1 : 0,
+      published: isPublished,
     });
     await emitOutlineChange({ tx, emit }, row.course_id, shown);
     return headingOfRow(updated);

@@ -32,12 +32,12 @@ export const updateModule = operation({
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     requirePresent(row);
     await moduleRows.requireVersion(tx, row, input.version);
-    const isPublished = input.published ?? row.published === 1;
+    const isPublished = input.published ?? row.published;
     const shown = await shownModuleIds(tx, row.course_id);
     const updated = await moduleRows.update({ tx, actor, now }, row, {
       title: cleanLine(input.title ?? row.title),
       summary: input.summary ?? row.summary,
-      published: isPublished ? 1 : 0,
+      published: isPublished,
     });
     await emitOutlineChange({ tx, emit }, row.course_id, shown);
     return moduleOfRow(updated);

@@ -15,11 +15,7 @@ export const limitAssistant = operation({
   async handle({ input, found: { row }, tx }) {
     if (row.role !== "teaching_assistant")
       throw invalidField("enrollmentId", "Only teaching assistants can be limited to their sections.");
-    await tx
-      .updateTable("enrollments")
-      .set({ limited: input.isLimited ? 1 : 0 })
-      .where("id", "=", row.id)
-      .execute();
+    await tx.updateTable("enrollments").set({ limited: input.isLimited }).where("id", "=", row.id).execute();
     return {};
   },
 });

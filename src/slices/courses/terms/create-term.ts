@@ -50,7 +50,7 @@ export async function addTerm(
     name_key: foldKey(input.name),
     first_day: input.firstDay,
     last_day: input.lastDay,
-    current: input.isCurrent ? 1 : 0,
+    current: input.isCurrent,
     version: 1,
     updated_by: by,
     updated_at: now,

@@ -14,7 +14,7 @@ export function termOf(row: TermsTable, courses: number): Term {
     name: row.name,
     firstDay: row.first_day,
     lastDay: row.last_day,
-    isCurrent: row.current === 1,
+    isCurrent: row.current,
     courses,
     version: row.version,
   };
@@ -30,7 +30,7 @@ export async function coursesByTerm(db: Tx): Promise<ReadonlyMap<string, { name:
       each.fn.countAll<number>().as("courses"),
     ])
     .where("trashed_at", "is", null)
-    .where("staged", "=", 0)
+    .where("staged", "=", false)
     .groupBy("term_key")
     .execute();
   return new Map(rows.map(({ term_key, name, courses }) => [term_key, { name, courses: Number(courses) }]));
@@ -72,5 +72,5 @@ export async function requireFreeName(tx: Tx, name: string, termId: string | nul
 
 /** There can be only one current term. */
 export async function noneCurrent(tx: Tx): Promise<void> {
-  await tx.updateTable("terms").set({ current: 0 }).where("current", "=", 1).execute();
+  await tx.updateTable("terms").set({ current: false }).where("current", "=", true).execute();
 }

@@ -72,14 +72,14 @@ export async function changeTerm(
       .where("term_key", "=", row.name_key)
       .execute();
   }
-  const isCurrent = input.isCurrent ?? row.current === 1;
+  const isCurrent = input.isCurrent ?? row.current;
   if (isCurrent) await noneCurrent(tx);
   const changes = {
     name,
     name_key: nameKey,
     first_day: firstDay,
     last_day: lastDay,
-    current: isCurrent ? 1 : 0,
+    current: isCurrent,
     ...nextVersion(row, by, now),
   } as const;
   await tx.updateTable("terms").set(changes).where("id", "=", row.id).execute();

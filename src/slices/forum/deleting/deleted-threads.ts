@@ -9,7 +9,7 @@ export function emptiedColumns(row: ThreadsTable, title: string) {
     asker_id: erasedPersonId,
     title,
     body: "",
-    anonymous: 1,
+    anonymous: true,
     edited_at: null,
     ...(row.poll != null && { poll: null }),
   } as const;

@@ -18,7 +18,7 @@ const staffDiscussions = (db: Db, courseId: string) =>
   db
     .selectFrom("threads")
     .where("course_id", "=", courseId)
-    .where("by_staff", "=", 1)
+    .where("by_staff", "=", true)
     .where(isNotDeleted)
     .where("visibility", "=", "class");
 
@@ -54,7 +54,7 @@ const discussions = part({
           visibility: "class",
           assignment_id: newIdIfCopied(row.assignment_id),
           kind: row.kind,
-          by_staff: 1,
+          by_staff: true,
           category_id: row.category_id,
           pinned_at: row.pinned_at,
           poll: row.poll,

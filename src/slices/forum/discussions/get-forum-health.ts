@@ -113,7 +113,7 @@ async function studentPosts(db: Db, courseId: string, since: number): Promise<Po
   });
   return [
     ...threads
-      .filter((row) => row.by_staff !== 1)
+      .filter((row) => !row.by_staff)
       .map((row) => {
         const isQuestion =
           row.kind !== "discussion" && row.merged_into === null && row.visibility_before_hiding == null;

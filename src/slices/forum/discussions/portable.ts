@@ -17,7 +17,7 @@ const byStaff = (db: Db, courseId: string) =>
   db
     .selectFrom("threads")
     .where("course_id", "=", courseId)
-    .where("by_staff", "=", 1)
+    .where("by_staff", "=", true)
     .where(isNotDeleted)
     .orderBy("id");
 
@@ -37,7 +37,7 @@ export const portableDiscussions = portableKindFor<ForumTables>()({
         // Threads have no drafts, but their author can show them to the class later.
         visibility: item.isPublished ? "class" : "staff",
         kind: "discussion",
-        by_staff: 1,
+        by_staff: true,
       })
       .execute();
     emit(discussionStarted, { threadId: item.id, courseId });

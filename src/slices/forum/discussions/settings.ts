@@ -14,7 +14,7 @@ export async function loadSettings(db: Db, courseId: string): Promise<ForumSetti
   const row = await settingsRow(db, courseId);
   if (row === undefined) return { allowsAnonymous: true, categories: [], version: 1 };
   const categories = JSON.parse(row.categories) as Category[];
-  return { allowsAnonymous: row.allows_anonymous === 1, categories, version: row.version };
+  return { allowsAnonymous: row.allows_anonymous, categories, version: row.version };
 }
 
 /** Refuses a post that is anonymous where the course doesn't allow it, or in a category that it doesn't have. */

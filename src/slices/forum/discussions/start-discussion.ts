@@ -65,12 +65,12 @@ export const startDiscussion = operation({
       title,
       body: input.body,
       visibility: "class",
-      anonymous: input.anonymous ? 1 : 0,
+      anonymous: input.anonymous,
       assignment_id: grading
         ? await createTextAssignment(context, { courseId, title, instructions, ...grading })
         : null,
       kind: "discussion",
-      by_staff: isStaff ? 1 : 0,
+      by_staff: isStaff,
       category_id: input.categoryId ?? null,
       poll: poll ? JSON.stringify({ ...poll, options: poll.options.map(cleanLine) }) : null,
     };

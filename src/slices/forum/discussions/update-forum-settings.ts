@@ -58,7 +58,7 @@ export const updateForumSettings = operation({
     if (new Set(categories.map(({ name }) => foldName(name))).size < categories.length)
       throw invalidField("categories", "Give each category its own name.");
     const changes = {
-      allows_anonymous: input.allowsAnonymous ? 1 : 0,
+      allows_anonymous: input.allowsAnonymous,
       categories: JSON.stringify(categories),
       ...nextVersion(stored, by, now),
     } as const;

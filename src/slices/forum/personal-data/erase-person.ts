@@ -25,7 +25,7 @@ export const eraseThread = rowErasure(async (step, [id = ""], personId) => {
     .where("asker_id", "=", personId)
     .executeTakeFirst();
   if (thread === undefined) return false;
-  if (thread.by_staff === 1) {
+  if (thread.by_staff) {
     await tx.updateTable("threads").set({ asker_id: erasedPersonId }).where("id", "=", id).execute();
     count({ rows: 1 });
     return false;
@@ -84,7 +84,7 @@ export const eraseAttachment = rowErasure(async (step, [id = ""], personId) => {
     .executeTakeFirst();
   if (row === undefined) return false;
   count({ rows: 1 });
-  if (row.author_role === "staff" || (row.author_role === null && row.by_staff === 1))
+  if (row.author_role === "staff" || (row.author_role === null && row.by_staff === true))
     await tx
       .updateTable("thread_attachments")
       .set({ added_by: erasedPersonId })

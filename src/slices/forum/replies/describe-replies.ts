@@ -37,7 +37,8 @@ export async function describeReplies(
     reply.author_id === viewer.personId || viewer.teaches(row.course_id);
   const isReadable = (reply: RepliesTable) => reply.hidden_at == null || seesAll(reply);
   // Replies by the thread's author are marked as theirs, so they can't be more or less anonymous than the thread.
-  const isAnonymous = (reply: RepliesTable) => (reply.author_role === "asker" ? row : reply).anonymous === 1;
+  const isAnonymous = (reply: RepliesTable) =>
+    (reply.author_role === "asker" ? row : reply).anonymous === true;
   const authorOf = (reply: RepliesTable) =>
     seesAll(reply) || (isReadable(reply) && !isAnonymous(reply)) ? person(reply.author_id) : null;
 

@@ -72,7 +72,7 @@ export const replyToThread = operation({
         "answered_meanwhile",
         "Someone else answered while you were writing. Read their answer, then decide whether to send yours.",
       );
-    if (input.anonymous && (role === "staff" || (role === "asker" && row.anonymous === 0)))
+    if (input.anonymous && (role === "staff" || (role === "asker" && !row.anonymous)))
       throw invalidField("anonymous", "You can't reply anonymously here.");
     if (role === "classmate") await requireAllowed(tx, courseId, input);
     const reply = {
@@ -81,7 +81,7 @@ export const replyToThread = operation({
       kind: "answer",
       body: input.body,
       reply_to: input.replyTo ?? null,
-      anonymous: input.anonymous ? 1 : null,
+      anonymous: input.anonymous ? true : null,
     } as const;
     const replyId = await insertReply(context, row, reply, input.attachmentIds);
     await tx

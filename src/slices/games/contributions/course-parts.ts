@@ -10,5 +10,5 @@ export const gameParts = courseParts(async (database, courseId) => {
     .distinct()
     .where("course_id", "=", courseId)
     .execute();
-  return { games: games.length > 0, grades: games.some(({ graded }) => graded === 1) };
+  return { games: games.length > 0, grades: games.some(({ graded }) => graded) };
 });

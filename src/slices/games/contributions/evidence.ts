@@ -29,7 +29,7 @@ export const gameEvidence = learningEvidence({
       .where("player.person_id", "in", studentIds)
       // Not by the player's course, whose index also has every guest.
       .where("player.game_id", "in", db.selectFrom("games").select("id").where("course_id", "in", courseIds))
-      .where("player.removed", "=", 0)
+      .where("player.removed", "=", false)
       .execute();
     if (rows.length === 0) return [];
     const games = await db

@@ -23,11 +23,11 @@ export const itemsInGames: Required<GradeSource>["questions"] = async (database,
     .orderBy("id")
     .execute();
   // A rehearsal with simulated players has shown the class nothing, and neither has homework that no one played.
-  const counted = games.filter((game) => game.was_played || game.graded === 1 || !isOver(game, now));
+  const counted = games.filter((game) => game.was_played || game.graded || !isOver(game, now));
   return counted.map((game) => ({
     id: game.id,
     title: game.title,
-    pendingSince: game.graded === 1 && !isOver(game, now) ? game.updated_at : null,
+    pendingSince: game.graded && !isOver(game, now) ? game.updated_at : null,
     // A live game that ended early didn't ask the rest.
     itemIds: itemIdsIn(frozenQuestions(game).slice(0, game.question_count)),
     pools: [],
@@ -37,5 +37,5 @@ export const itemsInGames: Required<GradeSource>["questions"] = async (database,
 
 function stateOf(game: GamesTable & { readonly was_played: SqlBool }, now: number): UseState {
   if (game.was_played && isOver(game, now)) return { state: "revealed", askedAt: game.created_at };
-  return { state: game.graded === 1 ? "reserved" : "open" };
+  return { state: game.graded ? "reserved" : "open" };
 }

@@ -32,7 +32,7 @@ export async function loadWork(
     // Missing a live game is no missing work: the student may have been ill, or have played as a guest.
     const isExpected = game.closes_at !== null && since(game.course_id, personId) < game.closes_at;
     const state = ((): WorkState => {
-      if (finishedAt !== null) return game.graded === 1 ? "graded" : "submitted";
+      if (finishedAt !== null) return game.graded ? "graded" : "submitted";
       if (hasEnded) return isExpected ? "missing" : "closed";
       return result === undefined ? "to_do" : "draft";
     })();
@@ -48,7 +48,7 @@ export async function loadWork(
 async function gradedGames(database: Database, courseId: string): Promise<GameHead[]> {
   const games = await selectGames(database)
     .where("course_id", "=", courseId)
-    .where("graded", "=", 1)
+    .where("graded", "=", true)
     .execute();
   return games.filter((game) => game.scored_count > 0).reverse();
 }

@@ -65,7 +65,7 @@ export const createGame = operation({
       title: input.title ?? chosen.title ?? "Quiz game",
       settings,
       questions,
-      graded: input.isGraded ? 1 : 0,
+      graded: input.isGraded,
       closes_at: input.closesAt,
       confirmedIds: exams.upcomingIds,
       practice_of: null,

@@ -19,7 +19,7 @@ export const deleteGame = operation({
   policy: gameRows.policy(
     "teaches the game's course, and manages it if the game is graded",
     ({ row, access }) =>
-      row.graded === 1
+      row.graded
         ? allowIf(manages(access), "Only instructors of the course can delete a graded game.")
         : allowIf(teaches(access), "Only people who teach the course can do this."),
   ),

@@ -104,7 +104,7 @@ export async function insertGame(
     phase: "lobby",
     number: 0,
     phase_started_at: now,
-    locked: 0,
+    locked: false,
     created_at: now,
     version: 1,
     updated_at: now,

@@ -38,7 +38,7 @@ export async function listedGames(
       code: isOver(row, now) ? null : row.code,
       hasStarted: row.phase !== "lobby",
       isOver: isOver(row, now),
-      isGraded: row.graded === 1,
+      isGraded: row.graded,
       isPractice: row.practice_of !== null,
       closesAt: row.closes_at,
       createdAt: row.created_at,

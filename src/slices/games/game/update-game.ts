@@ -25,12 +25,12 @@ export const updateGame = operation({
   refusals: { stale_version: "conflict" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     await gameRows.requireVersion(tx, row, input.version);
-    const { title = row.title, isGraded = row.graded === 1, closesAt = row.closes_at } = input;
+    const { title = row.title, isGraded = row.graded, closesAt = row.closes_at } = input;
     if (closesAt !== null && row.pace !== "homework")
       throw invalidField("closesAt", "Only homework has a due date.");
     if (isGraded && row.practice_of !== null)
       throw invalidField("isGraded", "Practice can be played many times, so it can't be graded.");
-    const changes = { title, graded: isGraded ? 1 : 0, closes_at: closesAt } as const;
+    const changes = { title, graded: isGraded, closes_at: closesAt } as const;
     const { version } = await gameRows.update({ tx, actor, now }, row, changes);
     if (title !== row.title) await gameRoom.reload(tx, row.id);
     emit(gameUpdated, { gameId: row.id, courseId: row.course_id });

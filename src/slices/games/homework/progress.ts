@@ -81,6 +81,6 @@ export function requireNotOver(game: GamesTable, now: number): void {
 
 /** Refuses while other work pauses the game. */
 export function requireGameKeys(asking: Asking, { row, ...inCourse }: FoundRow<GamesTable>): Promise<Keys> {
-  const game = { id: row.id, isGraded: row.graded === 1, confirmed: confirmationOf(row) };
+  const game = { id: row.id, isGraded: row.graded, confirmed: confirmationOf(row) };
   return requireKeys(asking, { ...inCourse, ...game, itemIds: itemIdsIn(frozenQuestions(row)) });
 }

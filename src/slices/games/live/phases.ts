@@ -119,13 +119,13 @@ function openQuestion(game: LiveGame, room: Clocked): void {
 /** Works out whom an open question waits for. Someone who has walked away only holds up one question. */
 export function expectAnswers(game: LiveGame): void {
   for (const player of game.players)
-    if (!player.wasSilent || player.row.simulated === 1 || game.present.has(memberId(player)))
+    if (!player.wasSilent || player.row.simulated || game.present.has(memberId(player)))
       awaitAnswer(game, player);
   const question = currentQuestion(game);
   const limitMs = timeLimitMs(question, game.settings);
   const seed = `${game.row.id} ${game.row.number}`;
   game.simulated = game.players
-    .filter(({ row }) => row.simulated === 1)
+    .filter(({ row }) => row.simulated)
     .map((player, index) => ({ player, ...simulateAnswer(question, { index, seed, limitMs }) }))
     .filter(({ player }) => player.answer === null)
     .sort((one, other) => one.elapsedMs - other.elapsedMs);

@@ -38,7 +38,7 @@ const entersGame: Policy<{ readonly id: string }, Profile> = {
         return denyForbidden(keysReserved().message);
     } else {
       // The host confirms the work that is still to come when starting the game.
-      const live = { access, isLive: true, isGraded: row.graded === 1, confirmed: { at: Infinity } };
+      const live = { access, isLive: true, isGraded: row.graded, confirmed: { at: Infinity } };
       const showing = { ...game, ...live, itemIds: itemIdsIn(game.questions) };
       if ((await loadKeys({ ...question, slices }, showing)) === null)
         return denyForbidden(keysReserved().message);

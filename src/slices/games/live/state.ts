@@ -92,7 +92,7 @@ export function addPlayer(game: LiveGame, row: GamePlayersTable): Player {
   };
   game.members.set(memberId(player), player);
   game.names.set(nameKey(row.name), player);
-  if (row.removed === 0) {
+  if (!row.removed) {
     game.players.push(player);
     countInTeam(game, row.team, 1);
   }

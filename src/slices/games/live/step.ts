@@ -71,9 +71,9 @@ function connect(game: LiveGame, { id, profile, isMuted }: Member<Profile>, room
   const player = game.members.get(id);
   if (profile?.isHost) game.presentHosts.add(id);
   else if (player === undefined) requireOpen(game, profile);
-  else if (player.row.removed === 1) throw new Refusal("removed", removedMessage);
+  else if (player.row.removed) throw new Refusal("removed", removedMessage);
   game.present.add(id);
-  if (player?.row.removed !== 0) return;
+  if (player?.row.removed !== false) return;
   if (player.row.time_percent !== timePercentOf(profile)) {
     stopAwaiting(game, player);
     updatePlayer(player, { time_percent: timePercentOf(profile) }, room);
@@ -88,7 +88,7 @@ function disconnect({ present, presentHosts }: LiveGame, { id }: Member<Profile>
 
 function requireOpen({ row, members }: LiveGame, profile: Profile | null): void {
   if (row.phase === "podium") throw new Refusal("game_over", "This game is over.");
-  if (row.locked === 1) throw new Refusal("game_locked", "This game is locked. Ask the host to let you in.");
+  if (row.locked) throw new Refusal("game_locked", "This game is locked. Ask the host to let you in.");
   // Guests can't take the seats of the people in the course.
   if (profile === null && members.size >= playersMax) throw new Refusal("game_full", "This game is full.");
 }
@@ -96,7 +96,7 @@ function requireOpen({ row, members }: LiveGame, profile: Profile | null): void 
 function requirePlayer(game: LiveGame, { id }: Member<Profile>): Player {
   const player = game.members.get(id);
   if (player === undefined) throw new Refusal("not_joined", "Choose a name first.");
-  if (player.row.removed === 1) throw new Refusal("removed", removedMessage);
+  if (player.row.removed) throw new Refusal("removed", removedMessage);
   return player;
 }
 
@@ -182,7 +182,7 @@ function control(
   const { phase, number } = game.row;
   if (phase === "podium") return;
   if (input.type === "end") finish(game, room);
-  else if (input.type === "lock") updateStage(game, { locked: input.data.isLocked ? 1 : 0 }, room);
+  else if (input.type === "lock") updateStage(game, { locked: input.data.isLocked }, room);
   else if (input.type === "kick") kick(game, input.data.name, room);
   else if (game.players.length === 0) throw new Refusal("no_players", "Wait until someone has joined.");
   else if (input.data.phase === phase && input.data.number === number) {
@@ -199,8 +199,8 @@ function control(
 /** Takes the player off the projector immediately, with what they typed. */
 function kick(game: LiveGame, name: string, room: Room): void {
   const player = game.names.get(nameKey(name));
-  if (player?.row.removed !== 0) throw new Refusal("not_found", "No player has this name.");
-  updatePlayer(player, { removed: 1 }, room);
+  if (player?.row.removed !== false) throw new Refusal("not_found", "No player has this name.");
+  updatePlayer(player, { removed: true }, room);
   game.players = game.players.filter((other) => other !== player);
   game.simulated = game.simulated.filter((planned) => planned.player !== player);
   countInTeam(game, player.row.team, -1);

@@ -63,7 +63,7 @@ function shownQuestion(game: LiveGame): GameQuestion | null {
 /** What only this member sees. */
 export function personalView(game: LiveGame, { id, profile }: Member<Profile>): PersonalView {
   const joined = game.members.get(id);
-  const player = joined?.row.removed === 0 ? playerView(game, joined) : null;
+  const player = joined?.row.removed === false ? playerView(game, joined) : null;
   if (profile === null) return { player, isGuest: true };
   return {
     player,
@@ -93,7 +93,7 @@ function hostView({ row, players, answered }: LiveGame): HostView {
     courseId: row.course_id,
     playerCount: players.length,
     answered,
-    isLocked: row.locked === 1,
+    isLocked: row.locked,
     newest: players
       .slice(-namesShownMax)
       .reverse()

@@ -68,7 +68,7 @@ export const getGameReport = operation({
       .selectFrom("game_players")
       .selectAll()
       .where("game_id", "=", row.id)
-      .where("removed", "=", 0)
+      .where("removed", "=", false)
       .where(isAmong("person_id", among))
       .orderBy("id")
       .execute();
@@ -89,12 +89,11 @@ export const getGameReport = operation({
       return {
         playerId: id,
         name,
-        kind:
-          simulated === 1
-            ? ("simulated" as const)
-            : person_id === null
-              ? ("guest" as const)
-              : ("member" as const),
+        kind: simulated
+          ? ("simulated" as const)
+          : person_id === null
+            ? ("guest" as const)
+            : ("member" as const),
         accountName: person_id === null ? null : nameOf(person_id),
         team,
         points: sum(answers.map(({ points }) => points)),

@@ -35,7 +35,7 @@ export const listOwnMistakes = operation({
       .select(["answer.player_id", "answer.number"])
       .where("player.game_id", "=", game.id)
       .where("player.person_id", "=", personOf(actor).personId)
-      .where("player.removed", "=", 0)
+      .where("player.removed", "=", false)
       .where("answer.fraction", "<", 1)
       .orderBy("answer.player_id")
       .execute();

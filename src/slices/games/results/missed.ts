@@ -18,7 +18,7 @@ export async function loadMissed(
       fn.countAll().filterWhere("fraction", "<", 1).as("missed"),
     ])
     .where("answer.game_id", "=", gameId)
-    .where("player.removed", "=", 0)
+    .where("player.removed", "=", false)
     .where(isAmong("player.person_id", among))
     .groupBy("answer.number")
     .orderBy("answer.number")

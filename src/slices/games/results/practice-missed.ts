@@ -50,7 +50,7 @@ export const practiceMissed = operation({
       .executeTakeFirst();
     if (existing !== undefined) return { gameId: existing.id };
     // Otherwise the practice would show the key to students who haven't played yet.
-    if (!isOver(found.row, now) && (pace !== "homework" || found.row.graded === 1))
+    if (!isOver(found.row, now) && (pace !== "homework" || found.row.graded))
       throw new Refusal("game_running", "Wait until the game is over.");
     if (missed.length === 0) throw new Refusal("nothing_missed", "Most players got every question right.");
     const questions = frozenQuestions(found.row).filter((_, at) => missed.includes(at + 1));
@@ -65,7 +65,7 @@ export const practiceMissed = operation({
       title: `Practice: ${title}`.slice(0, titleLengthMax).toWellFormed(),
       settings,
       questions,
-      graded: 0,
+      graded: false,
       closes_at: null,
       confirmedIds: exams.upcomingIds,
       practice_of: id,

@@ -34,7 +34,7 @@ export async function loadResults(
     .select(({ fn }) => [fn.sum("answer.points").as("points"), fn.sum("answer.fraction").as("correct")])
     .where("player.person_id", "in", personIds)
     .where("player.game_id", "in", gameIds)
-    .where("player.removed", "=", 0)
+    .where("player.removed", "=", false)
     .groupBy(["player.game_id", "player.person_id", "player.finished_at"])
     .execute();
   const byKey = new Map(rows.map((row) => [gradeKey(row.game_id, row.person_id ?? ""), row]));

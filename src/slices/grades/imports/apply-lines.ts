@@ -96,7 +96,7 @@ function changedSince(cell: GradeImportCellsTable, line: Line | undefined): stri
   const isSame =
     here.version === cell.here_version &&
     hundredths === cell.here_hundredths &&
-    here.isExcused === (cell.here_excused === 1);
+    here.isExcused === cell.here_excused;
   if (isSame) return null;
   const now = here.isExcused ? "excused" : here.points === null ? "no grade" : `${here.points} points`;
   return `Someone changed this to ${now} after the preview, so it wasn't overwritten. Import the file again to compare.`;

@@ -110,7 +110,7 @@ export async function importCellsOf(
     outcome: row.outcome,
     fileText: row.file_text,
     herePoints: row.here_hundredths === null ? null : row.here_hundredths / 100,
-    hereExcused: row.here_excused === 1,
+    hereExcused: row.here_excused,
     hereBy: people.get(row.here_by ?? "")?.name ?? "",
     hereAt: row.here_at,
     choice: row.choice,

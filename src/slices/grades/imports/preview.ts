@@ -146,9 +146,9 @@ function blank(line: CsvRow, label: string): NewCell {
     outcome: "invalid",
     file_text: "",
     hundredths: null,
-    excused: 0,
+    excused: false,
     here_hundredths: null,
-    here_excused: 0,
+    here_excused: false,
     here_version: 1,
     here_by: null,
     here_at: null,
@@ -189,7 +189,7 @@ function cellOf(
     column_label: column.title,
     file_text: text.slice(0, 100),
     here_hundredths: here.hundredths,
-    here_excused: here.excused ? 1 : 0,
+    here_excused: here.excused,
     here_version: here.version,
     here_by: here.by,
     here_at: here.at,
@@ -206,7 +206,7 @@ function cellOf(
     };
   const hundredths =
     cell.kind === "points" ? cell.hundredths : cell.kind === "excused" ? here.ownHundredths : null;
-  return { ...place, outcome, hundredths, excused: cell.kind === "excused" ? 1 : 0 };
+  return { ...place, outcome, hundredths, excused: cell.kind === "excused" };
 }
 
 const nothingHere: Here = {

@@ -12,7 +12,7 @@ export const cellsSection = personSectionFor<GradesTables>()({
       .innerJoin("grade_columns", "grade_columns.id", "grade_cells.column_id")
       .select(["grade_cells.course_id as course_id", "title", "hundredths", "hundredths_max", "excused"])
       .where("student_id", "=", personId)
-      .where("posted", "=", 1)
+      .where("posted", "=", true)
       .orderBy("column_id")
       .limit(limit)
       .offset(offset)
@@ -22,7 +22,7 @@ export const cellsSection = personSectionFor<GradesTables>()({
         ...row,
         points: hundredths === null ? null : hundredths / 100,
         points_max: hundredths_max / 100,
-        excused: excused === 1,
+        excused: excused === true,
       })),
     };
   },

@@ -12,8 +12,8 @@ const cellsPerStep = 100;
 /** A grade wins over none, and a better one over a worse one. An excuse always stays. */
 function betterGrade<Cell extends Grade>(kept: Cell, other: Cell): Grade {
   const grades = [kept.hundredths, other.hundredths].filter((each) => each !== null);
-  const excused = kept.excused === 1 || other.excused === 1;
-  return { hundredths: grades.length === 0 ? null : Math.max(...grades), excused: excused ? 1 : 0 };
+  const excused = kept.excused || other.excused;
+  return { hundredths: grades.length === 0 ? null : Math.max(...grades), excused };
 }
 
 /** Merges the next cells that both accounts have. Returns whether there are more. The history shows each change. */
@@ -81,7 +81,7 @@ export async function conflictsInGradebooks(db: Db, merge: AccountMerge): Promis
 
 function describeGrade({ hundredths, excused }: Grade): string {
   const grade = hundredths === null ? "–" : String(hundredths / 100);
-  return excused === 1 ? `${grade} (excused)` : grade;
+  return excused ? `${grade} (excused)` : grade;
 }
 
 async function bothGraded(db: Db, { from, into }: AccountMerge, limit: number) {

@@ -28,7 +28,7 @@ export const peopleApplier: Applier<IdentityTables, PeopleImportsTable, Line> = 
     const results: Partial<Line>[] = [];
     let ended = 0;
     for (const line of lines) {
-      const { sessions = 0, ...result } = await applyLine(step, line, row.by_mail === 1);
+      const { sessions = 0, ...result } = await applyLine(step, line, row.by_mail);
       results.push(result);
       ended += sessions;
       if (ended > sessionsPerStepMax) break;
@@ -85,14 +85,14 @@ async function change(step: ImportStep, line: Line, byMail: boolean): Promise<Ap
   if (before === null) return changedMeanwhile;
   await updatePersonRow(tx, before.id, {
     sortName: line.name,
-    active: 1,
+    active: true,
     student_number: line.student_number ?? undefined,
   });
   const roles = rolesOfText(line.roles);
   if (roles.includes("admin") && !(await isAdmin(tx, before.id)))
     await renewLinksOfNewAdmin(step, { id: before.id, hasJoined: before.password_hash !== null }, byMail);
   await setRoles(tx, before.id, roles);
-  if (before.active !== 1) emit(personActivated, { personId: before.id });
+  if (!before.active) emit(personActivated, { personId: before.id });
   emit(personUpdated, { personId: before.id });
   return remember(step, line);
 }
@@ -104,13 +104,17 @@ async function deactivate(step: ImportStep, line: Line): Promise<Applied> {
   if (await isAdmin(tx, before.id)) return skip("An import can't deactivate an admin.");
   await tx
     .updateTable("people")
-    .set({ active: 0, version: before.version + 1 })
+    .set({ active: false, version: before.version + 1 })
     .where("id", "=", before.id)
     .execute();
   const sessions = await revokeSessionsOf(step, before.id, null);
   const tokens = await revokeAccessTokensOf(step, before.id);
   await closeLinks(tx, before.id);
-  await tx.updateTable("people_roster").set({ deactivated: 1 }).where("person_id", "=", before.id).execute();
+  await tx
+    .updateTable("people_roster")
+    .set({ deactivated: true })
+    .where("person_id", "=", before.id)
+    .execute();
   emit(personDeactivated, { personId: before.id });
   return { sessions: sessions + tokens };
 }
@@ -133,7 +137,7 @@ async function remember({ tx }: ImportStep, line: Line): Promise<Applied> {
     import_id: line.import_id,
     name: line.said_name,
     roles: line.said_roles,
-    deactivated: 0,
+    deactivated: false,
   };
   await tx
     .insertInto("people_roster")

@@ -47,7 +47,7 @@ export const applyPeopleImport = operation({
         });
       }
       demandSignInForAdmins(actor, (await makesAdmins(tx, row.id)) ? ["admin"] : []);
-      return { by_mail: facts.byMail ? 1 : 0 };
+      return { by_mail: facts.byMail };
     }),
 });
 

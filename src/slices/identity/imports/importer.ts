@@ -36,7 +36,7 @@ function importOfRow(row: PeopleImportsTable): Omit<PeopleImport, "job"> {
   return {
     id: row.id,
     ...importFields(row),
-    deactivateMissing: row.deactivate_missing === 1,
+    deactivateMissing: row.deactivate_missing,
     rowsRead: row.rows_read,
     rowsApplied: row.rows_applied,
     adds: row.adds,

@@ -35,7 +35,7 @@ export const issueImportInvitations = operation({
       .where("import_id", "=", id)
       .where("outcome", "=", "add")
       .where("position", ">", after)
-      .where("people.active", "=", 1)
+      .where("people.active", "=", true)
       .where("people.password_hash", "is", null)
       .orderBy("position")
       .limit(invitationsPerCallMax)

@@ -26,7 +26,7 @@ export async function previewPeople(
   const lineByEmail = new Map<string, number>();
   for await (const chunk of inChunks(file.rows))
     await save(await read((db) => compare(db, chunk, lineByEmail)));
-  let after = row.deactivate_missing === 1 ? "" : null;
+  let after = row.deactivate_missing ? "" : null;
   while (after !== null) {
     const lines: NewRow[] = await read((db) => missing(db, row.id, after ?? ""));
     await save(lines);
@@ -121,7 +121,7 @@ async function knownByEmail(db: Db, emails: readonly string[]): Promise<Readonly
         name: sortNameOf(row),
         studentNumber: row.student_number,
         roles: people[index]?.roles ?? [],
-        active: row.active === 1,
+        active: row.active,
       };
       return [
         email,
@@ -132,7 +132,7 @@ async function knownByEmail(db: Db, emails: readonly string[]): Promise<Readonly
           base:
             base === undefined
               ? null
-              : { name: base.name, roles: rolesOfText(base.roles), deactivated: base.deactivated === 1 },
+              : { name: base.name, roles: rolesOfText(base.roles), deactivated: base.deactivated },
         },
       ];
     }),
@@ -145,7 +145,7 @@ async function missing(db: Db, importId: string, after: string): Promise<NewRow[
     .selectFrom("people_roster")
     .innerJoin("people", "people.id", "people_roster.person_id")
     .selectAll("people")
-    .where("people.active", "=", 1)
+    .where("people.active", "=", true)
     .where("people_roster.person_id", ">", after)
     .where((each) =>
       each.not(
@@ -185,7 +185,7 @@ async function countActive(db: Db): Promise<number> {
   const { count } = await db
     .selectFrom("people")
     .select((each) => each.fn.countAll<number>().as("count"))
-    .where("active", "=", 1)
+    .where("active", "=", true)
     .executeTakeFirstOrThrow();
   return Number(count);
 }

@@ -24,5 +24,5 @@ export async function activeActor(database: Database, by: string): Promise<Actor
     .select("active")
     .where("id", "=", by)
     .executeTakeFirst();
-  return (person?.active === 1 ? await actorOfPerson(database, by) : null) ?? anonymous;
+  return (person?.active === true ? await actorOfPerson(database, by) : null) ?? anonymous;
 }

@@ -75,7 +75,7 @@ export const syncedPeople: SyncedRecord<PersonFields> = {
     }
     await updatePersonRow(tx, personId, {
       sortName: name,
-      active: status === "active" ? 1 : 0,
+      active: status === "active",
       student_number: studentNumber || undefined,
     });
     if (role !== before.role) await setRoles(tx, personId, [role]);

@@ -1,6 +1,6 @@
 /** The tables of imports of people. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { ImportOutcome } from "./decisions.ts";
@@ -9,8 +9,8 @@ export const peopleImportTables = {
   people_imports: table({
     columns: {
       ...importColumns,
-      deactivate_missing: integer,
-      by_mail: integer,
+      deactivate_missing: flag,
+      by_mail: flag,
       rows_read: integer,
       /** The position of the next row to apply. */
       rows_applied: integer,
@@ -67,8 +67,8 @@ export const peopleImportTables = {
       import_id: text,
       name: text,
       roles: text,
-      /** 1 if an import deactivated the account because the person wasn't in its file. */
-      deactivated: integer,
+      /** True if an import deactivated the account because the person wasn't in its file. */
+      deactivated: flag,
     },
     key: ["person_id"],
     personal: ["name"],

@@ -29,8 +29,8 @@ export const uploadPeopleImport = operation({
   prepare: async (context) => requireTableFile(uploadOf(context), { of: "people", bytesMax: importBytesMax }),
   handle: (context) =>
     peopleImporter.upload(context, {
-      deactivate_missing: context.input.deactivateMissing === true ? 1 : 0,
-      by_mail: 0,
+      deactivate_missing: context.input.deactivateMissing === true,
+      by_mail: false,
       rows_applied: 0,
       active_people: 0,
     }),

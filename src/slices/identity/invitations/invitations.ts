@@ -86,7 +86,7 @@ export async function usableInvitation(db: Kysely<IdentityTables>, id: string, n
     ])
     .where("invitations.id", "=", id)
     .executeTakeFirst();
-  if (row === undefined || row.active !== 1) throw invitationInvalid();
+  if (row === undefined || !row.active) throw invitationInvalid();
   if (row.usedAt !== null)
     throw new Refusal("invitation_used", "This invitation was already accepted. Sign in with your password.");
   if (row.expiresAt <= now)

@@ -50,7 +50,7 @@ export async function inviteAgain(
     .selectFrom("people")
     .selectAll()
     .where("id", "in", personIds)
-    .where("active", "=", 1)
+    .where("active", "=", true)
     .where("password_hash", "is", null)
     .orderBy("name_key")
     .orderBy("id")

@@ -106,7 +106,7 @@ function mailWithReader(db: Db, mailId: string) {
 async function draftOf(db: Db, mailId: string, now: number) {
   const row = await mailWithReader(db, mailId);
   const school = await findSchool(db);
-  if (row === undefined || school === null || row.sentAt !== null || row.active !== 1) return null;
+  if (row === undefined || school === null || row.sentAt !== null || !row.active) return null;
   const about = await aboutOf(db, row, now);
   if (about === null) return null;
   return { ...row, about, schoolName: school.name, language: await languageOf(db, row.personId) };

@@ -62,7 +62,7 @@ export const addPasskey = operation({
       counter: made.counter,
       transports: JSON.stringify(input.made.transports),
       name: cleanLine(input.name),
-      synced: made.synced ? 1 : 0,
+      synced: made.synced,
       made_at: now,
       used_at: null,
     };

@@ -35,7 +35,7 @@ export const answerPasswordReset = job({
         await tellOfMerge(step, { personId: person.merged_into, address: asked.email, requestId });
         return;
       }
-      if (person === undefined || person.active !== 1) return;
+      if (person === undefined || !person.active) return;
       if (person.password_hash === null) {
         await mailInvitation(step, await insertInvitation(tx, { id: newId(), personId: person.id, now }));
         return;
@@ -60,7 +60,7 @@ async function tellOfMerge(
     .innerJoin("school", (join) => join.on("school.id", "=", schoolId))
     .select(["people.name as name", "people.email as email", "school.name as schoolName"])
     .where("people.id", "=", personId)
-    .where("people.active", "=", 1)
+    .where("people.active", "=", true)
     .executeTakeFirst();
   if (reader === undefined) return;
   const { subject, text: body } = accountMergedMail(reader, reader.email);

@@ -73,7 +73,7 @@ export async function insertReset(
   const row = { id: newId(), person_id: personId, made_by: madeBy, made_at: now, expires_at: now + holdsMs };
   await tx
     .insertInto("password_resets")
-    .values({ ...row, used_at: null, keeps_access_tokens: keepsAccessTokens ? 1 : 0 })
+    .values({ ...row, used_at: null, keeps_access_tokens: keepsAccessTokens })
     .execute();
   return { id: row.id, personId, expiresAt: row.expires_at };
 }
@@ -125,7 +125,7 @@ export async function usableReset(db: Kysely<IdentityTables>, id: string, now: n
     ])
     .where("password_resets.id", "=", id)
     .executeTakeFirst();
-  if (row === undefined || row.active !== 1) throw resetInvalid();
+  if (row === undefined || !row.active) throw resetInvalid();
   if (row.usedAt !== null)
     throw new Refusal(
       "reset_used",

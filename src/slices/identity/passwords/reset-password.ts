@@ -48,7 +48,7 @@ export const resetPassword = operation({
     const mailbox = madeBy === null ? [credentialOf.address(email)] : [];
     await setPassword(tx, personId, facts.passwordHash, [context.actor, ...mailbox]);
     const sessionsEnded = await revokeSessionsOf(context, personId, null);
-    const accessTokensEnded = keepsAccessTokens === 1 ? 0 : await revokeAccessTokensOf(context, personId);
+    const accessTokensEnded = keepsAccessTokens ? 0 : await revokeAccessTokensOf(context, personId);
     await postMail(context, { personId, key: `password changed ${facts.resetId}`, kind: "password_changed" });
     emit(passwordChanged, { personId });
     return { email, sessionsEnded, accessTokensEnded };

@@ -59,7 +59,7 @@ async function usableChange(db: Kysely<IdentityTables>, changeId: string, now: n
     ])
     .where("email_changes.id", "=", changeId)
     .executeTakeFirst();
-  if (row === undefined || row.active !== 1) throw invalid();
+  if (row === undefined || !row.active) throw invalid();
   if (row.usedAt !== null)
     throw new Refusal("confirmation_used", "This address is already confirmed. Sign in with it.");
   if (row.expiresAt <= now)

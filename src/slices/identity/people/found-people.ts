@@ -36,7 +36,7 @@ export async function peoplePageOf(
   const found: PeopleTable[] = [];
   for (const batch of batchesOf(ids, idsPerQuery)) {
     let select = db.selectFrom("people").selectAll().where("id", "in", batch);
-    if (active !== undefined) select = select.where("active", "=", active ? 1 : 0);
+    if (active !== undefined) select = select.where("active", "=", active);
     if (search !== undefined) {
       const pattern = `%${foldText(search).replaceAll(/[\\%_]/g, "\\$&")}%`;
       select = select.where(sql<boolean>`search_key like ${pattern} escape '\\'`);

@@ -42,7 +42,7 @@ export const listPeople = operation({
       .selectFrom("people")
       .selectAll()
       .where("merged_into", input.merged === true ? "is not" : "is", null);
-    if (input.active !== undefined) select = select.where("active", "=", input.active ? 1 : 0);
+    if (input.active !== undefined) select = select.where("active", "=", input.active);
     const { role } = input;
     if (role !== undefined)
       select = select.where("id", "in", (sub) =>

@@ -42,10 +42,10 @@ export async function tryInsertPerson(db: Db, person: NewPerson, now: number): P
     ...nameColumns({ name: person.name, sort_name: null, email }),
     student_number: person.studentNumber || null,
     email,
-    active: 1,
+    active: true,
     password_hash: person.passwordHash,
     password_version: 1,
-    demo: 0,
+    demo: false,
     added_at: now,
     version: 1,
     merged_into: null,
@@ -160,7 +160,7 @@ export async function isLastAdmin(db: Db, person: Pick<Person, "id" | "roles">):
     .innerJoin("people", "people.id", "person_roles.person_id")
     .select("people.id as id")
     .where("person_roles.role", "=", "admin")
-    .where("people.active", "=", 1)
+    .where("people.active", "=", true)
     .where("people.password_hash", "is not", null)
     .where("people.password_hash", "!=", noPassword)
     .execute();
@@ -256,7 +256,7 @@ function personOfRow(row: PeopleTable, roles: SchoolRole[]): Person {
     studentNumber: row.student_number,
     email: row.email,
     roles,
-    active: row.active === 1,
+    active: row.active,
     hasJoined: row.password_hash !== null,
     addedAt: row.added_at,
     mergedIntoId: row.merged_into,

@@ -36,7 +36,7 @@ export const setPersonActive = operation({
     if (active && (await isBeingErased(tx, personId))) throw beingErased();
     await tx
       .updateTable("people")
-      .set((each) => ({ active: active ? 1 : 0, version: each("version", "+", 1) }))
+      .set((each) => ({ active, version: each("version", "+", 1) }))
       .where("id", "=", personId)
       .execute();
     if (active) {

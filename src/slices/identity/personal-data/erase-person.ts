@@ -73,7 +73,7 @@ export const erasePerson = operation({
         name_key: nameKey(erasedPersonName),
         search_key: searchKey(erasedPersonName, email),
         email,
-        active: 0,
+        active: false,
         password_hash: null,
         version: each("version", "+", 1),
       }))

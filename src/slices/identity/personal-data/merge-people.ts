@@ -47,7 +47,7 @@ export const mergePeople = operation({
       throw invalidField("confirmName", `Enter the name of the account to remove: ${from.name}.`);
     await tx
       .updateTable("people")
-      .set((each) => ({ active: 0, merged_into: into.id, version: each("version", "+", 1) }))
+      .set((each) => ({ active: false, merged_into: into.id, version: each("version", "+", 1) }))
       .where("id", "=", from.id)
       .execute();
     await fillStudentNumber(tx, into.id, from.studentNumber);

@@ -10,8 +10,9 @@ import { schoolId } from "./school.ts";
 /** Marks the school as a demo, whose sign-in page lists these people's accounts. Must run in a transaction. */
 export async function markAsDemo(database: Database, personIds: readonly string[]): Promise<void> {
   const db = tablesOf<IdentityTables>(database);
-  await db.updateTable("school").set({ demo: 1 }).where("id", "=", schoolId).execute();
-  for (const id of personIds) await db.updateTable("people").set({ demo: 1 }).where("id", "=", id).execute();
+  await db.updateTable("school").set({ demo: true }).where("id", "=", schoolId).execute();
+  for (const id of personIds)
+    await db.updateTable("people").set({ demo: true }).where("id", "=", id).execute();
 }
 
 /** Replaces the list of courses that the demo doesn't have yet. Must run in a transaction. */

@@ -42,23 +42,22 @@ export const getSchool = operation({
         ...storageLimits(null),
         ...branding(null),
       };
-    const demoRows =
-      school.demo === 0
-        ? []
-        : await db
-            .selectFrom("people")
-            .selectAll()
-            .where("demo", "=", 1)
-            .where("active", "=", 1)
-            .orderBy("id")
-            .limit(demoAccountsMax)
-            .execute();
+    const demoRows = !school.demo
+      ? []
+      : await db
+          .selectFrom("people")
+          .selectAll()
+          .where("demo", "=", true)
+          .where("active", "=", true)
+          .orderBy("id")
+          .limit(demoAccountsMax)
+          .execute();
     const demoPeople = await withRoles(db, demoRows);
     return {
       name: school.name,
       isSetUp: true,
-      isDemo: school.demo === 1,
-      instructorsCreateCourses: school.instructors_create_courses === 1,
+      isDemo: school.demo,
+      instructorsCreateCourses: school.instructors_create_courses,
       twoStepRequiredFor: school.two_step_required_for,
       demoAccounts: demoPeople.map(({ name, email, roles }) => ({ name, email, roles })),
       missingDemoCourses: JSON.parse(school.missing_demo_courses ?? "[]") as MissingDemoCourse[],

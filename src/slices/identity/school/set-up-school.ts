@@ -64,8 +64,8 @@ export const setUpSchool = operation({
       .values({
         id: schoolId,
         name: cleanLine(input.schoolName),
-        instructors_create_courses: 1,
-        demo: 0,
+        instructors_create_courses: true,
+        demo: false,
         time_zone: facts.timeZone,
         language: input.language,
         set_up_at: now,

@@ -56,8 +56,7 @@ export const updateSchool = operation({
         },
       );
     const name = input.name === undefined ? school.name : cleanLine(input.name);
-    const instructorsCreateCourses =
-      input.instructorsCreateCourses ?? school.instructors_create_courses === 1;
+    const instructorsCreateCourses = input.instructorsCreateCourses ?? school.instructors_create_courses;
     const timeZone = input.timeZone ?? school.time_zone;
     const twoStepRequiredFor = input.twoStepRequiredFor ?? school.two_step_required_for;
     if (twoStepRequiredFor !== school.two_step_required_for)
@@ -67,7 +66,7 @@ export const updateSchool = operation({
       .updateTable("school")
       .set({
         name,
-        instructors_create_courses: instructorsCreateCourses ? 1 : 0,
+        instructors_create_courses: instructorsCreateCourses,
         time_zone: timeZone,
         two_step_required_for: twoStepRequiredFor,
         question_bytes_max: input.questionBytesMax,

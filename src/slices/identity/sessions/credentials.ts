@@ -83,7 +83,7 @@ export async function confirmCredentials(
     .where("id", "=", personId)
     .executeTakeFirst();
   const person = await findPerson(tx, personId);
-  if (row === undefined || person === null || row.active !== 1 || row.password_version !== passwordVersion)
+  if (row === undefined || person === null || !row.active || row.password_version !== passwordVersion)
     throw new Unavailable("Your account was changed while you were signing in. Try again.", {
       retryAfterMs: 100,
     });
@@ -128,7 +128,7 @@ async function accountOf(db: Kysely<IdentityTables>, email: string, place: strin
   return {
     id: row.id,
     mergedIntoEmail: kept?.email ?? null,
-    active: row.active === 1,
+    active: row.active,
     passwordHash: row.password_hash,
     passwordVersion: row.password_version,
     placeIsKnown: session !== undefined,

@@ -62,7 +62,7 @@ export function getSignInMethodsWith(coursesTaughtBy: CoursesTaughtBy) {
         passkeys: passkeys.map((row) => ({
           id: row.id,
           name: row.name,
-          isSynced: row.synced === 1,
+          isSynced: row.synced,
           madeAt: row.made_at,
           usedAt: row.used_at,
         })),

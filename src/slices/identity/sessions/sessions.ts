@@ -61,7 +61,7 @@ export async function openSession(
     ...seen,
     signed_in_by: by,
     untrusted_credential: lock ?? null,
-    is_new_device: isNewDevice ? 1 : 0,
+    is_new_device: isNewDevice,
     seen_at: null,
     view_person_id: null,
     view_course_id: null,
@@ -136,7 +136,7 @@ export function sessionOfRow(row: SessionsTable): Session {
     expiresAt: row.expires_at,
     endsAt: row.ends_at,
     seenAt: row.seen_at,
-    isNewDevice: row.is_new_device === 1,
+    isNewDevice: row.is_new_device,
     signedInBy: row.signed_in_by,
   };
 }

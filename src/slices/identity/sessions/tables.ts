@@ -1,6 +1,6 @@
 /** The tables of sessions, and of every way into an account. */
 import type { SessionScope } from "#kernel/declare/actor.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
 import { table } from "#kernel/declare/table.ts";
 
 /** How someone proved who they are. `external`: through an identity provider or another platform. */
@@ -24,8 +24,8 @@ export const signInTables = {
       /** The name that the client sent. */
       device: text,
       signed_in_by: text.as<SignedInBy>().withDefault("password"),
-      /** 1 if the account was new on this device. */
-      is_new_device: integer.withDefault(0),
+      /** True if the account was new on this device. */
+      is_new_device: flag.withDefault(false),
       /** The last use, up to ten minutes old. Null until it is first recorded (`note-last-use.ts`). */
       seen_at: integer.orNull,
       /** Who the owner is viewing the school as, until when, and in which course. Otherwise null. */
@@ -91,8 +91,8 @@ export const signInTables = {
       made_at: integer,
       expires_at: integer,
       used_at: integer.orNull,
-      /** 1 if the admin chose to keep the person's access tokens. */
-      keeps_access_tokens: integer.withDefault(0),
+      /** True if the admin chose to keep the person's access tokens. */
+      keeps_access_tokens: flag.withDefault(false),
     },
     key: ["id"],
     indexes: { password_resets_by_person: ["person_id"] },
@@ -163,8 +163,8 @@ export const signInTables = {
       /** JSON: how the browser reaches it. */
       transports: text,
       name: text,
-      /** 1 if it is copied to the person's other devices. */
-      synced: integer,
+      /** True if it is copied to the person's other devices. */
+      synced: flag,
       made_at: integer,
       used_at: integer.orNull,
     },

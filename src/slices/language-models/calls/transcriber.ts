@@ -22,7 +22,7 @@ export async function transcriptionOffer(
   const db = tablesOf<LanguageModelsTables>(database);
   const server = await savedServer(db, "transcription");
   if (server === undefined) return "not_set_up";
-  const isHosted = server.is_hosted === 1;
+  const isHosted = server.is_hosted;
   const consents = [(await rulesOf(db)).consent, await consentOf(db, personId)];
   if (!consents.every((consent) => covers(consent, isHosted))) return "refused";
   return isHosted ? "hosted" : "school";

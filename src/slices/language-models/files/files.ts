@@ -23,9 +23,12 @@ export function findFile(db: Kysely<LanguageModelsTables>, id: string): Promise<
 /** The model of this kind that the school uses, with its adapter if that has arrived. A node may still be downloading them. */
 export async function fileInUse(db: Kysely<LanguageModelsTables>, kind: ModelKind) {
   const rows = await allFiles(db);
-  const model = rows.find((row) => row.kind === kind && row.is_used === 1);
+  const model = rows.find((row) => row.kind === kind && row.is_used);
   if (model === undefined) return null;
-  return { model, adapter: rows.find((row) => row.id === adapterId(model.id) && row.is_ready === 1) ?? null };
+  return {
+    model,
+    adapter: rows.find((row) => row.id === adapterId(model.id) && row.is_ready) ?? null,
+  };
 }
 
 /** A model has at most one adapter. No model's name ends like this. */
@@ -37,7 +40,7 @@ export function adapterId(modelId: string): string {
 export async function stopUsingFiles(tx: Kysely<LanguageModelsTables>, kind: ModelKind): Promise<void> {
   await tx
     .updateTable("language_model_files")
-    .set({ is_used: 0, is_next: 0 })
+    .set({ is_used: false, is_next: false })
     .where("kind", "=", kind)
     .execute();
 }

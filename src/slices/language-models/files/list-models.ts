@@ -104,7 +104,7 @@ export const listModels = operation({
             ? {
                 fileName: adapter.label,
                 bytes: adapter.bytes,
-                isReady: adapter.is_ready === 1,
+                isReady: adapter.is_ready,
                 downloads: downloads(adapter.id),
               }
             : null,

@@ -37,7 +37,7 @@ export const pullModel = operation({
     const kind = catalog.find((model) => model.name === name)?.kind ?? input.kind;
     const files = placeFor(kind, { node: languageModels.nodeFiles, chat: languageModels.host.files });
     const { repository, fileName: path, revision, sha256, bytes } = await lookUp(files, name).catch(refuse);
-    const unused = { is_ready: 0, is_used: 0, is_next: 0, requested_at: now };
+    const unused = { is_ready: false, is_used: false, is_next: false, requested_at: now };
     return { id: name, kind, label: modelTitle(name), repository, path, revision, sha256, bytes, ...unused };
   },
   async handle(context) {
@@ -49,7 +49,7 @@ export const pullModel = operation({
         throw new Refusal("too_many_models", `You can keep ${filesMax} models. Delete one first.`);
       await tx
         .insertInto("language_model_files")
-        .values({ ...facts, is_ready: 0, is_used: 0 })
+        .values({ ...facts, is_ready: false, is_used: false })
         .execute();
     }
     await tx.updateTable("language_model_files").set({ requested_at: now }).where("id", "=", id).execute();
@@ -61,8 +61,8 @@ export const pullModel = operation({
     if (!input.use) return {};
     if (row?.is_ready) await switchToFile(context, id, kind);
     else {
-      await tx.updateTable("language_model_files").set({ is_next: 0 }).where("kind", "=", kind).execute();
-      await tx.updateTable("language_model_files").set({ is_next: 1 }).where("id", "=", id).execute();
+      await tx.updateTable("language_model_files").set({ is_next: false }).where("kind", "=", kind).execute();
+      await tx.updateTable("language_model_files").set({ is_next: true }).where("id", "=", id).execute();
     }
     return {};
   },

@@ -42,7 +42,11 @@ export const reportDownload = operation({
       const row = { file_id: file.id, machine_id, machine, bytes_done, problem, reported_at: now };
       await tx.insertInto("language_model_downloads").values(row).execute();
     } else if (!file.is_ready) {
-      await tx.updateTable("language_model_files").set({ is_ready: 1 }).where("id", "=", file.id).execute();
+      await tx
+        .updateTable("language_model_files")
+        .set({ is_ready: true })
+        .where("id", "=", file.id)
+        .execute();
       if (file.kind === "adapter") await testIfNeeded(context);
       else if (file.is_next) await switchToFile(context, file.id, file.kind);
     }

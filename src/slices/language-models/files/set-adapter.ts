@@ -42,7 +42,14 @@ export const setAdapter = operation({
     const { sha256, bytes, fileName: label } = uploadOf(context);
     await deleteFile(context, id);
     await blobs.hold({ sha256, bytes }, adapterHolder(id));
-    const uploaded = { repository: "", path: "", revision: "", is_ready: 0, is_used: 0, is_next: 0 };
+    const uploaded = {
+      repository: "",
+      path: "",
+      revision: "",
+      is_ready: false,
+      is_used: false,
+      is_next: false,
+    };
     await tx
       .insertInto("language_model_files")
       .values({ id, kind: "adapter", label, sha256, bytes, requested_at: now, ...uploaded })

@@ -7,7 +7,7 @@ import { stopUsingFiles } from "./files.ts";
 export async function switchToFile(step: TestStep, id: string, kind: ModelKind): Promise<void> {
   const { tx } = step;
   await stopUsingFiles(tx, kind);
-  await tx.updateTable("language_model_files").set({ is_used: 1 }).where("id", "=", id).execute();
+  await tx.updateTable("language_model_files").set({ is_used: true }).where("id", "=", id).execute();
   await tx.deleteFrom("language_model_servers").where("kind", "=", kind).execute();
   if (kind === "chat") await testIfNeeded(step);
 }

@@ -54,7 +54,7 @@ async function syncMachine(run: NodeScheduleRun, files: ModelFiles, rows: ModelF
     const problem = state.problem?.slice(0, problemLengthMax) ?? null;
     const last = reported.find((each) => each.file_id === row.id && each.machine_id === machine.id);
     const isKnown = state.isReady
-      ? row.is_ready === 1 && last === undefined
+      ? row.is_ready && last === undefined
       : last?.bytes_done === state.bytesDone && last.problem === problem;
     if (isKnown) continue;
     await run.services.command(reportDownload, {

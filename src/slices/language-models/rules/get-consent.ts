@@ -22,7 +22,7 @@ export const getConsent = operation({
     const rows = await db
       .selectFrom("language_model_servers")
       .select("url")
-      .where("is_hosted", "=", 1)
+      .where("is_hosted", "=", true)
       .orderBy("kind")
       .execute();
     const hosts = covers(rules.consent, true)

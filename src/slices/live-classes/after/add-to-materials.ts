@@ -111,7 +111,7 @@ async function peopleIn(db: Kysely<LiveClassesTables>, row: ClassRow) {
     .selectFrom("live_class_attendance")
     .select("person_id")
     .where("class_id", "=", row.id)
-    .where("is_host", "=", 1)
+    .where("is_host", "=", true)
     .execute();
   const hostIds = new Set([
     ...(await courseStaff(db, row.course_id)),

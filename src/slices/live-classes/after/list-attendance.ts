@@ -71,7 +71,7 @@ export async function withAttendance(
       name,
       joinedAt: row?.joined_at ?? null,
       minutes: row === undefined ? 0 : Math.max(1, Math.ceil(row.present_ms / minuteMs)),
-      isRemoved: row?.removed === 1,
+      isRemoved: row?.removed === true,
     };
   });
 }

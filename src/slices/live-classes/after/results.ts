@@ -26,7 +26,7 @@ export async function loadResults(db: Kysely<LiveClassesTables>, classId: string
     .selectFrom("live_class_polls")
     .selectAll()
     .where("class_id", "=", classId)
-    .where("is_open", "=", 0)
+    .where("is_open", "=", false)
     .orderBy("id")
     .execute();
   const questions = await db

@@ -60,7 +60,7 @@ export async function addClasses(step: Step<LiveClassesTables>, input: NewClasse
       title: input.title,
       description: input.description,
       meeting_url: input.meetingUrl,
-      in_room: input.isInRoom ? 1 : null,
+      in_room: input.isInRoom ?? false,
       network_only: null,
       starts_at: startsAt,
       ends_at: endsAt,

@@ -30,7 +30,7 @@ export function shownClass(row: ClassRow): LiveClass {
     title: row.title,
     description: row.description,
     meetingUrl: row.meeting_url,
-    isInRoom: row.in_room === 1,
+    isInRoom: row.in_room === true,
     startsAt: row.starts_at,
     endsAt: row.ends_at,
     state: row.live_since !== null ? "live" : row.ended_at !== null ? "ended" : "scheduled",

@@ -60,7 +60,7 @@ async function isForgotten({ tx, now }: Step<LiveClassesTables>, row: ClassRow):
     .selectFrom("live_class_attendance")
     .select("person_id")
     .where("class_id", "=", row.id)
-    .where("is_host", "=", 1)
+    .where("is_host", "=", true)
     .where("seen_at", ">", now - hostAwayMsMax)
     .executeTakeFirst();
   return host === undefined;
@@ -75,7 +75,7 @@ async function end(
   const { tx, now, emit, enqueue } = step;
   const columns = { live_since: null, ended_at: now };
   await tx.updateTable("live_classes").set(columns).where("id", "=", row.id).execute();
-  await tx.updateTable("live_class_polls").set({ is_open: 0 }).where("class_id", "=", row.id).execute();
+  await tx.updateTable("live_class_polls").set({ is_open: false }).where("class_id", "=", row.id).execute();
   if (row.chat_room_id !== null) await setRoomClosed(step, row.chat_room_id, true);
   await classRoom.reload(tx, row.id);
   await enqueue(syncMediaJob, { classId: row.id });

@@ -45,8 +45,8 @@ export const getClass = operation({
     return {
       ...shownClass(row),
       canHost: teaches(access),
-      hasVideo: hasMediaServer && row.meeting_url === "" && row.in_room !== 1,
-      hasSchoolNetworks: row.in_room === 1 && (await schoolNetworks(db)).length > 0,
+      hasVideo: hasMediaServer && row.meeting_url === "" && !row.in_room,
+      hasSchoolNetworks: row.in_room === true && (await schoolNetworks(db)).length > 0,
       chatRoomId: row.chat_room_id,
       slides: slides && { fileName: slides.file_name, bytes: slides.bytes, sha256: slides.sha256 },
       notes: linkTo(row.notes_id),

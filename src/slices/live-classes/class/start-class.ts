@@ -24,7 +24,7 @@ export const startClass = operation({
   async handle(context) {
     const { tx, now, emit } = context;
     const { row, courseId } = context.found;
-    if (row.in_room === 1)
+    if (row.in_room)
       throw new Refusal("failed_precondition", "This class meets in a room. Take a roll call instead.");
     if (row.live_since !== null) return shownClass(row);
     if (row.chat_room_id !== null) await setRoomClosed(context, row.chat_room_id, false);
@@ -42,8 +42,8 @@ export const startClass = operation({
         board_revision: 0,
         game_id: null,
         game_code: null,
-        students_speak: (await assignedStudents(tx, courseId, row.id)).size <= seminarStudentsMax ? 1 : 0,
-        students_draw: 0,
+        students_speak: (await assignedStudents(tx, courseId, row.id)).size <= seminarStudentsMax,
+        students_draw: false,
         media_round: 1,
       })
       .onConflict((conflict) => conflict.column("class_id").doNothing())

@@ -41,7 +41,7 @@ export const updateClass = operation({
     await classRows.requireVersion(tx, row, input.version);
     const { startsAt = row.starts_at, endsAt = row.ends_at } = input;
     requireTimes(startsAt, endsAt);
-    const isMoved = input.isInRoom !== undefined && input.isInRoom !== (row.in_room === 1);
+    const isMoved = input.isInRoom !== undefined && input.isInRoom !== (row.in_room === true);
     if (isMoved && (row.live_since !== null || row.chat_room_id !== null))
       throw invalidField("isInRoom", "This class has already started, so you can't change where it meets.");
     const isRescheduled = startsAt !== row.starts_at && startsAt > now;
@@ -49,7 +49,7 @@ export const updateClass = operation({
       title: input.title ?? row.title,
       description: input.description ?? row.description,
       meeting_url: input.meetingUrl ?? row.meeting_url,
-      ...(isMoved && { in_room: input.isInRoom ? 1 : 0 }),
+      ...(isMoved && { in_room: !row.in_room }),
       starts_at: startsAt,
       ends_at: endsAt,
       ended_at: isRescheduled ? null : row.ended_at,

@@ -19,14 +19,14 @@ export function newAttendee(row: AttendanceRow, name: string): Attendee {
 
 export function connect(state: ClassState, personId: string, profile: Profile, room: ClassContext): void {
   const known = state.attendees.get(personId);
-  if (known?.row.removed === 1 && !profile.isHost) throw new Refusal("removed", removedMessage);
+  if (known?.row.removed === true && !profile.isHost) throw new Refusal("removed", removedMessage);
   if (known === undefined && state.attendees.size >= attendeesMax && !profile.isHost)
     throw new Refusal("full", "This class is full.");
   const attendee = known ?? newAttendee(firstAttendance(state, personId, room.now), profile.name);
   const { row } = attendee;
   attendee.name = profile.name;
-  row.is_host = profile.isHost ? 1 : 0;
-  row.removed = 0;
+  row.is_host = profile.isHost;
+  row.removed = false;
   if (room.now - row.seen_at > graceMs) {
     row.seen_at = room.now;
     row.hand_at = null;
@@ -40,13 +40,13 @@ function firstAttendance({ stage }: ClassState, personId: string, now: number): 
   return {
     class_id: stage.class_id,
     person_id: personId,
-    is_host: 0,
+    is_host: false,
     joined_at: now,
     seen_at: now,
     present_ms: 0,
     hand_at: null,
-    invited: 0,
-    removed: 0,
+    invited: false,
+    removed: false,
     ended_media_session: null,
   };
 }
@@ -80,7 +80,7 @@ export function setHand({ row }: Attendee, isRaised: boolean, room: ClassContext
 
 export function invite(state: ClassState, data: MessageData<"invite">, room: ClassContext): void {
   const student = studentIn(state, data.personId);
-  student.row.invited = data.isInvited ? 1 : 0;
+  student.row.invited = data.isInvited;
   setHand(student, false, room);
   room.save({ kind: "media" });
 }
@@ -89,8 +89,8 @@ export function invite(state: ClassState, data: MessageData<"invite">, room: Cla
 export function remove(state: ClassState, data: MessageData<"remove">, room: ClassContext): void {
   const { personId, isRemoved } = data;
   const student = studentIn(state, personId);
-  student.row.removed = isRemoved ? 1 : 0;
-  student.row.invited = 0;
+  student.row.removed = isRemoved;
+  student.row.invited = false;
   setHand(student, false, room);
   room.save({ kind: "ban", personId, isBanned: isRemoved });
   room.save({ kind: "media" });
@@ -100,7 +100,7 @@ export function remove(state: ClassState, data: MessageData<"remove">, room: Cla
 
 export function studentIn({ attendees }: ClassState, personId: string): Attendee {
   const attendee = attendees.get(personId);
-  if (attendee === undefined || attendee.row.is_host === 1)
+  if (attendee === undefined || attendee.row.is_host)
     throw new Refusal("not_found", "There is no such student in this class.");
   return attendee;
 }

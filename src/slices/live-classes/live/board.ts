@@ -24,10 +24,10 @@ export function draw(
     return { id: shape.id, json, personId, characters: json.length };
   });
   const changedIds = new Set([...data.erased, ...shapes.map(({ id }) => id)]);
-  if (is_host === 0) admitStudent(state, person_id, changedIds, room.now);
+  if (!is_host) admitStudent(state, person_id, changedIds, room.now);
   if (shapes.length > 0) {
     const kept = [...state.shapes].filter(([id]) => !changedIds.has(id)).map(([, shape]) => shape);
-    requireSpace([...kept, ...shapes], is_host === 1 ? null : person_id);
+    requireSpace([...kept, ...shapes], is_host ? null : person_id);
   }
 
   const revision = ++stage.board_revision;
@@ -46,7 +46,7 @@ function admitStudent(
   changedIds: ReadonlySet<string>,
   now: number,
 ): void {
-  if (state.stage.students_draw === 0) throw new Refusal("forbidden", "Only hosts can draw right now.");
+  if (!state.stage.students_draw) throw new Refusal("forbidden", "Only hosts can draw right now.");
   if ([...changedIds].some((id) => (state.shapes.get(id)?.personId ?? personId) !== personId))
     throw new Refusal("forbidden", "You can only change what you drew yourself.");
   const fullAt = takeToken(state.drawingFullAt, drawingRate, now);

@@ -28,7 +28,7 @@ export function openPoll(state: ClassState, data: MessageData<"openPoll">, room:
     id: room.newId(),
     question: data.question,
     options: JSON.stringify(data.options),
-    is_open: 1,
+    is_open: true,
   };
   state.poll = newPoll(row);
   state.pollCount += 1;
@@ -38,8 +38,8 @@ export function openPoll(state: ClassState, data: MessageData<"openPoll">, room:
 
 /** Closing a poll twice changes nothing. */
 export function closePoll({ poll }: ClassState, pollId: string, room: ClassContext): void {
-  if (poll?.row.id !== pollId || poll.row.is_open === 0) return;
-  poll.row.is_open = 0;
+  if (poll?.row.id !== pollId || !poll.row.is_open) return;
+  poll.row.is_open = false;
   room.save({ kind: "poll", row: poll.row });
   room.flush();
 }
@@ -51,8 +51,7 @@ export function vote(
   room: ClassContext,
 ): void {
   const { pollId, option } = data;
-  if (poll?.row.id !== pollId || poll.row.is_open === 0)
-    throw new Refusal("poll_closed", "This poll has closed.");
+  if (poll?.row.id !== pollId || !poll.row.is_open) throw new Refusal("poll_closed", "This poll has closed.");
   if (option >= poll.options.length) throw new Refusal("invalid_input", "This poll has no such option.");
   const { class_id, person_id } = voter.row;
   setChoice(poll, person_id, option);

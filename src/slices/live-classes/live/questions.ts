@@ -64,7 +64,7 @@ export function closeQuestion(
 ): void {
   const { row } = openQuestion(state, data.questionId);
   const isWithdrawn = row.person_id === sender.row.person_id && data.as === "dismissed";
-  if (sender.row.is_host === 0 && !isWithdrawn) throw new Refusal("forbidden", "Only hosts can do this.");
+  if (!sender.row.is_host && !isWithdrawn) throw new Refusal("forbidden", "Only hosts can do this.");
   row.state = data.as;
   if (data.as === "dismissed") state.questionCount -= 1;
   state.openQuestions.delete(row.id);

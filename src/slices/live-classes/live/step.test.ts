@@ -65,7 +65,7 @@ test("a new poll closes the one before, and late messages about that one don't a
   const first = state.poll?.row;
   room.send(ada, "vote", { pollId: first?.id, option: 0 });
   room.send(host, "openPoll", poll);
-  assert.equal(first?.is_open, 0);
+  assert.equal(first?.is_open, false);
   assert.throws(() => room.send(ada, "vote", { pollId: first?.id, option: 1 }), { code: "poll_closed" });
   room.send(host, "closePoll", { pollId: first?.id });
   assert.deepEqual(

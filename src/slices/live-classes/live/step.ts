@@ -39,7 +39,7 @@ function receive(
   { type, data }: MessageInput<typeof classMessages, Profile>,
   room: ClassContext,
 ): void {
-  if (sender.row.is_host === 0) admitStudent(sender, type, room.now);
+  if (!sender.row.is_host) admitStudent(sender, type, room.now);
   if (type === "raiseHand") setHand(sender, data.isRaised, room);
   else if (type === "ask") ask(state, sender, data.text, room);
   else if (type === "upvote") upvote(state, sender, data, room);
@@ -60,9 +60,9 @@ function setStage({ stage }: ClassState, data: MessageData<"setStage">, room: Cl
   stage.board_page = data.boardPage ?? stage.board_page;
   stage.game_id = data.game?.gameId ?? stage.game_id;
   stage.game_code = data.game?.code ?? stage.game_code;
-  if (data.studentsDraw !== undefined) stage.students_draw = data.studentsDraw ? 1 : 0;
+  if (data.studentsDraw !== undefined) stage.students_draw = data.studentsDraw;
   if (data.studentsSpeak !== undefined) {
-    stage.students_speak = data.studentsSpeak ? 1 : 0;
+    stage.students_speak = data.studentsSpeak;
     room.save({ kind: "media" });
   }
   room.save({ kind: "stage", row: stage });

@@ -67,8 +67,8 @@ export function view(state: ClassState): ClassView {
     slide: stage.slide,
     boardPage: stage.board_page,
     game: gameId === null || code === null ? null : { gameId, code },
-    studentsSpeak: stage.students_speak === 1,
-    studentsDraw: stage.students_draw === 1,
+    studentsSpeak: stage.students_speak,
+    studentsDraw: stage.students_draw,
     presentCount: present.length,
     handCount: present.filter(({ row }) => row.hand_at !== null).length,
     people: present.slice(0, listedPeopleMax).map(listed),
@@ -79,7 +79,7 @@ export function view(state: ClassState): ClassView {
       pollId: poll.row.id,
       question: poll.row.question,
       options: poll.options,
-      votes: poll.row.is_open === 1 ? null : poll.votes,
+      votes: poll.row.is_open ? null : poll.votes,
     },
   };
 }
@@ -94,10 +94,10 @@ export function personalView(state: ClassState, { id }: Member<Profile>): Person
     upvoted: [...(attendee?.upvoted ?? [])].sort(),
     asked: questions.filter(({ row }) => row.person_id === id).map(({ row }) => row.id),
   };
-  if (attendee?.row.is_host !== 1) return own;
+  if (attendee?.row.is_host !== true) return own;
   const host = {
     people: inOrder(state.present).map(listed),
-    removed: inOrder([...attendees.values()].filter(({ row }) => row.removed === 1)).map(listed),
+    removed: inOrder([...attendees.values()].filter(({ row }) => row.removed)).map(listed),
     askers: Object.fromEntries(
       questions.map(({ row }) => [row.id, attendees.get(row.person_id)?.name ?? ""]),
     ),
@@ -110,9 +110,9 @@ function inOrder(attendees: Iterable<Attendee>): Attendee[] {
   const never = Number.MAX_SAFE_INTEGER;
   return [...attendees].sort(
     ({ row: one }, { row: other }) =>
-      other.is_host - one.is_host ||
+      Number(other.is_host) - Number(one.is_host) ||
       (one.hand_at ?? never) - (other.hand_at ?? never) ||
-      other.invited - one.invited ||
+      Number(other.invited) - Number(one.invited) ||
       one.joined_at - other.joined_at ||
       (one.person_id < other.person_id ? -1 : 1),
   );
@@ -122,8 +122,8 @@ function listed({ row, name }: Attendee): ListedPerson {
   return {
     personId: row.person_id,
     name,
-    isHost: row.is_host === 1,
+    isHost: row.is_host,
     isHandRaised: row.hand_at !== null,
-    isInvited: row.invited === 1,
+    isInvited: row.invited,
   };
 }

@@ -25,7 +25,7 @@ export const muteStudents = operation({
       const rights = await rightsOf(participants.map(({ id }) => id));
       await Promise.all(
         participants.map(({ id, microphoneTrackId: trackId }) =>
-          trackId === null || rights?.attendance.get(id)?.is_host === 1
+          trackId === null || rights?.attendance.get(id)?.is_host === true
             ? null
             : server.mute(room, id, trackId),
         ),

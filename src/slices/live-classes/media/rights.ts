@@ -56,9 +56,9 @@ export async function mediaRights(
     const role = roles.get(id);
     if (person?.active !== true) continue;
     const isHost = person.roles.includes("admin") || staffRoles.some((each) => each === role);
-    if (!isHost && (role !== "student" || isDraft || removed === 1 || !assigned.isFor(classId, id))) continue;
-    if (isHost || invited === 1) sources.set(id, ["microphone", "camera", "screen"]);
-    else sources.set(id, stage.students_speak === 1 && !muted.includes(id) ? ["microphone", "camera"] : []);
+    if (!isHost && (role !== "student" || isDraft || removed || !assigned.isFor(classId, id))) continue;
+    if (isHost || invited) sources.set(id, ["microphone", "camera", "screen"]);
+    else sources.set(id, stage.students_speak && !muted.includes(id) ? ["microphone", "camera"] : []);
   }
   return { room, sources, attendance: new Map(attendance.map((each) => [each.person_id, each])) };
 }

@@ -39,7 +39,7 @@ export const checkIn = operation({
   async handle({ input, found: { row }, actor, origin, tx, now }) {
     const { personId } = personOf(actor);
     if (!isCheckInOpen(row)) throw new Refusal("not_open", "Check-in isn't open for this class.");
-    if (row.network_only === 1 && !comesFrom(await schoolNetworks(tx), origin))
+    if (row.network_only === true && !comesFrom(await schoolNetworks(tx), origin))
       throw new Refusal("wrong_network", "Connect to the school's Wi-Fi to check in.");
     if (!acceptsCode(row, input.code, now))
       throw new Refusal(

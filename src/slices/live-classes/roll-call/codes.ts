@@ -16,7 +16,7 @@ export function codeAt(row: ClassRow, at: number): string | null {
 
 /** Whether a host has started a check-in that hasn't ended. */
 export function isCheckInOpen(row: ClassRow): row is ClassRow & { readonly code_secret: string } {
-  return row.in_room === 1 && row.live_since !== null && row.code_secret != null;
+  return row.in_room === true && row.live_since !== null && row.code_secret != null;
 }
 
 /** Whether this is the current code, or the one before. */

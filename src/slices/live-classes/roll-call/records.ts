@@ -27,7 +27,7 @@ export async function loadRecords(
     .selectFrom("live_class_attendance")
     .select(["class_id", "person_id"])
     .where("class_id", "in", classIds)
-    .where("is_host", "=", 0);
+    .where("is_host", "=", false);
   if (personIds !== undefined) {
     marks = marks.where("person_id", "in", personIds);
     joins = joins.where("person_id", "in", personIds);

@@ -22,7 +22,7 @@ export const startCheckIn = operation({
   output: LiveClass,
   policy: hostsClass,
   async handle({ input: { isNetworkOnly }, found: { row }, tx, now, random }) {
-    if (row.in_room !== 1)
+    if (!row.in_room)
       throw new Refusal("failed_precondition", "This class is online, so students attend by joining it.");
     if (isNetworkOnly && (await schoolNetworks(tx)).length === 0)
       throw invalidField("isNetworkOnly", "An admin has to enter the school's networks first.");
@@ -30,7 +30,7 @@ export const startCheckIn = operation({
       live_since: now,
       ended_at: null,
       code_secret: Buffer.from(random(32)).toString("base64url"),
-      network_only: isNetworkOnly ? 1 : 0,
+      network_only: isNetworkOnly,
     } as const;
     await tx.updateTable("live_classes").set(columns).where("id", "=", row.id).execute();
     return shownClass({ ...row, ...columns });

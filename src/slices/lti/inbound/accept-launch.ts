@@ -59,7 +59,7 @@ export const acceptLaunch = operation({
     const { tokens, outbound, limiter } = services;
     const begun = await tokens.open(statePurpose, state, now);
     const row = await read((db) => findPlatform(db, String(begun?.platformId)));
-    if (begun === null || row?.enabled !== 1)
+    if (begun === null || row?.enabled !== true)
       throw invalidMessage("This launch has expired, or didn't start here.");
     const nonce = nonceFor(tokens, state);
     const checked = await check(idToken, platformOfRow(row), { nonce, outbound, now }).then(

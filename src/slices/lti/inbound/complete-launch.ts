@@ -110,7 +110,7 @@ async function addAccount(
       `You already have an account here. Sign in once to link it to ${platform.name}.`,
     );
   // The domain .invalid is reserved for addresses that don't exist (RFC 2606).
-  const email = (platform.trusts_email === 1 ? launch.email : null) ?? `${launch.id}@lti.invalid`;
+  const email = (platform.trusts_email ? launch.email : null) ?? `${launch.id}@lti.invalid`;
   const provider = await providerRequiredOf(step, { email, roles: [] });
   if (provider !== null)
     throw new Refusal(

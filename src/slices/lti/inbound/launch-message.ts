@@ -64,7 +64,7 @@ export async function loadIncoming(db: Kysely<LtiTables>, launchId: string) {
   const launch = await findLaunch(db, launchId, "incoming");
   if (launch?.claims == null || launch.state === "failed") return null;
   const platform = await findPlatform(db, launch.registration_id);
-  if (platform?.enabled !== 1) return null;
+  if (platform?.enabled !== true) return null;
   const message = LaunchMessage.parse(JSON.parse(launch.claims));
   const connection = await db
     .selectFrom("lti_contexts")

@@ -35,7 +35,7 @@ export const findIssuer = operation({
       .select(["id as platformId", "client_id as clientId", "auth_url as authUrl"])
       .where("issuer", "=", issuer)
       .$if(clientId !== null, (query) => query.where("client_id", "=", clientId))
-      .where("enabled", "=", 1)
+      .where("enabled", "=", true)
       .execute();
     if (platform === undefined)
       throw invalidMessage(

@@ -29,7 +29,7 @@ export async function followGrades(
   )
     return;
   const { course_id } = connection;
-  const changes = { activity_id: activityId, launched_at: now, is_stale: 1 } as const;
+  const changes = { activity_id: activityId, launched_at: now, is_stale: true } as const;
   const passback = await tx
     .insertInto("lti_passbacks")
     .values({
@@ -68,10 +68,10 @@ export const onGrades: ClusterSubscriber = {
       .select("id")
       .where("course_id", "=", String(event.data.courseId))
       .where("activity_id", "in", Object.values(event.data).map(String))
-      .where("is_stale", "=", 0);
+      .where("is_stale", "=", false);
     await tx
       .updateTable("lti_passbacks")
-      .set({ is_stale: 1 })
+      .set({ is_stale: true })
       .where("id", "in", named.limit(markedAtOnceMax))
       .execute();
   },

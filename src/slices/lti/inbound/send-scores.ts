@@ -51,7 +51,7 @@ export const sendScores = schedule({
       db
         .selectFrom("lti_passbacks")
         .selectAll()
-        .where((each) => each.or([each("is_stale", "=", 1), each("check_at", "<=", now)]))
+        .where((each) => each.or([each("is_stale", "=", true), each("check_at", "<=", now)]))
         .where("waits_until", "<=", now)
         .orderBy("waits_until")
         .limit(1)
@@ -69,7 +69,7 @@ export const sendScores = schedule({
           .executeTakeFirst(),
       );
     const lease = now + leaseMs;
-    if (!(await update({ waits_until: lease, check_at: now, is_stale: 0 }, due.waits_until))) return true;
+    if (!(await update({ waits_until: lease, check_at: now, is_stale: false }, due.waits_until))) return true;
     const { isDone, problem } = await takeTurn(run, due);
     const next = problem === null ? { waits_until: now } : { waits_until: now + retryMs };
     await update({ ...next, problem, check_at: isDone ? nextCheckAt(due, now) : now }, lease);
@@ -90,7 +90,7 @@ async function takeTurn(
       .executeTakeFirst(),
   );
   if (platform === undefined) await forget(run, passback);
-  const changed = platform?.enabled === 1 ? await changedScores(run, passback) : [];
+  const changed = platform?.enabled === true ? await changedScores(run, passback) : [];
   if (platform === undefined || changed.length === 0) return { isDone: true, problem: null };
 
   // Students whom the platform refuses, such as people who have left, must not always be the ones who get the turn.

@@ -112,7 +112,7 @@ async function addItem(
     { id, ...place, title, url: item.url ?? null, custom: customColumn(item.custom) },
     personId,
   );
-  if (item.lineItem == null || tool.sends_grades === 0) return;
+  if (item.lineItem == null || !tool.sends_grades) return;
   await insertLineItem(step, place, {
     ...item.lineItem,
     label: item.lineItem.label?.trim() || title,

@@ -27,7 +27,7 @@ export function identityClaims(
   { name, email }: Person,
   isListed: boolean,
 ): { name?: string; email?: string } {
-  return tool.shares_identity === 1 && isListed ? { name, email } : {};
+  return tool.shares_identity && isListed ? { name, email } : {};
 }
 
 /** The claims of the ID token, except the nonce and the times. */
@@ -100,7 +100,7 @@ function messageClaims({ issuer, launch, tool, link }: OutgoingLaunch): JsonObje
       accept_types: ["ltiResourceLink"],
       accept_presentation_document_targets: ["window"],
       accept_multiple: true,
-      accept_lineitem: tool.sends_grades === 1,
+      accept_lineitem: tool.sends_grades,
       auto_create: true,
       data: launch.id,
     },
@@ -113,12 +113,12 @@ async function serviceClaims(
   courseId: string,
 ): Promise<JsonObject> {
   const claims: JsonObject = {};
-  if (tool.reads_members === 1)
+  if (tool.reads_members)
     claims[claim.members] = {
       context_memberships_url: issuer + paths.members(courseId),
       service_versions: ["2.0"],
     };
-  if (tool.sends_grades === 1) {
+  if (tool.sends_grades) {
     const [only, another] = await selectLineItems(db, courseId)
       .where("link_id", "=", link?.id ?? "")
       .execute();

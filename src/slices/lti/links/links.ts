@@ -80,7 +80,7 @@ export async function insertLink(
   await requireRoomInCourse(tx, "lti_links", link.course_id);
   await tx
     .insertInto("lti_links")
-    .values({ ...link, published: 0, version: 1, updated_by: by, updated_at: now })
+    .values({ ...link, published: false, version: 1, updated_by: by, updated_at: now })
     .execute();
   emit(linkSaved, { linkId: link.id, courseId: link.course_id, isPublished: false });
 }

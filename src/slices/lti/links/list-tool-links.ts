@@ -68,13 +68,13 @@ export const listToolLinks = operation({
         version: link.version,
         title: link.title,
         toolName: tool?.name ?? "",
-        isAvailable: tool?.enabled === 1,
-        sharesIdentity: tool?.shares_identity === 1,
-        isPublished: link.published === 1,
+        isAvailable: tool?.enabled === true,
+        sharesIdentity: tool?.shares_identity === true,
+        isPublished: link.published,
         grades,
       };
     });
-    const offered = teaches(access) ? tools.filter(({ enabled }) => enabled === 1) : [];
+    const offered = teaches(access) ? tools.filter(({ enabled }) => enabled) : [];
     return {
       links,
       tools: offered.map((tool) => ({

@@ -14,7 +14,12 @@ import { insertLink, linkRows, linkSubject, selectLinks } from "./links.ts";
 const Settings = z.object({ url: urlField("The link's address."), custom: sentCustom });
 
 async function toolFor(db: Kysely<LtiTables>, url: string) {
-  const tools = await db.selectFrom("lti_tools").selectAll().where("enabled", "=", 1).orderBy("id").execute();
+  const tools = await db
+    .selectFrom("lti_tools")
+    .selectAll()
+    .where("enabled", "=", true)
+    .orderBy("id")
+    .execute();
   return tools.find((tool) => isToolUrl(tool, url));
 }
 
@@ -58,7 +63,7 @@ export const portableLinks = portableKindFor<LtiTables>()({
         ...emptyPortableItem,
         id: row.id,
         title: row.title,
-        isPublished: row.published === 1,
+        isPublished: row.published,
         settings,
       });
     }

@@ -3,7 +3,6 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { idField, onlyStaff, versionField } from "#slices/courses/api.ts";
 import { linkRemoved, linkSaved } from "../events.ts";
-import { flag } from "../registrations.ts";
 import { titleLengthMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { findTool } from "../tools/tools.ts";
@@ -28,13 +27,13 @@ export const updateToolLink = operation({
     const { input, tx, now, emit } = context;
     const { row } = context.found;
     await linkRows.requireVersion(tx, row, input.version ?? row.version);
-    const isPublished = input.isPublished ?? row.published === 1;
+    const isPublished = input.isPublished ?? row.published;
     const isRemoved = input.isRemoved ?? row.removed_at !== null;
     if (!isRemoved && (await findTool(tx, row.tool_id)) === undefined)
       throw new Refusal("tool_removed", "An admin has removed this link's tool.");
     const { version } = await linkRows.update(context, row, {
       title: input.title ?? row.title,
-      published: flag(isPublished),
+      published: isPublished,
       removed_at: isRemoved ? (row.removed_at ?? now) : null,
     });
     const facts = { linkId: row.id, courseId: row.course_id };

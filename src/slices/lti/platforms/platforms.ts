@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { flag, requireRoomIn } from "../registrations.ts";
+import { requireRoomIn } from "../registrations.ts";
 import type { Platform, PlatformSettings } from "../schema.ts";
 import type { LtiPlatformsTable, LtiTables } from "../tables.ts";
 
@@ -22,8 +22,8 @@ export function platformOfRow(row: LtiPlatformsTable): Platform {
     tokenUrl: row.token_url,
     tokenAudience: row.token_audience,
     jwksUrl: row.jwks_url,
-    trustsEmail: row.trusts_email === 1,
-    isEnabled: row.enabled === 1,
+    trustsEmail: row.trusts_email,
+    isEnabled: row.enabled,
   };
 }
 
@@ -37,8 +37,8 @@ export function platformColumns(platform: PlatformSettings) {
     token_url: platform.tokenUrl,
     token_audience: platform.tokenAudience,
     jwks_url: platform.jwksUrl,
-    trusts_email: flag(platform.trustsEmail),
-    enabled: flag(platform.isEnabled),
+    trusts_email: platform.trustsEmail,
+    enabled: platform.isEnabled,
   };
 }
 

@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Step } from "#kernel/declare/step.ts";
 import { gradeScopes, scope } from "../protocol/claims.ts";
 import { orBlank } from "../protocol/values.ts";
-import { flag, requireRoomIn } from "../registrations.ts";
+import { requireRoomIn } from "../registrations.ts";
 import { customField, type Tool, type ToolSettings } from "../schema.ts";
 import type { LtiTables, LtiToolsTable } from "../tables.ts";
 
@@ -15,7 +15,7 @@ export function findTool(db: Kysely<LtiTables>, id: string): Promise<LtiToolsTab
 /** The tool, unless it's turned off. */
 export async function findEnabledTool(db: Kysely<LtiTables>, id: string): Promise<LtiToolsTable | undefined> {
   const tool = await findTool(db, id);
-  return tool?.enabled === 1 ? tool : undefined;
+  return tool?.enabled === true ? tool : undefined;
 }
 
 export function toolOfRow(row: LtiToolsTable): Tool {
@@ -29,10 +29,10 @@ export function toolOfRow(row: LtiToolsTable): Tool {
     redirectUrls: JSON.parse(row.redirect_urls) as string[],
     jwksUrl: row.jwks_url,
     custom: Object.entries(customOf(row)).map(([name, value]) => ({ name, value })),
-    sharesIdentity: row.shares_identity === 1,
-    sendsGrades: row.sends_grades === 1,
-    readsMembers: row.reads_members === 1,
-    isEnabled: row.enabled === 1,
+    sharesIdentity: row.shares_identity,
+    sendsGrades: row.sends_grades,
+    readsMembers: row.reads_members,
+    isEnabled: row.enabled,
   };
 }
 
@@ -46,10 +46,10 @@ export function toolColumns(tool: ToolSettings) {
     redirect_urls: JSON.stringify([...new Set(tool.redirectUrls.length > 0 ? tool.redirectUrls : usual)]),
     jwks_url: tool.jwksUrl,
     custom: customColumn(tool.custom),
-    shares_identity: flag(tool.sharesIdentity),
-    sends_grades: flag(tool.sendsGrades),
-    reads_members: flag(tool.readsMembers),
-    enabled: flag(tool.isEnabled),
+    shares_identity: tool.sharesIdentity,
+    sends_grades: tool.sendsGrades,
+    reads_members: tool.readsMembers,
+    enabled: tool.isEnabled,
   };
 }
 
@@ -66,10 +66,7 @@ export async function insertTool(
 
 /** The scopes of the services that the admin has allowed. */
 export function scopesOf(tool: LtiToolsTable): string[] {
-  return [
-    ...(tool.sends_grades === 1 ? gradeScopes : []),
-    ...(tool.reads_members === 1 ? [scope.readMembers] : []),
-  ];
+  return [...(tool.sends_grades ? gradeScopes : []), ...(tool.reads_members ? [scope.readMembers] : [])];
 }
 
 /** Whether an address is on one of the tool's registered sites. */

@@ -44,7 +44,7 @@ export async function itemsOf(db: Db, courseId: string, moduleId: string): Promi
     .select(["assignment_id as id", "place"])
     .where("course_id", "=", courseId)
     .where("module_id", "=", moduleId)
-    .where("placed", "=", 1)
+    .where("placed", "=", true)
     .execute();
   const items: PlacedItem[] = [
     ...materials.map((row) => ({ kind: "material", ...row }) as const),

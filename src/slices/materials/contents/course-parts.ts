@@ -8,7 +8,7 @@ export const materialParts = courseParts(async (database, courseId) => {
     .selectFrom("materials")
     .select("id")
     .where("course_id", "=", courseId)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .where("removed_at", "is", null)
     .limit(1)
     .executeTakeFirst();

@@ -70,7 +70,7 @@ export const getCourseContents = operation({
     if (!viewer.seesAll)
       select = select
         .where("module_id", "in", await seenModuleIds(db, courseId))
-        .where((each) => each.or([each("published", "=", 1), each("publish_at", "<=", now)]));
+        .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", now)]));
     if (input.cursor !== undefined) {
       const [moduleId, place, id] = decodeCursor(input.cursor, ["text", "integer", "text"]);
       select = select.where((each) =>

@@ -23,7 +23,7 @@ export async function hiddenActivities(
 interface ActivityRow {
   readonly id: string;
   readonly course_id: string;
-  readonly published: 0 | 1;
+  readonly published: boolean;
 }
 
 /** Returns whether students can see each of these assignments or quizzes: it's published, and no module hides it. */
@@ -31,9 +31,9 @@ export async function loadVisibility(
   database: Database,
   rows: readonly ActivityRow[],
 ): Promise<(row: ActivityRow) => boolean> {
-  const courseIds = rows.flatMap((row) => (row.published === 1 ? row.course_id : []));
+  const courseIds = rows.flatMap((row) => (row.published ? row.course_id : []));
   const hidden = await hiddenActivities(database, courseIds);
-  return (row) => row.published === 1 && !hidden.has(row.id);
+  return (row) => row.published && !hidden.has(row.id);
 }
 
 /** `loadVisibility` for one row. */

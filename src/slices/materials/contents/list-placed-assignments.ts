@@ -28,12 +28,12 @@ export const listPlacedAssignments = operation({
       .selectFrom("course_assignments")
       .selectAll()
       .where("course_id", "=", courseId)
-      .where("placed", "=", 1)
+      .where("placed", "=", true)
       .$if(hidden.length > 0, (all) => all.where("assignment_id", "not in", hidden))
       .orderBy("assignment_id");
     if (!teaches(access))
       select = select
-        .where("published", "=", 1)
+        .where("published", "=", true)
         .where("module_id", "in", ["", ...(await shownModuleIds(db, courseId))]);
     if (cursor !== undefined) {
       const [after] = decodeCursor(cursor, ["text"]);

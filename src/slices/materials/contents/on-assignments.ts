@@ -50,10 +50,10 @@ function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { exec
   switch (activity.change) {
     case "drafted":
     case "published": {
-      const published = activity.change === "published" ? 1 : 0;
+      const published = activity.change === "published";
       return tx
         .insertInto("course_assignments")
-        .values({ assignment_id, course_id, published, placed: 0, module_id: "", place: 0 })
+        .values({ assignment_id, course_id, published, placed: false, module_id: "", place: 0 })
         .onConflict((conflict) => conflict.column("assignment_id").doUpdateSet({ published }));
     }
     case "deleted":
@@ -70,7 +70,7 @@ function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { exec
         },
       };
     case "completed": {
-      const names_hidden = activity.hidesNames ? 1 : 0;
+      const names_hidden = activity.hidesNames;
       return tx
         .insertInto("assignments_submitted")
         .values(
@@ -88,7 +88,7 @@ function queryFor(tx: Kysely<MaterialsTables>, activity: ActivityChange): { exec
     case "names_shown":
       return tx
         .updateTable("assignments_submitted")
-        .set({ names_hidden: activity.change === "names_hidden" ? 1 : 0 })
+        .set({ names_hidden: activity.change === "names_hidden" })
         .where("course_id", "=", course_id)
         .where("assignment_id", "=", assignment_id);
   }

@@ -71,7 +71,7 @@ export async function placeActivity(tx: Kysely<MaterialsTables>, slices: Contrib
   await requireActivity(tx, slices, { courseId, id: assignmentId });
   const moduleId = await requireModule(tx, courseId, placed ? input.moduleId : null);
   const place = placed ? await makeRoom(tx, { id: assignmentId }, { courseId, moduleId, beforeId }) : 0;
-  const changes = { placed: placed ? 1 : 0, module_id: moduleId, place } as const;
+  const changes = { placed, module_id: moduleId, place } as const;
   await tx.updateTable("course_assignments").set(changes).where("assignment_id", "=", assignmentId).execute();
   return {
     assignmentId,

@@ -126,7 +126,7 @@ async function listOfKind(db: Db, courseId: string, kind: MaterialKindName) {
       title: row.title,
       ...withImages(text, new Map(images.map((image) => [image.id, fileOf(image)]))),
       // Release rules aren't exported, so what they hold back must not arrive open.
-      isPublished: row.published === 1 && !(await hasReleaseRules(db, row)),
+      isPublished: row.published && !(await hasReleaseRules(db, row)),
       moduleId: row.module_id || null,
       order: row.place,
       file: kind === "file" ? fileOf(row) : null,

@@ -27,15 +27,15 @@ export function publicationOf(row: PublicationColumns, dates: Dates, now: number
     row.released_at !== null || (row.release_due_at === null && isReleasedAt(datesOf(row), now));
   return {
     changes: {
-      published: published ? 1 : 0,
+      published,
       publish_at: settled.publishAt,
       available_from: dates.availableFrom,
       available_until: dates.availableUntil,
       release_due_at: releaseDueAt(settled, released, now),
       released_at: released ? (row.released_at ?? now) : null,
     },
-    isPublishedNow: published && row.published === 0,
-    isUnpublishedNow: !published && row.published === 1,
+    isPublishedNow: published && !row.published,
+    isUnpublishedNow: !published && row.published,
     isReleasedNow: released && !wasReleased,
   };
 }

@@ -42,7 +42,7 @@ export const publishMaterials = operation({
         `materialIds.${input.materialIds.indexOf(missing)}`,
         "One of these materials is no longer in the course. Reload to see the changes.",
       );
-    const changed = rows.filter((row) => (row.published === 1) !== published);
+    const changed = rows.filter((row) => row.published !== published);
     for (const row of changed) await setPublished(context, row, published);
     return { changedIds: changed.map((row) => row.id) };
   },

@@ -140,5 +140,5 @@ export function accessOf({
   withdrawn,
 }: Pick<MaterialRevisionsTable, "shown" | "withdrawn">): Exclude<RevisionAccess, "current"> {
   if (shown === wasShown.no) return "never_shown";
-  return shown === wasShown.yes && withdrawn === 0 ? "open" : "withdrawn";
+  return shown === wasShown.yes && !withdrawn ? "open" : "withdrawn";
 }

@@ -50,7 +50,7 @@ export const setMaterialRelease = operation({
     requireThere(row);
     await materialRows.requireVersion(tx, row, request.version);
     const { publishAt, availableFrom, availableUntil } = request;
-    if (publishAt !== null && row.published === 1)
+    if (publishAt !== null && row.published)
       throw invalidField(
         "publishAt",
         "This material is already published. Unpublish it first, or set availableFrom.",

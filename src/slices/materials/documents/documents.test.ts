@@ -147,7 +147,7 @@ eachCourse("office documents", [materialsSlice], (built) => {
       const db = tablesOf<MaterialsTables>(database);
       await db.deleteFrom("material_documents").execute();
       const gone = { sha256: "0".repeat(64), state: "failed", format: "docx", problem: "Gone." } as const;
-      const more = { html_sha256: "", html_bytes: 0, is_cut: 0, reader_version: 1, asked_at: 0 } as const;
+      const more = { html_sha256: "", html_bytes: 0, is_cut: false, reader_version: 1, asked_at: 0 } as const;
       await db
         .insertInto("material_documents")
         .values({ ...gone, ...more })

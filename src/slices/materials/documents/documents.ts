@@ -36,7 +36,7 @@ export async function wantDocument(
     problem: "",
     html_sha256: "",
     html_bytes: 0,
-    is_cut: 0,
+    is_cut: false,
     reader_version: readerVersion,
     asked_at: now,
   };

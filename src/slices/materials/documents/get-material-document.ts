@@ -45,7 +45,7 @@ export const getMaterialDocument = operation({
       ...about,
       state,
       problem: found.problem === "" ? null : found.problem,
-      isCut: found.is_cut === 1,
+      isCut: found.is_cut,
       html:
         state === "ready"
           ? {

@@ -39,7 +39,7 @@ export const readDocument = job<{ sha256: string }, Converted>({
       state: "ready",
       html_sha256: html.sha256,
       html_bytes: html.bytes,
-      is_cut: document.isCut ? 1 : 0,
+      is_cut: document.isCut,
     };
   },
   async finish({ tx, blobs, input: { sha256 }, result }) {

@@ -44,7 +44,7 @@ export function datesOf(
   row: Pick<MaterialsTable, "published" | "publish_at" | "available_from" | "available_until">,
 ) {
   return {
-    published: row.published === 1,
+    published: row.published,
     publishAt: row.publish_at,
     availableFrom: row.available_from,
     availableUntil: row.available_until,
@@ -98,7 +98,7 @@ export function asPastRevision(row: MaterialsTable): MaterialRevisionsTable {
     made_by: row.revised_by ?? row.created_by,
     made_at: row.revised_at ?? row.created_at,
     shown: row.revision_shown,
-    withdrawn: 0,
+    withdrawn: false,
   };
 }
 

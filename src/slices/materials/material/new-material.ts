@@ -64,7 +64,7 @@ export async function addMaterial(context: Context, options: NewMaterial): Promi
     kind: options.kind,
     title: cleanLine(options.title),
     description: options.description,
-    published: options.published ? 1 : 0,
+    published: options.published,
     module_id: moduleId,
     place,
     ...options.content,

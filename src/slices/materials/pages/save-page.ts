@@ -58,7 +58,7 @@ export const savePage = operation({
     const { note, text } = input;
     const isSame = (await pageText(tx, row.id, row.revision)) === text;
     const saved = isSame ? row : await reviseMaterial(context, row, { content: emptyRevision, note, text });
-    const publishes = input.publish && saved.published === 0;
+    const publishes = input.publish && !saved.published;
     return shownToStaff(tx, publishes ? await setPublished(context, saved, true) : saved, now);
   },
 });

@@ -95,7 +95,7 @@ export const listStudentReading = operation({
       .select((each) => each.fn.countAll<number>().as("all"))
       .where("course_id", "=", courseId)
       .where("removed_at", "is", null)
-      .where((each) => each.or([each("published", "=", 1), each("publish_at", "<=", now)]))
+      .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", now)]))
       .executeTakeFirstOrThrow();
     return {
       items: students.items.map(({ personId, name }) => {
@@ -138,7 +138,7 @@ export const listMaterialReaders = operation({
       .select(["id", "title", "module_id", "place"])
       .where("course_id", "=", courseId)
       .where("removed_at", "is", null)
-      .where((each) => each.or([each("published", "=", 1), each("publish_at", "<=", now)]))
+      .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", now)]))
       .orderBy("id");
     if (cursor !== undefined) {
       const [after] = decodeCursor(cursor, ["text"]);
@@ -202,7 +202,9 @@ async function countsByPerson(
     .where("reading.course_id", "=", courseId)
     .where("reading.person_id", "in", personIds)
     .where("materials.removed_at", "is", null)
-    .where((each) => each.or([each("materials.published", "=", 1), each("materials.publish_at", "<=", now)]))
+    .where((each) =>
+      each.or([each("materials.published", "=", true), each("materials.publish_at", "<=", now)]),
+    )
     .groupBy("reading.person_id")
     .execute();
 }

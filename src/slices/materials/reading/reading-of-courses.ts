@@ -167,7 +167,7 @@ async function countedMaterials(
     .where("course_id", "=", courseId)
     .where("module_id", "in", modules)
     .where("removed_at", "is", null)
-    .where((each) => each.or([each("published", "=", 1), each("publish_at", "<=", now)]))
+    .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", now)]))
     .where((each) => each.or([each("available_until", "is", null), each("available_until", ">", now)]))
     .execute();
   return rows.map(({ id }) => id);
@@ -247,7 +247,7 @@ export async function positionsOfActivities(
     .selectFrom("course_assignments")
     .select(["assignment_id", "module_id", "place"])
     .where("course_id", "=", courseId)
-    .where("placed", "=", 1)
+    .where("placed", "=", true)
     .execute();
   return new Map(rows.map((row) => [row.assignment_id, { moduleId: row.module_id, order: row.place }]));
 }

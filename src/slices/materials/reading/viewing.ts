@@ -192,7 +192,7 @@ async function loadFacts(
       ({ title, published, publishAt, moduleId }) =>
         title !== null &&
         seenModules.has(moduleId ?? "") &&
-        (published === 1 || (publishAt !== null && publishAt <= now)),
+        (published === true || (publishAt !== null && publishAt <= now)),
     );
     const groupIds = withGroups.includes(courseId) ? [...new Set(ofCourse.flatMap(groupIdsOf))].sort() : [];
     facts.set(courseId, {
@@ -233,7 +233,7 @@ async function submittedOf(db: Db, viewer: Viewer, courseIds: readonly string[])
     .select("assignment_id")
     .where("person_id", "=", viewer.personId)
     .where("course_id", "in", courseIds);
-  if (viewer.isForGraders) select = select.where("names_hidden", "=", 0);
+  if (viewer.isForGraders) select = select.where("names_hidden", "=", false);
   const assigned = await loadAssigned(db, courseIds, [viewer.personId]);
   return new Set([
     ...(await select.execute()).map((row) => row.assignment_id),

@@ -58,10 +58,10 @@ export async function hideWhatRequired(
 async function hideFromNewReaders(tx: Kysely<MaterialsTables>, materialId: string): Promise<void> {
   await tx
     .updateTable("material_revisions")
-    .set({ withdrawn: 1 })
+    .set({ withdrawn: true })
     .where("material_id", "=", materialId)
     .where("shown", "=", wasShown.yes)
-    .where("withdrawn", "=", 0)
+    .where("withdrawn", "=", false)
     .execute();
   await tx
     .updateTable("materials")

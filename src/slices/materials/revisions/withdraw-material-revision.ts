@@ -29,7 +29,7 @@ export const withdrawMaterialRevision = operation({
         "is_current",
         "This is the current revision. Replace it first, or unpublish the material.",
       );
-    const withdrawn = input.withdrawn ? 1 : 0;
+    const { withdrawn } = input;
     // In doubt, the instructor decides.
     await tx
       .updateTable("material_revisions")

@@ -24,7 +24,7 @@ export async function courseTerms(
       .select(["id", "title", "description", "revision", "sha256", "module_id", "place"])
       .where("course_id", "=", recording.course_id)
       .where("id", "!=", recording.id)
-      .where("published", "=", 1)
+      .where("published", "=", true)
       .where("removed_at", "is", null)
       .execute(),
   );

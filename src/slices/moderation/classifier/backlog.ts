@@ -116,7 +116,7 @@ async function saveFlag(
   const isSeen = known?.flagged_text === flag.text || (known?.body === text && known.state !== "open");
   if (isSeen) return;
   const row = await openCase(step, address, found.content);
-  await updateCase(step.tx, row, { flagged_text: flag.text, is_example: 1 });
+  await updateCase(step.tx, row, { flagged_text: flag.text, is_example: true });
 }
 
 function addressOf({ course_id, kind, content_id }: BacklogTable) {
@@ -129,7 +129,7 @@ async function decisionsIn(db: Db, courseId: string): Promise<Decision[]> {
     .select(["id", "concern", "state", "body", "flagged_text"])
     .where("course_id", "=", courseId)
     .where("state", "!=", "open")
-    .where("is_example", "=", 1)
+    .where("is_example", "=", true)
     .orderBy("id", "desc")
     .limit(decisionsMax)
     .execute();

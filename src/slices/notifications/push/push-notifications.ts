@@ -95,7 +95,7 @@ async function pushTo(
   if (!isWanted || devices.length === 0) return;
   await tx
     .insertInto("notification_pushes")
-    .values({ id: newId(), person_id: personId, is_urgent: isUrgent ? 1 : 0, made_at: now })
+    .values({ id: newId(), person_id: personId, is_urgent: isUrgent, made_at: now })
     .execute();
   // A job for each device, so that retrying one doesn't repeat the message on the others.
   for (const device of devices)

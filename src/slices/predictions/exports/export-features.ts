@@ -50,7 +50,7 @@ export const exportFeatures = operation({
         row_count: 0,
         student_count: 0,
         suppressed_count: 0,
-        is_sample: 0,
+        is_sample: false,
       })
       .execute();
     return { exportId };

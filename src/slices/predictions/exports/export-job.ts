@@ -45,7 +45,7 @@ export const exportJob = job({
       row_count: rows.length,
       student_count: rows.filter(({ sequence }) => sequence === 1).length,
       suppressed_count: examples.length - rows.length,
-      is_sample: isSample ? (1 as const) : (0 as const),
+      is_sample: isSample,
     };
     if (rows.length === 0) return { ...counts, state: "empty" as const, file: null };
     const metadata = { model: model.name, format: `${model.format}`, kind: row.kind, export_id: exportId };

@@ -66,7 +66,7 @@ export const listFeatureExports = operation({
         rowCount: row.row_count,
         studentCount: row.student_count,
         suppressedCount: row.suppressed_count,
-        isSample: row.is_sample === 1,
+        isSample: row.is_sample,
         job: row.state === "working" ? await jobProgress(db, row.job_id) : null,
       },
     ]);

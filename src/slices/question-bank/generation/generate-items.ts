@@ -61,7 +61,7 @@ export const generateItems = operation({
         title: (topic === "" ? all : `${all}: ${topic}`).slice(0, categoryLengthMax).toWellFormed(),
         material_ids: JSON.stringify(materialIds),
         topic,
-        uses_model: input.usesModel ? 1 : 0,
+        uses_model: input.usesModel,
         wanted: input.count,
         dropped: "{}",
         job_id: await enqueue(writeDrafts, { generationId, courseId, personId: changedBy(actor) }),

@@ -1,11 +1,11 @@
 /** The tables of generated questions. */
 
-import { integer, text } from "#kernel/declare/column.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { NoModelReason } from "#slices/language-models/api.ts";
 import type { DraftState } from "./schema.ts";
 
-export const generationTables = {
+export const generationTables = declareTables({
   /** A request for questions about some materials. */
   item_generations: table({
     columns: {
@@ -15,7 +15,7 @@ export const generationTables = {
       /** JSON. */
       material_ids: text,
       topic: text,
-      uses_model: integer.as<0 | 1>(),
+      uses_model: flag,
       wanted: integer,
       /** A count for each `Flaw`, as JSON. */
       dropped: text,
@@ -54,7 +54,7 @@ export const generationTables = {
     },
     personal: [],
   }),
-};
+});
 
 type GenerationTables = RowsOf<typeof generationTables>;
 export type ItemGenerationsTable = GenerationTables["item_generations"];

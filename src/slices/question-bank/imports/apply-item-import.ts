@@ -27,6 +27,6 @@ export const applyItemImport = operation({
   handle: (context) =>
     itemImporter.apply(context, async () => ({
       category: JSON.stringify(context.input.category),
-      adds_duplicates: Number(context.input.addDuplicates),
+      adds_duplicates: context.input.addDuplicates,
     })),
 });

@@ -36,11 +36,8 @@ async function addLine(
 ): Promise<Partial<Line>> {
   const item: NewItem = JSON.parse(present(line.item, "only refused lines have no item"));
   // Asked again, because someone may have imported the same file since the preview.
-  if (
-    row.adds_duplicates === 0 &&
-    (await inBank(step.tx, row.course_id, [fingerprintOf(item.content)])).size > 0
-  )
-    return { skipped: "It's already in the question bank.", is_duplicate: 1 };
+  if (!row.adds_duplicates && (await inBank(step.tx, row.course_id, [fingerprintOf(item.content)])).size > 0)
+    return { skipped: "It's already in the question bank.", is_duplicate: true };
   if (item.category.length === 0) item.category = JSON.parse(row.category);
   try {
     const [itemId = null] = await addItems(step, {

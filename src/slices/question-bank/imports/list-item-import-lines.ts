@@ -23,7 +23,7 @@ export const listItemImportLines = operation({
         title: line.title,
         outcome: line.outcome,
         notes: JSON.parse(line.notes),
-        isDuplicate: line.is_duplicate === 1,
+        isDuplicate: line.is_duplicate,
         skipped: line.skipped,
         item: JSON.parse(line.item ?? "null"),
         itemId: line.item_id,

@@ -40,7 +40,7 @@ export async function previewItems(context: Context): Promise<readonly string[]>
         const isDuplicate = fingerprint !== null && (known.has(fingerprint) || seen.has(fingerprint));
         seen.add(fingerprint ?? "");
         duplicates += Number(isDuplicate);
-        return { ...line, is_duplicate: Number(isDuplicate), item_id: null };
+        return { ...line, is_duplicate: isDuplicate, item_id: null };
       });
       await save(lines, { duplicates });
     }

@@ -1,11 +1,11 @@
 /** The tables of imports. */
 
-import { integer, text } from "#kernel/declare/column.ts";
-import { type RowsOf, table } from "#kernel/declare/table.ts";
+import { flag, integer, text } from "#kernel/declare/column.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { ItemFidelity, ItemFormat } from "../formats/format.ts";
 
-export const itemImportTables = {
+export const itemImportTables = declareTables({
   /** A file of questions for a course's bank. */
   item_imports: table({
     columns: {
@@ -18,7 +18,7 @@ export const itemImportTables = {
       degraded: integer,
       refused: integer,
       duplicates: integer,
-      adds_duplicates: integer,
+      adds_duplicates: flag,
       /** For questions without a category: a path as JSON. */
       category: text,
       /** The position of the last line that was applied. */
@@ -40,7 +40,7 @@ export const itemImportTables = {
       title: text,
       /** Sentences as JSON. */
       notes: text,
-      is_duplicate: integer,
+      is_duplicate: flag,
       /** Set once it's in the bank. */
       item_id: text.orNull,
       /** `NewItem` as JSON. Null if it's refused, and once it's in the bank. */
@@ -49,7 +49,7 @@ export const itemImportTables = {
     key: ["import_id", "position"],
     personal: [],
   }),
-};
+});
 
 type ItemImportTables = RowsOf<typeof itemImportTables>;
 export type ItemImportsTable = ItemImportTables["item_imports"];

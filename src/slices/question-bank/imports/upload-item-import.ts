@@ -32,7 +32,7 @@ export const uploadItemImport = operation({
       course_id: context.input.courseId,
       format: null,
       duplicates: 0,
-      adds_duplicates: 0,
+      adds_duplicates: false,
       category: "[]",
       applied_to: -1,
       added: 0,

@@ -81,7 +81,7 @@ async function unaffectedQuizzes(
     .map(asOwn)
     .filter(
       (quiz) =>
-        quiz.graded === 1 &&
+        quiz.graded &&
         (quiz.closes_at ?? Infinity) > now &&
         ineffectiveExtras(quiz, { ...given, extraAttempts: 0 }).length > 0,
     );

@@ -32,7 +32,7 @@ export async function examsInProgress(
   if (attempts.length === 0) return [];
   const rules = await loadClassRules(db, [courseId]);
   const isBeingTaken = (quiz: QuizzesTable) =>
-    quiz.graded === 1 &&
+    quiz.graded &&
     attempts.some((row) => row.quiz_id === quiz.id && isRunning(row, rules.of(quiz, row.student_id), now));
   return (await quizzesIn(db, [courseId])).filter(isBeingTaken).map(({ title }) => title);
 }

@@ -84,9 +84,9 @@ export function isExam(
     quiz.time_limit_minutes !== null ||
     quiz.password !== null ||
     quiz.review_grade === "on_release" ||
-    quiz.requires_exam_browser === 1 ||
-    quiz.requires_school_network === 1;
-  return quiz.graded === 1 && isGuarded;
+    quiz.requires_exam_browser ||
+    quiz.requires_school_network;
+  return quiz.graded && isGuarded;
 }
 
 interface Taking {
@@ -100,12 +100,12 @@ interface Taking {
 function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Omit<OpenWork, "id"> | null {
   const running = attempts.find((attempt) => isRunning(attempt, rules, now));
   const hasAnother = ["quiz_not_open", null].includes(obstacleOf(rules, attempts.length, now));
-  const isEndless = rules.closesAt === null && (rules.attemptsMax === null || quiz.graded === 0);
+  const isEndless = rules.closesAt === null && (rules.attemptsMax === null || !quiz.graded);
   const attempt = running === undefined ? "unused" : "running";
   if (hasAnother && !isEndless) return { attempt, endsAt: rules.closesAt };
   if (running !== undefined) return { attempt, endsAt: deadlineOf(rules, running.started_at) };
   // Like late work, it still gets no more help than before, but must not pause the tutor forever.
-  return hasAnother && quiz.graded === 1 ? { attempt, endsAt: 0 } : null;
+  return hasAnother && quiz.graded ? { attempt, endsAt: 0 } : null;
 }
 
 /** The questions that a student has seen, the latest attempts first. */

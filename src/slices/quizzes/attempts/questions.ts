@@ -60,7 +60,7 @@ export async function answeredQuestions<Revealed>(
     ...question,
     response: responseOf(row),
     certainty: row.certainty,
-    isFlagged: row.flagged === 1,
+    isFlagged: row.flagged,
     sequence: row.sequence,
     savedAt: row.saved_at,
     files: files
@@ -114,9 +114,9 @@ export async function keysWanted(db: Kysely<QuizzesTables>, { row, parent, ...in
   return {
     ...inCourse,
     id: parent.id,
-    isGraded: parent.graded === 1,
+    isGraded: parent.graded,
     // Otherwise a final that draws from the whole bank would hide all results for the term.
-    confirmed: { at: parent.graded === 1 ? Infinity : 0 },
+    confirmed: { at: parent.graded ? Infinity : 0 },
     itemIds: asked.map(({ item_id }) => item_id),
   };
 }

@@ -74,7 +74,7 @@ export const saveAnswer = operation({
       attempt_id: answer.attempt_id,
       response: response === null || isBlank(response) ? null : JSON.stringify(response),
       certainty: scoring.asksCertainty ? (input.certainty as Saved["certainty"]) : null,
-      flagged: input.isFlagged ? 1 : 0,
+      flagged: input.isFlagged,
       sequence: input.sequence,
       saved_at: now,
     };

@@ -69,7 +69,7 @@ export const startAttempt = operation({
 
     const drawn = await drawItems(tx, quiz, { random, seen: await seenBy(tx, personId, quiz.course_id) });
     // Its points would score guesses for graded work that the student has open.
-    if (quiz.graded === 0) {
+    if (!quiz.graded) {
       const itemIds = drawn.map(({ item_id }) => item_id);
       const practice = { ...inCourse, id: quiz.id, itemIds, isGraded: false, confirmed: { at: Infinity } };
       await requireKeys({ ...context, database: tx }, practice);
@@ -98,7 +98,7 @@ export const startAttempt = operation({
       ...shared,
       ...ungradedColumns,
       attempt_id: attemptId,
-      flagged: 0,
+      flagged: false,
       sequence: 0,
       tries: "[]",
     } as const;

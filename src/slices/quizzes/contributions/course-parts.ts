@@ -9,8 +9,8 @@ export const quizParts = courseParts(async (database, courseId) => {
     .selectFrom("quizzes")
     .select(["id", "course_id", "published", "graded"])
     .where("course_id", "=", courseId)
-    .where("published", "=", 1)
+    .where("published", "=", true)
     .execute();
   const visible = await visibleToStudents(database, published);
-  return { quizzes: visible.length > 0, grades: published.some(({ graded }) => graded === 1) };
+  return { quizzes: visible.length > 0, grades: published.some(({ graded }) => graded) };
 });

@@ -22,11 +22,11 @@ export async function gradedQuizzes(
 ): Promise<QuizzesTable[]> {
   return visibleToStudents(
     database,
-    (await quizzesIn(database, courseIds)).filter((quiz) => quiz.graded === 1),
+    (await quizzesIn(database, courseIds)).filter((quiz) => quiz.graded),
   );
 }
 
-const hasColumn = (quiz: QuizzesTable) => quiz.published === 1 && quiz.graded === 1;
+const hasColumn = (quiz: QuizzesTable) => quiz.published && quiz.graded;
 
 export const quizColumns = gradedWork({
   about: quizSubject,
@@ -36,9 +36,9 @@ export const quizColumns = gradedWork({
     (await quizzesIn(database, [courseId])).map((quiz) => ({
       id: quiz.id,
       title: quiz.title,
-      hundredthsMax: quiz.graded === 1 ? quiz.points_max_hundredths : 0,
+      hundredthsMax: quiz.graded ? quiz.points_max_hundredths : 0,
       hasColumn: hasColumn(quiz),
-      isDraft: quiz.published === 0,
+      isDraft: !quiz.published,
       isExam: isExam(quiz),
       opensAt: quiz.opens_at,
       dueAt: quiz.closes_at,

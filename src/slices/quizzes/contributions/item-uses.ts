@@ -42,7 +42,7 @@ export const itemsInQuizzes: Required<GradeSource>["questions"] = async (databas
       title: quiz.title,
       // A copy of a course has drafts with last term's dates.
       pendingSince:
-        quiz.graded === 1 && (quiz.published === 0 || !isOver(quiz, rules, now))
+        quiz.graded && (!quiz.published || !isOver(quiz, rules, now))
           ? Math.max(quiz.updated_at, rules.reopenedAt(quiz))
           : null,
       itemIds: fixedIdsOf(parts),
@@ -75,5 +75,5 @@ function stateOf(
     Math.max(...partsShownFrom(quiz, rules)) <= now
   )
     return { state: "revealed", askedAt: closesAt };
-  return { state: quiz.graded === 1 ? "reserved" : "open" };
+  return { state: quiz.graded ? "reserved" : "open" };
 }

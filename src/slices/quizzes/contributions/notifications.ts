@@ -96,8 +96,8 @@ async function closingBetween(
   const quizzes = await db
     .selectFrom("quizzes")
     .select(["id", "course_id", "opens_at", "closes_at", "time_limit_minutes", "attempts_max"])
-    .where("published", "=", 1)
-    .where("graded", "=", 1)
+    .where("published", "=", true)
+    .where("graded", "=", true)
     .where((each) =>
       each.or([
         each.between("closes_at", from - addedMsMax, to),

@@ -71,7 +71,7 @@ export const datedQuizzes = calendarDates({
           id: quiz.id,
           courseId: quiz.course_id,
           title: quiz.title,
-          isDraft: quiz.published === 0,
+          isDraft: !quiz.published,
           dates: { available: opensAt, due: closesAt },
           version: quiz.version,
           updatedAt: Math.max(quiz.updated_at, ...(hasOwnDates ? own.map((row) => row.updated_at) : [])),
@@ -85,7 +85,10 @@ export const datedQuizzes = calendarDates({
 export const quizzesInContents = courseContents({
   about: quizSubject,
   inCourse: async (database, courseId) =>
-    (await quizzesIn(database, [courseId])).map(({ id, published }) => ({ id, isDraft: published === 0 })),
+    (await quizzesIn(database, [courseId])).map(({ id, published }) => ({
+      id,
+      isDraft: !published,
+    })),
   changes: [
     on([quizCreated, quizUnpublished], ({ courseId, quizId: id }) => ({ courseId, id, change: "drafted" })),
     on([quizPublished], ({ courseId, quizId: id }) => ({ courseId, id, change: "published" })),

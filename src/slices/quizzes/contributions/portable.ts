@@ -28,7 +28,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
     // A quiz that students couldn't take stays a draft, where its page says what is missing.
     const isPublished = item.isPublished && (await readinessOf(step.tx, draft)).problems.length === 0;
     const instructions = await importCourseImages(step, item);
-    await insertQuiz(step, { ...draft, instructions, published: isPublished ? 1 : 0 });
+    await insertQuiz(step, { ...draft, instructions, published: isPublished });
   },
   remove: (step, quizId) => removeQuiz(step, { quizId, courseId: step.courseId }, "it stays."),
   existing: (db, courseId) =>
@@ -46,7 +46,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
         id: row.id,
         title,
         ...withImages(instructions),
-        isPublished: row.published === 1,
+        isPublished: row.published,
         // Pools have optional fields, which JSON leaves out.
         settings: { ...settings, parts: JSON.parse(JSON.stringify(parts)) },
       };

@@ -15,7 +15,7 @@ export const quizzesToStudy = studyItems({
     const assigned = await loadAssigned(database, [courseId], []);
     const isOpen = ({ opensAt, closesAt }: Dates) => (opensAt ?? 0) <= now && now < (closesAt ?? Infinity);
     return (await quizzesIn(database, [courseId]))
-      .filter((quiz) => quiz.graded === 0 && assigned.allDates(quiz.id, datesOfQuiz(quiz)).every(isOpen))
+      .filter((quiz) => !quiz.graded && assigned.allDates(quiz.id, datesOfQuiz(quiz)).every(isOpen))
       .map(({ id }) => ({ id, medium: "questions", position: null }));
   },
   async uses(database, courseId, studentIds) {

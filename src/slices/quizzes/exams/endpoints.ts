@@ -24,7 +24,7 @@ export const getExamConfig = operation({
   policy: systemOnly,
   async handle({ input, db }) {
     const [quiz] = await quizzesByIds(db, [input.quizId]);
-    if (quiz?.published !== 1 || quiz.requires_exam_browser === 0)
+    if (quiz?.published !== true || !quiz.requires_exam_browser)
       throw refusalOfDecision(denyNotFound("quiz"));
     return { courseId: quiz.course_id, file: configFileOf(quiz, input.publicUrl) };
   },

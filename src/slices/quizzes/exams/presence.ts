@@ -11,7 +11,7 @@ import { seesQuiz } from "../policy.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 /** Exams, and ungraded rehearsals in Safe Exam Browser. */
-export const isMonitored = (quiz: QuizzesTable): boolean => isExam(quiz) || quiz.requires_exam_browser === 1;
+export const isMonitored = (quiz: QuizzesTable): boolean => isExam(quiz) || quiz.requires_exam_browser;
 
 type Profile =
   | { readonly role: "student" }

@@ -21,9 +21,9 @@ export async function unmetRequirement(
   quiz: QuizzesTable,
   { database, origin }: Request,
 ): Promise<z.output<typeof ExamRequirement> | null> {
-  if (quiz.requires_school_network === 1 && !comesFrom(await schoolNetworks(database), origin))
+  if (quiz.requires_school_network && !comesFrom(await schoolNetworks(database), origin))
     return "school_network";
-  return quiz.requires_exam_browser === 1 && !hasConfigKey(quiz, origin) ? "exam_browser" : null;
+  return quiz.requires_exam_browser && !hasConfigKey(quiz, origin) ? "exam_browser" : null;
 }
 
 /** The same as a decision. */
@@ -34,7 +34,7 @@ export async function meetsRequirements(quiz: QuizzesTable, request: Request): P
 
 /** Why no one could meet the quiz's requirements, or null. */
 export async function whyUnreachable(database: Database, quiz: QuizzesTable): Promise<string | null> {
-  return quiz.requires_school_network === 1 && (await schoolNetworks(database)).length === 0
+  return quiz.requires_school_network && (await schoolNetworks(database)).length === 0
     ? "The school has no networks yet, so no one could take this quiz. Ask an admin to add them."
     : null;
 }

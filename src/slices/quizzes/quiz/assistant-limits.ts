@@ -58,7 +58,7 @@ function whyInstructorOnly(
   const shownFrom = partsShownFrom(before.quiz, before.rules);
   if (partsShownFrom(after.quiz, after.rules).some((time, at) => Math.max(now, time) < (shownFrom[at] ?? 0)))
     return `Students would see their results of “${title}” sooner, so only an instructor can do this.`;
-  if (graded === 1 && Math.max(...shownFrom) <= now && (isReopened || addsChance(before, after, now)))
+  if (graded && Math.max(...shownFrom) <= now && (isReopened || addsChance(before, after, now)))
     return `Students can see the correct answers to “${title}”, so only an instructor can give them another chance.`;
   return null;
 }

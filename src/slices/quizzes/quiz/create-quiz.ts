@@ -34,7 +34,7 @@ export const createQuiz = operation({
   async handle(context) {
     const { tx, newId, now, slices } = context;
     const { published, assignTo, ...quiz } = context.input;
-    const row: QuizzesTable = { ...(await newQuizRow(context, newId(), quiz)), published: published ? 1 : 0 };
+    const row: QuizzesTable = { ...(await newQuizRow(context, newId(), quiz)), published };
     const readiness = await readinessOf(tx, row);
     requireReady(row, readiness);
     await insertQuiz(context, row);
@@ -69,7 +69,7 @@ export async function newQuizRow(
     ...(await columnsOfParts(tx, courseId, parts)),
     quit_password: settings.requiresExamBrowser ? newQuitPassword(random) : null,
     corrections: "{}",
-    published: 0,
+    published: false,
     released_at: null,
     version: 1,
     updated_by: changedBy(actor),
@@ -82,5 +82,5 @@ export async function insertQuiz({ tx, emit }: Step<QuizzesTables>, row: Quizzes
   await tx.insertInto("quizzes").values(row).execute();
   const facts = { quizId: row.id, courseId: row.course_id };
   emit(quizCreated, facts);
-  if (row.published === 1) emit(quizPublished, facts);
+  if (row.published) emit(quizPublished, facts);
 }

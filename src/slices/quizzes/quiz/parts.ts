@@ -62,7 +62,7 @@ export interface Readiness {
 
 /** Refuses with `quiz_not_ready` if a published quiz couldn't be taken. */
 export function requireReady(quiz: QuizzesTable, { problems }: Readiness): void {
-  if (quiz.published === 1 && problems.length > 0) throw new Refusal("quiz_not_ready", problems.join(" "));
+  if (quiz.published && problems.length > 0) throw new Refusal("quiz_not_ready", problems.join(" "));
 }
 
 /** It can read the whole bank, so call it only once in an operation. */
@@ -86,7 +86,7 @@ export async function readinessOf(database: Database, quiz: QuizzesTable): Promi
   const unreachable = await whyUnreachable(database, quiz);
   const problems = unreachable === null ? [] : [unreachable];
   if (quiz.item_count === 0) problems.push("The quiz needs at least one question.");
-  else if (quiz.graded === 1 && quiz.points_max_hundredths === 0)
+  else if (quiz.graded && quiz.points_max_hundredths === 0)
     problems.push("The quiz has no points. Add some, or make it a practice quiz.");
   if (drawn.length < wishes.length)
     problems.push(

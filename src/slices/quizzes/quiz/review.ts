@@ -62,7 +62,7 @@ async function sharesItemWithOpenAttempt(
     .where("attempt.student_id", "=", studentId);
   const open = attempts
     .innerJoin("quizzes", "quizzes.id", "attempt.quiz_id")
-    .where("graded", "=", 1)
+    .where("graded", "=", true)
     .where("submitted_at", "is", null);
   const items = db.selectFrom("quiz_answers").select("item_id");
   const shared = await items
@@ -97,8 +97,8 @@ function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
       .allDates(quiz.id, datesOfQuiz(quiz))
       .map(({ opensAt, closesAt }) => `${opensAt} ${closesAt}`),
   );
-  if (quiz.graded === 0) return 0;
-  const isInRoom = quiz.requires_exam_browser === 1 || quiz.requires_school_network === 1;
+  if (!quiz.graded) return 0;
+  const isInRoom = quiz.requires_exam_browser || quiz.requires_school_network;
   if (sittings.size < 2) return isInRoom ? shownFrom("after_close", quiz, rules) : 0;
   return Math.max(...rules.closingDates(quiz).map((at) => (at === Infinity ? (quiz.released_at ?? at) : at)));
 }

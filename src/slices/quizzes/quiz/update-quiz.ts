@@ -38,7 +38,7 @@ export const updateQuiz = operation({
   async handle(context) {
     const { input, found, actor, tx, now, emit, slices, random } = context;
     const { row, courseId } = found;
-    const { quizId, version, assignTo, published = row.published === 1, ...changes } = input;
+    const { quizId, version, assignTo, published = row.published, ...changes } = input;
     await quizRows.requireVersion(tx, row, version);
     const before = settingsOf(row);
     const after = changedSettings(before, changes);
@@ -47,14 +47,14 @@ export const updateQuiz = operation({
       const quiz = await quizRows.update({ tx, actor, now }, row, {
         ...columnsOfSettings(after),
         quit_password: after.requiresExamBrowser ? (row.quit_password ?? newQuitPassword(random)) : null,
-        published: published ? 1 : 0,
+        published,
       });
       const isForMore = await saveAssignTo(
         context,
         { courseId, id: quizId, dates: datesOfQuiz(quiz) },
         assignTo,
       );
-      if (isForMore && row.published === 1) emit(quizAssigned, { quizId, courseId });
+      if (isForMore && row.published) emit(quizAssigned, { quizId, courseId });
       return quiz;
     });
     const unreachable = before.requiresSchoolNetwork ? null : await whyUnreachable(tx, saved);

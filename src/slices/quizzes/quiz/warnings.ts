@@ -35,9 +35,9 @@ export async function quizWarnings(
   return [
     ...(await itemWarnings(looking.database, quiz)),
     ...others.slice(0, othersMax).map(({ id, title, state }) => {
-      if (state === "open" && quiz.published === 0 && id < quiz.id)
+      if (state === "open" && !quiz.published && id < quiz.id)
         return `“${title}” has some of the same questions, and can show their answers until you publish this quiz.`;
-      return quiz.graded === 0 || state === "open"
+      return !quiz.graded || state === "open"
         ? `“${title}” has some of the same questions. The ungraded one shows no answers until the graded one is over.`
         : `“${title}” is also graded and has some of the same questions, so one could give away the other.`;
     }),

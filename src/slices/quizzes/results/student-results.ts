@@ -73,7 +73,7 @@ export async function loadStudentResults(
       hundredths,
       isReleased: hundredths !== null && shown.has(quiz.id),
       submittedAt: attempts.findLast((row) => row.submitted_at !== null)?.submitted_at ?? null,
-      isExpected: quiz.graded === 1 && isAssigned && assignedAt < (rules.closesAt ?? Infinity),
+      isExpected: quiz.graded && isAssigned && assignedAt < (rules.closesAt ?? Infinity),
     };
     return { ...facts, state: stateOf(facts, now) };
   };

@@ -25,7 +25,7 @@ const usualDueAt = (round: LoadedRound, deadline = round.assignment.deadline) =>
   deadline === null ? null : dueAfter(round, deadline);
 
 const enabledIn = async (database: Database, courseId: string) =>
-  (await roundsWith(database, "course_id", [courseId])).filter(({ enabled }) => enabled === 1);
+  (await roundsWith(database, "course_id", [courseId])).filter(({ enabled }) => enabled);
 
 export const reviewParts = courseParts(async (database, courseId) => ({
   reviews: (await enabledIn(database, courseId)).some(isRunning),
@@ -90,7 +90,7 @@ export const reviewColumns = gradedWork({
       activityId: round.assignment_id,
       title: round.title,
       hundredthsMax: round.points_hundredths,
-      isDraft: round.assignment.row.published === 0,
+      isDraft: !round.assignment.row.published,
       hidesNames: round.assignment.hidesNames,
       dueAt: usualDueAt(round),
       isStarted: () => hasStartedReviews(database, round.id),

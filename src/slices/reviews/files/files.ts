@@ -32,7 +32,7 @@ export async function loadWork(
 ) {
   const work = await loadAttempt(db, row.submission_id, row.attempt);
   if (work === null) throw refusalOfDecision(denyNotFound("submission"));
-  if (parent.anonymous === 0) return { ...work, isPreparing: false, withheld: 0 };
+  if (!parent.anonymous) return { ...work, isPreparing: false, withheld: 0 };
   const copies = await reviewFiles.list(db, { submission_id: row.submission_id, attempt: work.attempt });
   const { ready = [], waiting = [], withheld = [] } = Object.groupBy(copies, ({ state }) => state);
   const isPreparing = waiting.length > 0;

@@ -41,7 +41,7 @@ export const getReview = operation({
     const everyone = [row.reviewer_id, ...authorIds];
     const visible = await visibleStudents(db, found);
     const known = { reviewer: [row.reviewer_id], author: authorIds, staff: everyone };
-    const named = parent.anonymous === 1 ? known[reader] : everyone;
+    const named = parent.anonymous ? known[reader] : everyone;
     const people = await peopleByIds(
       db,
       named.filter((id) => visible?.has(id) ?? true),

@@ -77,7 +77,7 @@ export async function receivedReviews(
 
 /** How far one student is with their reviews in a round, without optional ones. Null if they have none. */
 export function progressOf(round: RoundsTable, reviews: readonly ReviewHead[], now: number) {
-  const required = reviews.filter(({ is_extra }) => is_extra === 0);
+  const required = reviews.filter(({ is_extra }) => !is_extra);
   if (required.length === 0) return null;
   const times = required.flatMap(({ submitted_at }) => submitted_at ?? []);
   const finishedAt = times.length === required.length ? Math.max(...times) : null;

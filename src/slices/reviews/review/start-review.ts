@@ -28,7 +28,7 @@ export const startReview = operation({
       throw new Refusal("withdrawn", "This work was just withdrawn. Check your reviews again in a minute.");
     const { attempt, files } = work;
     await tx.updateTable("peer_reviews").set({ attempt }).where("id", "=", row.id).execute();
-    if (parent.anonymous === 1) await prepareCopies(context, { course_id, submission_id, attempt }, files);
+    if (parent.anonymous) await prepareCopies(context, { course_id, submission_id, attempt }, files);
     return {};
   },
 });

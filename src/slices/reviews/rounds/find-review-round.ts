@@ -15,6 +15,8 @@ export const findReviewRound = operation({
   policy: seesAssignment,
   async handle({ input, found: { access }, db }) {
     const [round] = await roundsWith(db, "assignment_id", [input.assignmentId]);
-    return { round: round !== undefined && (round.enabled === 1 || teaches(access)) ? toRound(round) : null };
+    return {
+      round: round !== undefined && (round.enabled || teaches(access)) ? toRound(round) : null,
+    };
   },
 });

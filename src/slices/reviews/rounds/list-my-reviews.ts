@@ -49,7 +49,7 @@ export const listMyReviews = operation({
       toWrite: reviews.map((row) => ({
         reviewId: row.id,
         state: stateOf(row),
-        isExtra: row.is_extra === 1,
+        isExtra: row.is_extra,
         isErased: row.submission_id === emptiedReview.submission_id,
       })),
       receivedIds: (await receivedReviews(db, own)).map(({ id }) => id),

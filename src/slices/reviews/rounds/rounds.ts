@@ -47,7 +47,7 @@ export async function loadRound(database: Database, row: RoundsTable): Promise<L
 
 /** Whether students can take part now. */
 export function isRunning({ enabled, assignment }: LoadedRound): boolean {
-  return enabled === 1 && assignment.isVisible;
+  return enabled && assignment.isVisible;
 }
 
 /** The due date of reviews that were assigned at this time. */
@@ -61,10 +61,10 @@ export function toRound(row: RoundsTable): Round {
     roundId: row.id,
     assignmentId: row.assignment_id,
     title: row.title,
-    enabled: row.enabled === 1,
+    enabled: row.enabled,
     reviewsEach: row.reviews_each,
     days: row.days,
-    anonymous: row.anonymous === 1,
+    anonymous: row.anonymous,
     points: fromHundredths(row.points_hundredths),
     version: row.version,
   };
@@ -75,7 +75,7 @@ export const roundSubject: Subject = {
   keepsTitle: true,
   path: ({ courseId, id }) => `/courses/${courseId}/peer-review/${id}`,
   async seenBy({ database, actor, now }, ids) {
-    const rounds = (await roundsWith(database, "id", ids)).filter(({ enabled }) => enabled === 1);
+    const rounds = (await roundsWith(database, "id", ids)).filter(({ enabled }) => enabled);
     const assignmentIds = rounds.map((round) => round.assignment_id);
     const seen = await assignmentsSeenBy(database, actor, { assignmentIds, now });
     return new Map(

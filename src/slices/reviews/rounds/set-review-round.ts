@@ -44,10 +44,10 @@ export const setReviewRound = operation({
   async handle({ input, found: { courseId }, actor, tx, now, newId }) {
     const settings = {
       title: input.title,
-      enabled: input.enabled ? 1 : 0,
+      enabled: input.enabled,
       reviews_each: input.reviewsEach,
       days: input.days,
-      anonymous: input.anonymous ? 1 : 0,
+      anonymous: input.anonymous,
       points_hundredths: toHundredths(input.points),
     } as const;
     const [known] = await roundsWith(tx, "assignment_id", [input.assignmentId]);

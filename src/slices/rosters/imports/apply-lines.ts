@@ -66,7 +66,7 @@ async function applyLine(
   }
   // An earlier line has added the term that this one shares.
   const existing = plan.id ?? (plan.synced?.isShared ? await records.term.match(step.tx, fields) : null);
-  const id = existing ?? (await records[kind].create(syncStep, fields, { byMail: row.by_mail === 1 }));
+  const id = existing ?? (await records[kind].create(syncStep, fields, { byMail: row.by_mail }));
   if (plan.synced === null) return {};
   await saveExternalId(step, { kind, id, fields }, { externalId, synced: plan.synced });
   if (kind === "enrollment") await dropOtherIds(step.tx, kind, id, externalId);

@@ -45,8 +45,8 @@ const uploadOneRoster = operation({
       people_removed: 0,
       people_before: 0,
       enrollments_before: 0,
-      by_mail: 0,
-      combines_classes: context.input.combineClasses ? 1 : null,
+      by_mail: false,
+      combines_classes: context.input.combineClasses ? true : null,
     }),
 });
 
@@ -157,7 +157,7 @@ const applyOneRoster = operation({
         const message = `This would deactivate ${row.people_removed} of ${row.people_before} people, and end ${row.removals - row.people_removed} of ${row.enrollments_before} enrollments. To confirm, enter ${row.removals}.`;
         throw new Refusal("confirm_removals", message, { problems: [{ field: "confirmRemovals", message }] });
       }
-      return { by_mail: facts.byMail ? 1 : 0 };
+      return { by_mail: facts.byMail };
     }),
 });
 

@@ -63,7 +63,7 @@ export async function previewRoster(context: Context): Promise<readonly string[]
   }
 
   const codes = new CourseCodes();
-  const combined = new CombinedClasses(context.row.combines_classes === 1);
+  const combined = new CombinedClasses(context.row.combines_classes === true);
   for await (const rows of allExternalIds(context, "course")) {
     codes.remember(rows);
     for (const row of rows) combined.knownIds.add(row.external_id);

@@ -36,11 +36,11 @@ export const saveScormAttempt = operation({
     const studentId = personOf(actor).personId;
     const { part, attempt } = await findAttempt(tx, row, studentId, input.part);
     const kept = attempt === undefined ? notStarted : storedProgress(attempt);
-    const best = attempt?.is_final === 1 ? kept : afterReport(kept, progressOf(part, input.values));
-    const becomesFinal = attempt?.is_final === 0 && input.values.length === 0 && isUnscoredSuccess(kept);
+    const best = attempt?.is_final === true ? kept : afterReport(kept, progressOf(part, input.values));
+    const becomesFinal = attempt?.is_final === false && input.values.length === 0 && isUnscoredSuccess(kept);
     const changes = {
       ...best,
-      ...(becomesFinal && { is_final: 1 as const }),
+      ...(becomesFinal && { is_final: true }),
       data,
       finished_at: attempt?.finished_at ?? (isFinished(best) ? now : null),
       updated_at: now,
@@ -53,7 +53,7 @@ export const saveScormAttempt = operation({
         package_id: row.id,
         student_id: studentId,
         part: input.part,
-        is_final: 0,
+        is_final: false,
         ...changes,
       })
       .onConflict((conflict) =>

@@ -27,7 +27,7 @@ export const getScormPackage = operation({
       standard: row.standard,
       pointsMax: row.points_max_hundredths / 100,
       isGraded: isGraded(row),
-      published: row.published === 1,
+      published: row.published,
       version: row.version,
       mayTeach: teaches(access),
       parts: partsOf(row).map(({ title }, at) => {

@@ -8,7 +8,7 @@ import type { ScormPackagesTable, ScormTables } from "../tables.ts";
 export const partsOf = (row: ScormPackagesTable) => JSON.parse(row.parts) as Part[];
 
 /** Students can set their own score, so points only count once the instructor says so. */
-export const isGraded = (row: ScormPackagesTable) => row.is_graded !== 0 && row.points_max_hundredths > 0;
+export const isGraded = (row: ScormPackagesTable) => row.is_graded && row.points_max_hundredths > 0;
 
 export const selectPackages = (database: Database) =>
   tablesOf<ScormTables>(database).selectFrom("scorm_packages").selectAll().orderBy("id");

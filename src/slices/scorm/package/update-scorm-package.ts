@@ -30,15 +30,15 @@ export const updateScormPackage = operation({
     const { input, tx, emit } = context;
     const { row, courseId } = context.found;
     await packageRows.requireVersion(tx, row, input.version);
-    const isPublished = input.published ?? row.published === 1;
+    const isPublished = input.published ?? row.published;
     const counts = input.isGraded ?? (input.pointsMax === undefined ? null : true);
     const { version } = await packageRows.update(context, row, {
       title: cleanLine(input.title ?? row.title),
       description: input.description ?? row.description,
       points_max_hundredths:
         input.pointsMax === undefined ? row.points_max_hundredths : Math.round(input.pointsMax * 100),
-      ...(counts !== null && { is_graded: counts ? 1 : 0 }),
-      published: isPublished ? 1 : 0,
+      ...(counts !== null && { is_graded: counts }),
+      published: isPublished,
     });
     emit(packageSaved, { packageId: row.id, courseId, isPublished });
     return { version };

@@ -55,7 +55,7 @@ export async function matchTasks(
     const known = new Map(rows.map((row) => [row.task_id, row]));
     const stale = tasks.filter((task) => {
       const row = known.get(task.id);
-      return row?.is_manual !== 1 && row?.fingerprint !== fingerprintOf(task, matcher.modelId);
+      return row?.is_manual !== true && row?.fingerprint !== fingerprintOf(task, matcher.modelId);
     });
     if (stale.length === 0) continue;
     const { skillIds, modelId } = await matcher.match(stale);
@@ -64,7 +64,7 @@ export async function matchTasks(
       task_id: task.id,
       kind: task.kind,
       skill_id: skillIds[at] ?? null,
-      is_manual: 0 as const,
+      is_manual: false,
       fingerprint: fingerprintOf(task, modelId),
     }));
     hasChanged ||= matches.some((match) => match.skill_id !== (known.get(match.task_id)?.skill_id ?? null));
@@ -80,7 +80,7 @@ export async function matchTasks(
               skill_id: ref("excluded.skill_id"),
               fingerprint: ref("excluded.fingerprint"),
             }))
-            .where("skill_matches.is_manual", "=", 0),
+            .where("skill_matches.is_manual", "=", false),
         )
         .execute();
     });

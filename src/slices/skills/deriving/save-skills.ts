@@ -86,7 +86,7 @@ async function obsoleteIds(
     .select("skill_id")
     .distinct()
     .where("course_id", "=", first.course_id)
-    .where("is_manual", "=", 1)
+    .where("is_manual", "=", true)
     .execute();
   const chosen = new Set([
     ...matches.map((row) => row.skill_id),

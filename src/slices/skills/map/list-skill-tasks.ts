@@ -59,7 +59,7 @@ export const listSkillTasks = operation({
       ...page,
       items: page.items.flatMap(({ task_id: taskId, kind, is_manual }) => {
         const title = (items.get(taskId) ?? criteria.get(taskId))?.title;
-        return title === undefined ? [] : { taskId, kind, title, isManual: is_manual === 1 };
+        return title === undefined ? [] : { taskId, kind, title, isManual: is_manual };
       }),
     };
   },

@@ -30,7 +30,7 @@ export const setTaskSkill = operation({
       throw new Refusal("not_found", "This question or criterion isn't in the course.");
     if (skillId !== null && !(await courseSkills(tx, courseId)).some((skill) => skill.skillId === skillId))
       throw invalidField("skillId", "This skill isn't in the course.");
-    const choice = { skill_id: skillId, is_manual: 1, fingerprint: "" } as const;
+    const choice = { skill_id: skillId, is_manual: true, fingerprint: "" } as const;
     await tx
       .insertInto("skill_matches")
       .values({

@@ -12,7 +12,7 @@ export const lockSlide = operation({
   output: SlideSummary,
   policy: teachesSlide,
   async handle({ input, found: { row }, tx }) {
-    const changes = input.isLocked ? ({ locked: 1, wish: null } as const) : ({ locked: 0 } as const);
+    const changes = input.isLocked ? ({ locked: true, wish: null } as const) : ({ locked: false } as const);
     await tx.updateTable("slides").set(changes).where("id", "=", row.id).execute();
     return summaryOf({ ...row, ...changes });
   },

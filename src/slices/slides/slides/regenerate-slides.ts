@@ -28,7 +28,7 @@ export const regenerateSlides = operation({
       .set({ wish: input.wish })
       .where("deck_id", "=", row.id)
       .where("id", "in", input.slideIds)
-      .where("locked", "=", 0)
+      .where("locked", "=", false)
       .executeTakeFirstOrThrow();
     if (numUpdatedRows === 0n)
       throw new Refusal("slides_locked", "These slides are locked, or aren't in this deck.");

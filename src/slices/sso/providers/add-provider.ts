@@ -43,7 +43,7 @@ export const addProvider = operation({
         id: providerId,
         name: input.name ?? name,
         preset,
-        is_enabled: 0,
+        is_enabled: false,
         connection: JSON.stringify(Connection.parse({ userFilter })),
         rules: JSON.stringify(Rules.parse({ roleClaim, defaultRole: "student" })),
         version: 1,

@@ -96,7 +96,7 @@ function providerOfRow(row: IdentityProvidersTable): StoredProvider {
     name: row.name,
     preset: row.preset,
     protocol: presets[row.preset].protocol,
-    isEnabled: row.is_enabled === 1,
+    isEnabled: row.is_enabled,
     issuer: row.issuer,
     testedAt: row.tested_at,
     connection: JSON.parse(row.connection) as Connection,

@@ -73,7 +73,7 @@ export const updateProvider = operation({
         ...connected,
         name: input.name ?? provider.name,
         rules: JSON.stringify(rules),
-        is_enabled: isEnabled ? 1 : 0,
+        is_enabled: isEnabled,
         tested_at: testedAt,
         version,
       })

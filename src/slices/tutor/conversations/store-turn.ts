@@ -61,7 +61,7 @@ export const storeTurn = operation({
         ...whose,
         id: turnId,
         conversation_id: conversationId,
-        by_student: Number(input.byStudent),
+        by_student: input.byStudent,
         ...(await turnTexts.encrypt(tx, turnId, { question, selection: input.selection })),
         ...answer,
         rating: null,

@@ -82,7 +82,7 @@ export async function sharedTurns(db: Kysely<TutorTables>, { courseId, period }:
     .select(columns)
     .where("course_id", "=", courseId)
     .where("asked_at", ">=", today - daysOf[period] * dayMs)
-    .where("by_student", "=", 1)
+    .where("by_student", "=", true)
     .where((each) => each.not(follows(each, courseId, "distress")))
     .where("conversation_id", "not in", withFiles)
     .orderBy("asked_at", "desc")

@@ -37,6 +37,6 @@ export const listWorkModes = operation({
         path: work.source.about.path({ courseId, id: work.id }),
         mode: modeOf(work),
       }));
-    return { enabled: rules.every(({ enabled }) => enabled === 1), items };
+    return { enabled: rules.every(({ enabled }) => enabled), items };
   },
 });

@@ -7,11 +7,11 @@ import { defaultSwitches, type StageSwitches, SwitchName } from "../pipeline/sta
 import type { TutorCourseRulesTable, TutorSchoolRulesTable, TutorTables } from "../tables.ts";
 import type { CourseRules, SchoolRules, StageSetting, StageSwitch, WorkMode } from "./schema.ts";
 
-const untouched = { enabled: 1, stages: "{}", version: 1, updated_by: "system", updated_at: 0 };
+const untouched = { enabled: true, stages: "{}", version: 1, updated_by: "system", updated_at: 0 };
 const schoolDefaults: TutorSchoolRulesTable = {
   ...untouched,
   id: "school",
-  courses_choose_stages: 1,
+  courses_choose_stages: true,
   names_shown_at: null,
   support_contact: "",
 };
@@ -67,7 +67,7 @@ export const closedBookDates = instructorSettings(async ({ database, now }, cour
 
 /** Lyceum's defaults, then the school's choices, then the course's if the school allows them. */
 export function switchesOf(school: TutorSchoolRulesTable, course?: TutorCourseRulesTable): StageSwitches {
-  const own = course !== undefined && school.courses_choose_stages === 1 ? choicesIn(course.stages) : {};
+  const own = course !== undefined && school.courses_choose_stages ? choicesIn(course.stages) : {};
   return { ...defaultSwitches, ...choicesIn(school.stages), ...own };
 }
 
@@ -90,9 +90,9 @@ function choicesIn(stages: string): Partial<Record<SwitchName, boolean>> {
 
 export function schoolRulesOf(school: TutorSchoolRulesTable): SchoolRules {
   return {
-    enabled: school.enabled === 1,
+    enabled: school.enabled,
     stages: settingsOf(switchesOf(school), defaultSwitches),
-    coursesChooseStages: school.courses_choose_stages === 1,
+    coursesChooseStages: school.courses_choose_stages,
     showsNames: school.names_shown_at !== null,
     supportContact: school.support_contact,
     version: school.version,
@@ -101,10 +101,10 @@ export function schoolRulesOf(school: TutorSchoolRulesTable): SchoolRules {
 
 export function courseRulesOf(school: TutorSchoolRulesTable, course: TutorCourseRulesTable): CourseRules {
   return {
-    enabled: course.enabled === 1,
-    enabledInSchool: school.enabled === 1,
+    enabled: course.enabled,
+    enabledInSchool: school.enabled,
     stages: settingsOf(switchesOf(school, course), switchesOf(school)),
-    choosesStages: school.courses_choose_stages === 1,
+    choosesStages: school.courses_choose_stages,
     version: course.version,
   };
 }

@@ -55,8 +55,8 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
   );
   let closed: Refusal | null = null;
   if (exam !== undefined) closed = refusal("closed_book", exam.message);
-  else if (school.enabled === 0) closed = refusal("tutor_off", "Your school has turned the tutor off.");
-  else if (course.enabled === 0) closed = refusal("tutor_off", "The tutor is turned off in this course.");
+  else if (!school.enabled) closed = refusal("tutor_off", "Your school has turned the tutor off.");
+  else if (!course.enabled) closed = refusal("tutor_off", "The tutor is turned off in this course.");
   return {
     closed,
     switches: switchesOf(school, course),

@@ -30,10 +30,10 @@ export const updateCourseRules = operation({
     const school = await schoolRow(tx);
     const before = await courseRulesRow(tx, courseId);
     await requireVersion(tx, "the tutor's rules", before, version);
-    if (stages.length > 0 && school.courses_choose_stages === 0)
+    if (stages.length > 0 && !school.courses_choose_stages)
       throw new Refusal("stages_locked", "Your school sets the stages for all courses. Ask an admin.");
     const changes = {
-      enabled: Number(enabled ?? before.enabled),
+      enabled: enabled ?? before.enabled,
       stages: withChanges(before.stages, stages, switchesOf(school)),
       ...nextVersion(before, changedBy(actor), now),
     };

@@ -24,9 +24,9 @@ export const updateSchoolRules = operation({
     await requireVersion(tx, "the tutor's rules", before, input.version);
     const showsNames = input.showsNames ?? before.names_shown_at !== null;
     const changes = {
-      enabled: Number(input.enabled ?? before.enabled),
+      enabled: input.enabled ?? before.enabled,
       stages: withChanges(before.stages, input.stages ?? [], defaultSwitches),
-      courses_choose_stages: Number(input.coursesChooseStages ?? before.courses_choose_stages),
+      courses_choose_stages: input.coursesChooseStages ?? before.courses_choose_stages,
       names_shown_at: showsNames ? (before.names_shown_at ?? now) : null,
       support_contact: input.supportContact?.trim() ?? before.support_contact,
       ...nextVersion(before, changedBy(actor), now),

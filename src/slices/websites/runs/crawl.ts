@@ -144,7 +144,7 @@ async function queue(crawling: Crawling, urls: readonly string[], limit: number)
       addVisits(step, run, taken.slice(from, from + visitsAtOnce)),
     );
   if (taken.length < unknown.length)
-    await inOpenRun(crawling, ({ tx }, { run }) => changeRun(tx, run.id, { is_cut: 1 }));
+    await inOpenRun(crawling, ({ tx }, { run }) => changeRun(tx, run.id, { is_cut: true }));
   return taken.length > 0;
 }
 
