@@ -22,7 +22,7 @@ export const cellsSection = personSectionFor<GradesTables>()({
         ...row,
         points: hundredths === null ? null : hundredths / 100,
         points_max: hundredths_max / 100,
-        excused: excused === true,
+        excused,
       })),
     };
   },
