@@ -154,7 +154,7 @@ export const quizzesSlice = {
     copyChoice({
       name: "quizzes",
       isDefault: true,
-      needs: ["items", "gradebook", "places", "work_modes", "images"],
+      needs: ["question_bank", "gradebook", "places", "work_modes", "images"],
     }),
   ],
 } as const satisfies Slice;
