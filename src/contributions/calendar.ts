@@ -3,16 +3,8 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { AttendedCourse } from "./membership.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
-/** The kinds of dates, for any subject. The two for materials stay for older clients. */
-export const dateKinds = [
-  "due",
-  "until",
-  "available",
-  "announcement",
-  "material_available",
-  "material_until",
-  "meeting",
-] as const;
+/** The kinds of dates, for any subject. */
+export const dateKinds = ["due", "until", "available", "announcement", "meeting"] as const;
 
 /** What each kind of date means, so that the calendar doesn't have to know whose it is. */
 export const dateMeanings = {
@@ -20,8 +12,6 @@ export const dateMeanings = {
   until: "closes",
   available: "opens",
   announcement: "posted",
-  material_available: "opens",
-  material_until: "closes",
   meeting: "event",
 } as const satisfies Record<(typeof dateKinds)[number], string>;
 

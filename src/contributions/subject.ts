@@ -35,8 +35,6 @@ export interface SeenSubject {
 export interface Subject {
   /** As in `things`: `assignment`, `office_hour`. */
   readonly kind: string;
-  /** The kind of the thing that `parentId` names. */
-  readonly parentKind?: string;
   /** Whether notifications show its title during closed-book work. Only if no classmate can have written that. */
   readonly keepsTitle?: true;
   /** Its page in the web app. Emails and the pages of other slices link to it. */

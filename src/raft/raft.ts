@@ -78,7 +78,7 @@ class Node implements Raft {
     this.#commitIndex = Math.max(options.appliedIndex, start.index);
     this.#membership.committed(this.#commitIndex);
     this.#outbox = new Outbox(this.#commitIndex);
-    // A log from before there were groups has no hard state.
+    // The term is never behind that of the last entry.
     if (last.term > this.#term) this.#enterTerm(last.term, null);
     this.#forwardedReads = new PendingReads((question, index) => this.#answerRead(question, index));
     this.#restartTimeout();

@@ -82,11 +82,6 @@ export const uncoveredTables: Excuses = {
     "item_use",
   ],
   "The totals of a class's answers, which are meant to shape every student's estimates.": ["skill_courses"],
-  "From before the consent slice. Nothing adds to them anymore.": [
-    "language_model_consents",
-    "research_consents",
-    "personalization_opt_outs",
-  ],
 };
 
 /** Reads that aren't called. Only admins can call them. */

@@ -136,7 +136,7 @@ test("a page follows whether people can see it, and keeps what they typed", asyn
   await soon(async () => assert.equal(await answer.innerText(), "Half a thought"));
 });
 
-test("a page catches up after a node from before live updates has answered it", async () => {
+test("a page catches up after an answer without a digest", async () => {
   const page = await demo.tabOf("ines");
   await page.route("**/list-announcements?*", async (route) => {
     const response = await route.fetch();

@@ -84,7 +84,7 @@ async function keyForBackup(config: Config): Promise<Key> {
     if (state.kind === "arriving") throw new ConfigError(`No backup was created. ${state.problem}`);
     const { files } = await schoolKeysAt(keyFile, store);
     const { value: current } = await store.read((database) => currentKey(database, files));
-    return present(current ?? files.first, "a key file has a key");
+    return present(current, "a key file has a key");
   } finally {
     await store.close();
   }

@@ -32,10 +32,7 @@ export async function encryptionFindings(
 async function conversionFindings(config: Config, store: StoreReader): Promise<Finding[]> {
   const masterKeys = await schoolKeysAt(dataPathsOf(config).masterKey, store);
   const key = await blobEncryptionOf(store, masterKeys).currentKey();
-  if (key === null)
-    return [
-      { level: "warn", message: "Files and private texts are encrypted once every node runs this version." },
-    ];
+  if (key === null) return [];
   let texts = 0;
   for (const table of encryptedTablesOf(slices))
     texts += (await store.read((database) => countUnconverted(database, table, key.id))).value;

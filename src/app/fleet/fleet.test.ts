@@ -9,15 +9,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { sql } from "kysely";
 import { WebSocket } from "ws";
 import { defaultRateLimits } from "#api/http/rate-limits.ts";
 import { sharedBatch } from "#api/http/request-counts.ts";
 import { present } from "#base/assert.ts";
 import { freePorts, isFree } from "#base/free-ports.ts";
 import type { JsonObject } from "#base/json.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
-import { activations } from "#kernel/encryption/tables.ts";
 import { knownNodes, removeNodeRow, saveHeartbeat } from "#slices/cluster/api.ts";
+import { silentAfterMs } from "#slices/cluster/fleet/heartbeats.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { schoolClient } from "../cluster/school-client.ts";
 import { examine } from "../commands/doctor.ts";
@@ -27,7 +29,6 @@ import { dataPathsOf } from "../settings/data-paths.ts";
 import { withoutModel } from "../testing/environment.ts";
 import { adminEmail as email, password } from "../testing/test-node.ts";
 import { eventually } from "../testing/two-processes.ts";
-import { pauseEncryptionForOlderNodes } from "./older-nodes.ts";
 
 interface Member {
   readonly node: Node;
@@ -215,21 +216,6 @@ test("a stopping node says so before it closes its port, and then leaves the lis
   );
 });
 
-test("nothing is encrypted while a node of an older version is running", async () => {
-  const { store } = web.node.kernel;
-  const { canDecrypt: _canDecrypt, ...report } = present((await reports())[0], "a report");
-  const isEncrypting = async () => {
-    await pauseEncryptionForOlderNodes(store);
-    return (await store.read(activations)).value !== null;
-  };
-  await eventually(async () => {
-    await store.write(({ database }) => saveHeartbeat(database, "older", report));
-    return !(await isEncrypting());
-  });
-  await store.write(({ database }) => removeNodeRow(database, "older"));
-  await eventually(isEncrypting);
-});
-
 test("a master key is only activated once the heartbeat of every node names it", async () => {
   const { store, services } = web.node.kernel;
   const [keyId = ""] = services.masterKeyIds();
@@ -239,7 +225,11 @@ test("a master key is only activated once the heartbeat of every node names it",
 
   await store.write(({ database }) => saveHeartbeat(database, "forgotten", { ...report, masterKeyIds: [] }));
   await assert.rejects(activate(true), /This key is missing on forgotten\./);
-  await store.write(({ database }) => saveHeartbeat(database, "forgotten", report));
+  await store.write(({ database }) =>
+    sql`update cluster_nodes set seen_at = seen_at - ${2 * silentAfterMs} where name = 'forgotten'`.execute(
+      tablesOf(database),
+    ),
+  );
   await assert.rejects(activate(false), /Can't check the keys on forgotten/);
   assert.deepEqual(await activate(true), { keyId });
   await store.write(({ database }) => removeNodeRow(database, "forgotten"));

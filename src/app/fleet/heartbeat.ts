@@ -18,7 +18,6 @@ import {
 } from "#slices/cluster/api.ts";
 import { buildVersion } from "../version.ts";
 import { type CheckedEngines, checkEngines, checkReplicas, hostOf } from "./engine-checks.ts";
-import { pauseEncryptionForOlderNodes } from "./older-nodes.ts";
 
 const heartbeats = everyNode("heartbeats");
 const nodesMax = 1_000;
@@ -77,7 +76,6 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
       ...options.state(),
       roles: [...config.roles],
       version: buildVersion(),
-      canDecrypt: true,
       startedAt,
       busNode: bus.node,
       clock: { aheadMs, marginMs: latencyMs / 2 },
@@ -98,7 +96,6 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
     // The list only grows when a node starts, so that is when it's trimmed.
     if (!hasTrimmed) await store.write(({ database }) => trimHeartbeats(database));
     hasTrimmed = true;
-    await pauseEncryptionForOlderNodes(store);
   }
 
   const loop = createWorkLoop({

@@ -13,7 +13,6 @@ import { dataPathsOf } from "../settings/data-paths.ts";
 import { needsOfRoles } from "../settings/roles.ts";
 import { type Heartbeat, type HeartbeatOptions, startHeartbeat } from "./heartbeat.ts";
 import { copyIndex, serveIndexCopies } from "./index-copy.ts";
-import { pauseEncryptionForOlderNodes } from "./older-nodes.ts";
 
 /** If this many nodes can't send their index, building it is faster than asking more. */
 const indexSourcesMax = 3;
@@ -46,7 +45,6 @@ export async function joinFleet(options: FleetOptions): Promise<FleetMember> {
   const { store, services } = kernel;
   const needs = needsOfRoles(config.roles);
   const index = { ...options, folder: dataPathsOf(config).textIndex };
-  await pauseEncryptionForOlderNodes(store);
   await removeUnfinishedCopies(index.folder);
   if (needs.searchAndModels && !hasIndexFile(index.folder) && bus.status().problem === null)
     await copyIndex(await indexSources(kernel), index);

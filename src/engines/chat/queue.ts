@@ -14,7 +14,7 @@ export const waitMsMax = 8 * minuteMs;
 export const queueLimits = { person: 8, people: 64, batches: 1_000 };
 const batchesRunningMax = 4;
 
-/** An admin's connection test, or a node of an older release. */
+/** An admin's connection test. */
 const unknownCaller: Caller = { id: "", isBatch: false, parallelMax: Number.POSITIVE_INFINITY };
 
 interface Call {

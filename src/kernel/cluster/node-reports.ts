@@ -14,7 +14,7 @@ const reportEveryMs = 2_000;
 const reportAgeMsMax = 10_000;
 const kind = "node.report";
 
-/** Older versions don't send all fields. They become null or empty. */
+/** A new field needs a default for one release, because older nodes don't send it. */
 const NodeReport = z.object({
   appliedIndex: z.number(),
   diskFreeBytes: z.number().nullable(),
@@ -23,11 +23,10 @@ const NodeReport = z.object({
   rebuilding: z.string().nullable(),
   readOnlyBecause: z.string().nullable(),
   /** The time on its clock when it responded. */
-  now: z.number().nullable().default(null),
+  now: z.number(),
   /** How long its followers have been behind, by their ids. Only the leader knows this. */
-  behindMs: z.record(z.string(), z.number()).default({}),
-  /** Missing from older versions. */
-  certificateExpiresAt: z.number().nullable().default(null),
+  behindMs: z.record(z.string(), z.number()),
+  certificateExpiresAt: z.number().nullable(),
 });
 type Said = z.output<typeof NodeReport>;
 
@@ -95,7 +94,7 @@ export function createNodeReports(options: NodeReportsOptions): NodeReports {
     const marginMs = id === selfId ? 0 : (at - askedAt) / 2;
     const aheadMs = id === selfId ? 0 : (answer.now ?? 0) - (clock.now() - marginMs);
     known.set(id, {
-      report: { ...answer, lagEntries, clock: answer.now === null ? null : { aheadMs, marginMs } },
+      report: { ...answer, lagEntries, clock: { aheadMs, marginMs } },
       at,
     });
   }

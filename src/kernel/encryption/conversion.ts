@@ -1,5 +1,5 @@
 /**
- * Brings older data under the current key, in the background: after an upgrade, and after a rotation. Each file or row
+ * Brings older data under the current key, in the background: after a rotation, or if it was stored without a key. Each file or row
  * is converted in one step and names its own key, so a crash can only leave some for later.
  */
 import { sql } from "kysely";
@@ -104,7 +104,6 @@ export function oldTextRemoval(store: Store): Schedule {
 
 /** When a text was last replaced by one under the current key, in milliseconds UTC. Null if none ever was. */
 export async function textsConvertedAt(database: Database): Promise<number | null> {
-  if ((await activations(database)) === null) return null;
   const last = await tablesOf<EncryptionTables>(database)
     .selectFrom("encryption_progress")
     .select("changed_at")
@@ -151,9 +150,8 @@ function conversion(options: {
   const { store, name, isShared, convertPage } = options;
   let own = { activated_at: 0, done_up_to: "" };
 
-  async function loadProgress(database: Database): Promise<typeof own | null> {
+  async function loadProgress(database: Database): Promise<typeof own> {
     const activated = await activations(database);
-    if (activated === null) return null;
     const start = { activated_at: activated[0]?.activated_at ?? 0, done_up_to: "" };
     const stored = isShared
       ? await tablesOf<EncryptionTables>(database)
@@ -172,7 +170,6 @@ function conversion(options: {
     everyMs,
     async run(now) {
       const { value: progress } = await store.read(loadProgress);
-      if (progress === null) return false;
       const { ids, isChanged } = await convertPage(progress.done_up_to);
       const isFull = ids.length === pageMax;
       const next = { ...progress, done_up_to: ids.at(-1) ?? progress.done_up_to };

@@ -6,17 +6,16 @@ import type { Database, Store } from "#engines/store/port.ts";
 import { checkMasterKey } from "../access/keyring.ts";
 import { activations } from "./tables.ts";
 
-/** Null while a node may still run a version that can't decrypt. Throws `KeyMissing` if this node lacks the key. */
+/** Null if there is no key at all. Throws `KeyMissing` if this node lacks the key. */
 export async function currentKey(database: Database, keys: Keys): Promise<Key | null> {
   const activated = await activations(database);
-  if (activated === null) return null;
   return activated[0] === undefined ? keys.first : requireKey(keys, activated[0].id);
 }
 
 /** Throws `MasterKeyWrong` for another school's keys, and `KeyMissing` if they are from before a rotation. */
 export async function checkMasterKeys(store: Pick<Store, "read">, { master }: MasterKeys): Promise<void> {
   if (master.first !== null) await checkMasterKey(store, master.first.bytes);
-  for (const { id } of (await store.read(activations)).value ?? []) requireKey(master, id);
+  for (const { id } of (await store.read(activations)).value) requireKey(master, id);
 }
 
 /** How the files of the school in `store` are encrypted. */

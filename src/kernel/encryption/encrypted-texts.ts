@@ -20,7 +20,7 @@ type Row = { readonly id: string };
 export interface EncryptedTexts {
   /** `values` for the row with this id, with their texts encrypted. */
   encrypt<Values extends object>(database: Database, id: string, values: Values): Promise<Values>;
-  /** Throws `KeyMissing` if this node lacks a key. Texts from older versions are returned as they are. */
+  /** Throws `KeyMissing` if this node lacks a key. Texts from before their column was encrypted are returned as they are. */
   decrypt<Selected extends Row>(database: Database, rows: readonly Selected[]): Promise<Selected[]>;
 }
 
@@ -72,7 +72,7 @@ export async function decryptCell(database: Database, cell: Cell, stored: string
   const key = textKeysOf(database).find(keyId);
   if (key !== undefined) return decryptText(key, addressOf(cell), stored);
   // An id that the school has never used is damage, or something that a person typed before texts were encrypted.
-  if ((await activations(database))?.some(({ id }) => id === keyId)) throw new KeyMissing(keyId);
+  if ((await activations(database)).some(({ id }) => id === keyId)) throw new KeyMissing(keyId);
   return null;
 }
 

@@ -2,7 +2,6 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { integer, text } from "../declare/column.ts";
 import { prepared } from "../declare/prepared.ts";
-import { isPostgres } from "../schema/has-migration.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
 export const encryptionTables = declareTables({
@@ -13,7 +12,7 @@ export const encryptionTables = declareTables({
     personal: [],
   }),
 
-  /** One row for each table with encrypted texts, and one for shared files, once there was something to convert. A row named `paused` stops encryption on PostgreSQL. */
+  /** One row for each table with encrypted texts, and one for shared files, once there was something to convert. */
   encryption_progress: table({
     columns: {
       name: text,
@@ -37,31 +36,9 @@ const latestFirst = prepared<EncryptionTables>()((db) =>
   db.selectFrom("master_keys").selectAll().orderBy("activated_at", "desc"),
 );
 
-/** Latest first. Null during the upgrade that brings encryption: until then, nothing may be encrypted. */
-export async function activations(database: Database): Promise<Activation[] | null> {
-  const isWaiting = isPostgres(database) && (await isEncryptionPaused(database));
-  return isWaiting ? null : latestFirst(database, {});
-}
-
-const pause = { name: "paused", activated_at: 0, done_up_to: "", changed_at: 0 };
-const findPause = prepared<EncryptionTables>()((db) =>
-  db.selectFrom("encryption_progress").select("name").where("name", "=", pause.name),
-);
-
-/** Whether nodes of an older version are still running on PostgreSQL. */
-export async function isEncryptionPaused(database: Database): Promise<boolean> {
-  return (await findPause(database, {})).length > 0;
-}
-
-export async function pauseEncryption(database: Database, isPaused: boolean): Promise<void> {
-  const db = tablesOf<EncryptionTables>(database);
-  if (isPaused)
-    await db
-      .insertInto("encryption_progress")
-      .values(pause)
-      .onConflict((conflict) => conflict.doNothing())
-      .execute();
-  else await db.deleteFrom("encryption_progress").where("name", "=", pause.name).execute();
+/** Latest first. */
+export async function activations(database: Database): Promise<Activation[]> {
+  return latestFirst(database, {});
 }
 
 /** Makes this key the current one, even if the clock was set back. */

@@ -41,12 +41,10 @@ export const eventLogTables = declareTables({
       fence: integer,
       /** Why the last attempt failed. */
       reason: text.orNull,
-      /** Only written by version 0.1. A result can be large or personal, so it now only goes to `finish`. */
-      result: text.orNull,
       created_at: integer,
       finished_at: integer.orNull,
       /** Queues take turns in a lane. A course's id, or the job's name if it has no course. */
-      queue: text.withDefault("school"),
+      queue: text,
       /** The latest progress. */
       fraction: real.orNull,
       sentence: text.orNull,

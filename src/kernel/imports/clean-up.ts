@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { scheduleFor } from "../declare/slice-schedule.ts";
 import type { Step } from "../declare/step.ts";
-import { endingOf, workingStates } from "./ending.ts";
+import { endingOf } from "./ending.ts";
 import type { CountColumns, ImporterSpec } from "./spec.ts";
 import { type ImportColumns, type ImportLineColumns, importTables } from "./tables.ts";
 
@@ -16,10 +16,6 @@ export function cleanUpOf<Tables, Row extends ImportColumns, Line extends Import
 
   /** Finds the next thing to do, and returns the step that does it. */
   async function nextChore(db: Db, now: number): Promise<((step: Step<Tables>) => Promise<unknown>) | null> {
-    // Older versions stop a job without ending its import.
-    for (const row of await tables.select(db, null).where("state", "in", workingStates).execute())
-      if ((await ending.whyAbandoned(db, row)) !== null)
-        return (step) => ending.failIfAbandoned(step, row.id);
     const discarded = await tables.findDiscarded(db);
     if (discarded !== undefined) return ({ tx }) => tables.dropLines(tx, discarded.id);
     const [old] = await tables

@@ -51,7 +51,6 @@ export function endingOf<Tables, Row extends ImportColumns, Line extends ImportL
     pendingLines,
     jobOf,
     fail,
-    whyAbandoned,
     /** Cancels an import if it's still open. The schedule deletes its lines. */
     async cancel(step: Step<Tables>, row: Row, problem: string | null = null): Promise<void> {
       if (!openStates.includes(row.state)) return;

@@ -12,7 +12,7 @@ import { operationFor } from "../declare/operation.ts";
 import { signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { BlobTables } from "../files/blob-holds.ts";
-import { jobPage, requeueJob, withdrawJob } from "../jobs/job-admin.ts";
+import { jobPage, requeueJob, type withdrawJob } from "../jobs/job-admin.ts";
 import { migrationsOf } from "../tables.ts";
 import { openTestKernel, personToken } from "../testing.ts";
 import { importer, openPreviewsMax } from "./importer.ts";
@@ -203,16 +203,6 @@ eachEngine("an importer", (engine) => {
     await after(0);
     await call("apply", { importId: next });
     assert.equal((await after(0)).words, 101);
-  });
-
-  test("if an older version canceled its job, it ends and releases its file", async (t) => {
-    const { upload, after, changeJob } = await setUp(t, engine, async () => assert.fail("not now"));
-    await upload(1);
-    await after(0);
-    await changeJob(withdrawJob);
-    const failed = await after(1);
-    assert.partialDeepStrictEqual(failed, { state: "failed", holds: 0 });
-    assert.match(failed.problem ?? "", /An admin stopped.*Nothing was imported/);
   });
 
   test("one entry too many fails the import", async (t) => {

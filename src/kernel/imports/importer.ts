@@ -86,8 +86,6 @@ export function importer<
       .where("made_by", "=", by)
       .where("state", "in", openStates)
       .orderBy("id", "desc")
-      // Older versions had no limit, and a step must stay small.
-      .limit(10 * openPreviewsMax)
       .execute();
     const why = `This preview was replaced by newer files. Each person can have ${openPreviewsMax} open at a time. Upload the file again if you still need it.`;
     for (const row of open.slice(openPreviewsMax)) await ending.cancel(step, row, why);

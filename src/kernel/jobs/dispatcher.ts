@@ -96,7 +96,7 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
         now,
       });
       for (const row of rows) {
-        lastTurns.set(lane, row.queue ?? "");
+        lastTurns.set(lane, row.queue);
         const { attemptsMax } = jobOf(row);
         if (row.attempt < attemptsMax) claims.push(await grantLease(database, row, seeker));
         else await park(tx, row, `The last of ${attemptsMax} attempts was interrupted.`);
@@ -119,7 +119,7 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
       case "save": {
         const { index, chunk } = request;
         // The answer was lost, and the worker asks again.
-        if (index < (row.chunks_saved ?? 0)) return;
+        if (index < row.chunks_saved) return;
         assert(index === row.chunks_saved, "a job saves its chunks one after the other");
         await updateJob(database, id, { chunks_saved: index + 1 });
         return runHook(tx, row, "save", { chunk });

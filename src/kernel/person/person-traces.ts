@@ -85,13 +85,12 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
   const jobs = await forEach(dependencies, {
     table: "jobs",
     key: ["id"],
-    wanted: (row) => [row.input, row.result, row.reason].some((text) => names(text as string | null)),
+    wanted: (row) => [row.input, row.reason].some((text) => names(text as string | null)),
     change: async (database, row, [id]) => {
       await tablesOf<Tables>(database)
         .updateTable("jobs")
         .set({
           input: replaced(String(row.input)),
-          result: row.result === null ? null : replaced(String(row.result)),
           reason: names(row.reason as string | null) ? null : (row.reason as string | null),
         })
         .where("id", "=", String(id))

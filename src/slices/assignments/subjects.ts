@@ -16,7 +16,6 @@ export const assignmentSubject: Subject = {
 /** A submission for the people who grade it. It has its assignment's title, because the student may be hidden. */
 export const submissionSubject: Subject = {
   kind: "submission",
-  parentKind: assignmentSubject.kind,
   path: ({ courseId, id, parentId }) => `/courses/${courseId}/assignments/${parentId}/grade?submission=${id}`,
   async seenBy({ database, actor, now }, ids) {
     if (ids.length === 0) return new Map();

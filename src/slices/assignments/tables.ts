@@ -180,11 +180,10 @@ export const assignmentsTables = declareTables({
       received_at: integer,
       /** Whether it was late by the dates at that time, as the receipt says. */
       late: flag,
-      /** Null for attempts older than this column. Then it was the student. */
-      submitted_by: text.orNull,
+      submitted_by: text,
       text_answer: text.orNull,
       text_sha256: text.orNull,
-      /** The receipt as issued, with its signature. Null for attempts older than receipts. */
+      /** The receipt as issued, with its signature. Null once its submitter is erased. */
       receipt_text: text.orNull,
       withdrawn_at: integer.orNull,
       /** When the student's device says it was queued offline. Only shown, and decides nothing. */
@@ -240,8 +239,8 @@ export const assignmentsTables = declareTables({
       graded_by: text,
       graded_at: integer,
       released_at: integer.orNull,
-      /** What the grader gave. Null if the two are the same, for grades older than this column. */
-      raw_hundredths: integer.orNull,
+      /** What the grader gave. */
+      raw_hundredths: integer,
       late_percent: integer.withDefault(0),
       /** The student's due date, if there was a late deduction. */
       late_due_at: integer.orNull,
@@ -250,8 +249,8 @@ export const assignmentsTables = declareTables({
       rubric_version: integer.orNull,
       /** The release that showed it. */
       release_id: text.orNull,
-      /** Whether the grader waived the late deduction. Null for grades older than this column. */
-      late_waived: flag.orNull,
+      /** Whether the grader waived the late deduction. */
+      late_waived: flag,
     },
     key: ["submission_id", "student_id"],
     indexes: {

@@ -264,13 +264,13 @@ eachCourse("materials and announcements in the calendar", slices, (built) => {
       title: "A guest",
       publishAt: at("2026-10-30T08:00Z"),
     });
-    assert.deepEqual(await look("student"), ["material_available Chapter", "material_until Chapter"]);
+    assert.deepEqual(await look("student"), ["available Chapter", "until Chapter"]);
     assert.deepEqual(await look("assistant"), [
-      "material_available Chapter",
-      "material_available Notes (draft)",
+      "available Chapter",
+      "available Notes (draft)",
       "announcement A guest (draft)",
-      "material_until Chapter",
-      "material_until Notes (draft)",
+      "until Chapter",
+      "until Notes (draft)",
     ]);
     assert.deepEqual(await look("former"), []);
   });

@@ -5,8 +5,6 @@ import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
-import { tablesOf } from "#engines/store/port.ts";
-import type { AnyTables } from "#kernel/attachments/attachments.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import { personToken } from "#kernel/testing.ts";
 import { chatSlice } from "../chat/slice.ts";
@@ -50,23 +48,19 @@ eachCourse("consent", slices, (built) => {
   }
   const dayIn = (days: number) =>
     new Date(built().test.clock.now() + days * dayMs).toISOString().slice(0, 10);
-  const insert = (table: string, row: JsonObject) =>
-    built().test.kernel.store.write(({ database }) =>
-      tablesOf<AnyTables>(database).insertInto(table).values(row).execute(),
-    );
   const defaults = ["language_models", "hosted_models", "directory"];
 
-  test("choices from before the upgrade still count, and join the history with the next one", async () => {
-    const old = await newPerson("Olaf");
-    await insert("language_model_consents", { person_id: old.id, consent: "none" });
-    await insert("research_consents", { person_id: old.id, given_at: 5 });
-    assert.deepEqual(await allowed(old), ["research", "directory"]);
-    await must(old, "consent.setChoice", { purpose: "language_models", isGiven: true });
-    assert.deepEqual(await allowed(old), ["language_models", "research", "directory"]);
-    assert.equal((await must(old, "language-models.getConsent")).consent, "school");
-    await must(old, "predictions.setResearchConsent", { isGiven: false });
-    await must(old, "predictions.setResearchConsent", { isGiven: false });
-    const history = await items(old, "consent.listChoiceHistory");
+  test("each change of a choice is in the history, once", async () => {
+    const olaf = await newPerson("Olaf");
+    await must(olaf, "language-models.setConsent", { consent: "none" });
+    await must(olaf, "predictions.setResearchConsent", { isGiven: true });
+    assert.deepEqual(await allowed(olaf), ["research", "directory"]);
+    await must(olaf, "consent.setChoice", { purpose: "language_models", isGiven: true });
+    assert.deepEqual(await allowed(olaf), ["language_models", "research", "directory"]);
+    assert.equal((await must(olaf, "language-models.getConsent")).consent, "school");
+    await must(olaf, "predictions.setResearchConsent", { isGiven: false });
+    await must(olaf, "predictions.setResearchConsent", { isGiven: false });
+    const history = await items(olaf, "consent.listChoiceHistory");
     assert.deepEqual(
       history.map(({ purpose, isGiven }) => `${purpose} ${isGiven}`),
       [

@@ -29,9 +29,9 @@ type ImportFacts = { importId: string; courseId: string };
 export const membersImported = eventType<ImportFacts>("roster.imported");
 
 type EnrollmentFacts = { enrollmentId: string; courseId: string; personId: string };
-/** Someone joined a course, for the first time or again. Events of earlier versions don't say which. */
+/** Someone joined a course, for the first time or again. */
 export const enrollmentStarted = eventType<
-  EnrollmentFacts & { role: string; origin: string; isFirst?: boolean }
+  EnrollmentFacts & { role: string; origin: string; isFirst: boolean }
 >("enrollment.started");
 export const enrollmentRoleChanged = eventType<EnrollmentFacts & { role: string }>("enrollment.role_changed");
 type AnnouncementFacts = { announcementId: string; courseId: string };

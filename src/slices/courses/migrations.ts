@@ -41,7 +41,7 @@ export const migrations = [
         created_at: "integer not null",
         updated_by: "text not null",
         updated_at: "integer not null",
-        time_zone: "text",
+        time_zone: "text not null",
         published: "integer not null default 1",
         staged: "integer not null default 0",
         archived_at: "integer",

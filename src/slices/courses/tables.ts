@@ -57,8 +57,8 @@ export const coursesTables = declareTables({
       created_at: integer,
       updated_by: text,
       updated_at: integer,
-      /** An IANA time zone. Null for older courses, which use the school's. */
-      time_zone: text.orNull,
+      /** An IANA time zone. */
+      time_zone: text,
       /** False for a draft, which only instructors can see. */
       published: flag.withDefault(true),
       /** True while it is being copied. No one can see it then. */

@@ -31,7 +31,7 @@ export const editThread = operation({
     const { input, actor, tx, now, newId, emit } = context;
     const { row, access, courseId } = context.found;
     requireEditable(row.version, input.version);
-    requireNotHidden(row.visibility_before_hiding != null);
+    requireNotHidden(row.visibility_before_hiding !== null);
     if (row.kind !== "discussion" && (row.reply_count > 0 || row.merged_into !== null))
       throw new Refusal("answered_already", "This question already has answers. Add a follow-up instead.");
     const changes = {

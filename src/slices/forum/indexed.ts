@@ -14,14 +14,7 @@ import {
   searchable,
 } from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse, audienceOfPerson, audienceOfStaff } from "#slices/courses/api.ts";
-import {
-  discussionStarted,
-  threadAnswered,
-  threadChanged,
-  threadCreated,
-  threadFollowedUp,
-  threadReplied,
-} from "./events.ts";
+import { discussionStarted, threadAnswered, threadChanged, threadCreated, threadReplied } from "./events.ts";
 import type { Db } from "./threads.ts";
 import { repliesPerPage } from "./schema.ts";
 import { threadsSeenBy } from "./seen-threads.ts";
@@ -35,10 +28,8 @@ const threadIdsAfter = idsOf<ForumTables>()("threads");
 export const indexedThreads = searchable({
   kind,
   path: threadSubject.path,
-  // Older nodes only tell of replies with `thread.answered` and `thread.followed_up`.
-  changed: on(
-    [threadCreated, discussionStarted, threadReplied, threadAnswered, threadFollowedUp, threadChanged],
-    (event) => ("replyId" in event ? `${event.threadId}/${event.replyId}` : event.threadId),
+  changed: on([threadCreated, discussionStarted, threadReplied, threadAnswered, threadChanged], (event) =>
+    "replyId" in event ? `${event.threadId}/${event.replyId}` : event.threadId,
   ),
   async changes(database, ids) {
     const changes: SourceChange[] = [];
@@ -95,7 +86,7 @@ function audiencesOf(row: ThreadsTable): string[] {
 
 function entriesOf(replies: readonly RepliesTable[], title: string) {
   return replies
-    .filter((reply) => reply.hidden_at == null)
+    .filter((reply) => reply.hidden_at === null)
     .map((reply) => ({
       place: `reply=${reply.id}`,
       title,

@@ -59,7 +59,7 @@ export async function requireReply(
     .where("id", "=", replyId)
     .where("thread_id", "=", row.id)
     .executeTakeFirst();
-  if (reply === undefined || reply.hidden_at != null)
+  if (reply === undefined || reply.hidden_at !== null)
     throw invalidField(field, "This reply is no longer in the thread.");
   return reply;
 }

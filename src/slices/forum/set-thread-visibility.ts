@@ -31,7 +31,7 @@ export const setThreadVisibility = operation({
     if (!isOwn && (input.visibility === "class" || input.anonymous !== undefined))
       throw new Refusal("asker_decides", "Only the person who asked a question can show it to the class.");
     const anonymous = input.anonymous ?? row.anonymous;
-    requireNotHidden(row.visibility_before_hiding != null);
+    requireNotHidden(row.visibility_before_hiding !== null);
     const wasAnonymousToClass = row.visibility === "class" && row.anonymous;
     if (input.visibility === "class" && !wasAnonymousToClass)
       await requireAllowed(tx, row.course_id, { anonymous });

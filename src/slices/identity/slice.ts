@@ -40,7 +40,6 @@ import { addPerson } from "./people/add-person.ts";
 import { confirmEmail } from "./people/confirm-email.ts";
 import { getPerson } from "./people/get-person.ts";
 import { listPeople } from "./people/list-people.ts";
-import { refoldPeople } from "./people/refold-people.ts";
 import { setLanguage } from "./people/set-language.ts";
 import { setPersonActive } from "./people/set-person-active.ts";
 import { setPreferredName } from "./people/set-preferred-name.ts";
@@ -204,7 +203,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       eraseEverywhereJob,
       mergePeopleJob,
     ],
-    schedules: [forgetMails, peopleImporter.forget, noteLastUse, forgetErasures, refoldPeople()],
+    schedules: [forgetMails, peopleImporter.forget, noteLastUse, forgetErasures],
     nodeSchedules: [leaveNoTrace],
     person: identityPerson,
     contributes: [...identityActs, ...identityWebhooks],

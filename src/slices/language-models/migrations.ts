@@ -24,11 +24,6 @@ export const migrations = [
       key: ["id"],
     },
     {
-      createTable: "language_model_consents",
-      columns: { person_id: "text not null", consent: "text not null" },
-      key: ["person_id"],
-    },
-    {
       createTable: "language_model_usage",
       columns: {
         id: "text not null",

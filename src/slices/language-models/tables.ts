@@ -4,7 +4,7 @@ import { flag, integer, real, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { Consent, ModelKind, ServerKind, TestState, TrialOutcome } from "./schema.ts";
+import type { ModelKind, ServerKind, TestState, TrialOutcome } from "./schema.ts";
 
 /** When a person is erased, the totals of courses and the school stay. */
 export const languageModelsTables = declareTables({
@@ -37,14 +37,6 @@ export const languageModelsTables = declareTables({
     },
     key: ["id"],
     personal: [],
-  }),
-
-  /** Refusals from before the consent slice. Nothing adds to it anymore (`rules/purposes.ts`). */
-  language_model_consents: table({
-    columns: { person_id: text, consent: text.as<Consent>() },
-    key: ["person_id"],
-    personal: ["person_id", "consent"],
-    person: { theirs: ["person_id"], shown: "Allowed language models" },
   }),
 
   /** What a person, a course or (with neither) the school has used in a month. */

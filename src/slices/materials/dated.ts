@@ -42,7 +42,7 @@ export async function datedMaterials({
       courseId: row.course_id,
       title: row.title,
       isDraft: material.state !== "published",
-      dates: { material_available: opensAt(row), material_until: row.available_until },
+      dates: { available: opensAt(row), until: row.available_until },
       version: row.version,
       updatedAt: row.updated_at,
     });

@@ -12,8 +12,8 @@ export type MaterialKindName = "file" | "link" | "page";
 export type PrerequisiteKindName = "material" | "assignment";
 
 /**
- * Whether students could open a revision while it was current. Lyceum 0.1 stored 1 without following changes of the
- * rules, so that only means "maybe".
+ * Whether students could open a revision while it was current. It's "maybe" if that can't be told, and then it stays
+ * closed until an instructor shows it.
  */
 export const wasShown = { no: 0, maybe: 1, yes: 2 } as const;
 export type WasShown = (typeof wasShown)[keyof typeof wasShown];
@@ -46,9 +46,9 @@ export const materialsTables = declareTables({
       /** The revision in the content columns above. Earlier ones are in `material_revisions`. */
       revision: integer.withDefault(1),
       revision_note: text.withDefault(""),
-      /** Who made this revision, and when. Null for the first one of files older than revisions. */
-      revised_by: text.orNull,
-      revised_at: integer.orNull,
+      /** Who made this revision, and when. */
+      revised_by: text,
+      revised_at: integer,
       /** When a draft publishes itself. */
       publish_at: integer.orNull,
       available_from: integer.orNull,

@@ -58,7 +58,7 @@ export const migrations = [
         course_id: "text not null",
         kind: "text not null",
         content_id: "text not null",
-        author_id: "text",
+        author_id: "text not null",
       },
       key: ["id"],
     },

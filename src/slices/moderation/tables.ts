@@ -62,8 +62,7 @@ export const moderationTables = declareTables({
       course_id: text,
       kind: text,
       content_id: text,
-      /** Null in rows from before authors took turns. */
-      author_id: text.orNull,
+      author_id: text,
     },
     key: ["id"],
     indexes: { moderation_backlog_by_course: ["course_id", "id"] },

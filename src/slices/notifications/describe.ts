@@ -8,7 +8,6 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { closedAmong, courseNames, coursesOf } from "#slices/courses/api.ts";
 import type { Person } from "#slices/identity/api.ts";
 import { kindNamed } from "./kinds.ts";
-import { subjectFields } from "./older-clients.ts";
 import type { Notification } from "./schema.ts";
 import type { NotificationsTable } from "./tables.ts";
 
@@ -63,7 +62,6 @@ export async function describe(
       notificationId: row.id,
       kind: row.kind,
       course: courses.get(courseId) ?? { courseId, code: "", term: "", title: "" },
-      subject: subjectFields(about, id, found?.parentId ?? null),
       title: found?.title ?? null,
       due: due.get(row.id) ?? null,
       createdAt: row.created_at,

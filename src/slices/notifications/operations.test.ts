@@ -78,7 +78,7 @@ eachCourse("notifications", slices, (built) => {
     await call(built(), "assistant", "forum.replyToThread", { threadId, body: "One shadow has no angle." });
     const [answered] = await listed(built(), "student");
     assert.deepEqual(
-      [answered?.kind, answered?.title, answered?.subject.threadId],
+      [answered?.kind, answered?.title, answered?.subjectId],
       ["thread_answered", "Why two wells?", threadId],
     );
     assert(!JSON.stringify(await listed(built(), "classmate")).includes("Why two wells?"));
@@ -102,7 +102,7 @@ eachCourse("notifications", slices, (built) => {
     });
     const merged = (await listed(built(), "classmate")).filter(({ kind }) => kind === "thread_merged");
     assert.deepEqual(
-      merged.map(({ title, subject }) => [title, subject.threadId]),
+      merged.map(({ title, subjectId }) => [title, subjectId]),
       [["Noon by whose clock?", second.threadId]],
     );
     assert(!(await kinds("student")).includes("thread_merged"));
@@ -144,7 +144,7 @@ eachCourse("notifications", slices, (built) => {
     for (const who of ["instructor", "assistant"] as const) {
       const [told] = await listed(built(), who);
       assert.deepEqual(
-        [told?.kind, told?.title, told?.subject.submissionId, told?.subject.assignmentId],
+        [told?.kind, told?.title, told?.subjectId, told?.path?.split("/").at(-2)],
         ["regrade_request_opened", "Three shadows", submissionId, assignmentId],
       );
     }
@@ -213,7 +213,7 @@ eachCourse("notifications", slices, (built) => {
     await quieten(built());
     const { assignmentId } = await buildAssignment(built(), { title: "Measure the Moon", dueInMs: null });
     const ofMoon = async () =>
-      (await listed(built(), "student")).filter(({ subject }) => subject.assignmentId === assignmentId);
+      (await listed(built(), "student")).filter(({ subjectId }) => subjectId === assignmentId);
     assert.deepEqual(
       (await ofMoon()).map(({ title }) => title),
       ["Measure the Moon"],
@@ -248,7 +248,7 @@ eachCourse("notifications", slices, (built) => {
     const { assignmentId } = assignment;
     const reminders = async (who: Persona) =>
       (await listed(built(), who)).filter(
-        ({ kind, subject }) => kind === "assignment_due_soon" && subject.assignmentId === assignmentId,
+        ({ kind, subjectId }) => kind === "assignment_due_soon" && subjectId === assignmentId,
       ).length;
     assert.deepEqual([await reminders("student"), await reminders("classmate")], [0, 0]);
     await buildSubmission(built(), assignment, { as: "classmate" });

@@ -5,7 +5,6 @@ import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import { CourseName, idField } from "#slices/courses/api.ts";
 import { kindNames } from "./kinds.ts";
-import { NotificationSubject } from "./older-clients.ts";
 
 /** How long notifications are kept, read or unread. */
 export const notificationRetentionMs = 180 * dayMs;
@@ -44,7 +43,6 @@ export const Notification = z
     notificationId: z.string(),
     kind: NotificationKind,
     course: CourseName,
-    subject: NotificationSubject,
     title: z.string().nullable().meta({
       description: "The current name of the thing it's about. Null if you can no longer see it.",
     }),

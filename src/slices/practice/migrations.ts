@@ -37,7 +37,7 @@ export const migrations = [
         quote: "text not null",
         heading: "text not null",
         place: "text not null",
-        term_id: "text not null default ''",
+        term_id: "text not null",
         skill_id: "text not null default ''",
         status: "text not null default 'suggested'",
       },

@@ -49,8 +49,8 @@ export const practiceTables = declareTables({
       quote: text,
       heading: text,
       place: text,
-      /** The id of the card of its key term. Empty in rows from before the study guide, which are never shown. */
-      term_id: text.withDefault(""),
+      /** The id of the card of its key term. */
+      term_id: text,
       /** The topic that an instructor added it to. If empty, `heading` decides. */
       skill_id: text.withDefault(""),
       status: text.as<TermStatus>().withDefault("suggested"),

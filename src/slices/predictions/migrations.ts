@@ -66,11 +66,6 @@ export const migrations = [
       key: ["destination"],
     },
     {
-      createTable: "research_consents",
-      columns: { person_id: "text not null", given_at: "integer not null" },
-      key: ["person_id"],
-    },
-    {
       createTable: "feature_exports",
       columns: {
         id: "text not null",

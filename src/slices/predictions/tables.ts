@@ -92,19 +92,6 @@ export const predictionsTables = declareTables({
     personal: [],
   }),
 
-  /** Consent from before the consent slice. Nothing adds to it anymore (`exports/consent.ts`). */
-  research_consents: table({
-    columns: { person_id: text, given_at: integer },
-    key: ["person_id"],
-    personal: ["person_id"],
-    person: {
-      theirs: ["person_id"],
-      shown: "Consent to research",
-      // An admin's merge must not give consent for the account that is kept.
-      whenMerged: "ended",
-    },
-  }),
-
   /** A Parquet file of a model's examples. The row stays as a record when the file is gone. */
   feature_exports: table({
     columns: {

@@ -154,7 +154,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
                 ...attempt,
                 received_at,
                 late: false,
-                submitted_by: null,
+                submitted_by: members[0] ?? "",
                 text_answer: "Here.",
                 receipt_text: null,
               },
@@ -186,7 +186,8 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
                 },
                 ...{
                   points_hundredths: points * 100,
-                  raw_hundredths: null,
+                  raw_hundredths: points * 100,
+                  late_waived: false,
                   late_percent: 0,
                   late_due_at: null,
                 },

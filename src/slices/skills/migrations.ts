@@ -70,10 +70,5 @@ export const migrations = [
       key: ["course_id", "kind", "person_id"],
     },
     { createIndex: "skill_updates_by_time", on: "skill_updates", columns: ["due_at"] },
-    {
-      createTable: "personalization_opt_outs",
-      columns: { person_id: "text not null", since_at: "integer not null" },
-      key: ["person_id"],
-    },
   ]),
 ];

@@ -106,14 +106,6 @@ export const skillsTables = declareTables({
       whenMerged: "ended",
     },
   }),
-
-  /** From before the consent slice. Nothing adds to it anymore. */
-  personalization_opt_outs: table({
-    columns: { person_id: text, since_at: integer },
-    key: ["person_id"],
-    personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Personalization turned off" },
-  }),
 });
 
 export type SkillsTables = RowsOf<typeof skillsTables>;

@@ -39,7 +39,7 @@ export const activateMasterKey = operation({
         "This key isn't in the master key file. Copy the new file to every node first.",
       );
     // A cluster's nodes are asked. Those on PostgreSQL name their keys in each heartbeat.
-    const fleet = (await read(knownNodes)).map(({ name, isSilent, masterKeyIds = null }) => ({
+    const fleet = (await read(knownNodes)).map(({ name, isSilent, masterKeyIds }) => ({
       name,
       keyIds: isSilent ? null : masterKeyIds,
     }));

@@ -79,7 +79,7 @@ async function load<Name extends ReadName>(
   }
   try {
     const { output, digest } = await (takeAnswer(name, input) ?? readAnswer(name, input, signal));
-    // During an update, an older node sends no digest. Neither do heavy reads, which the node then refuses to watch.
+    // Heavy reads have no digest, and the node then refuses to watch them.
     answered(digest ?? unknownDigest);
     return output;
   } catch (error) {

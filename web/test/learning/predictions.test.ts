@@ -1,9 +1,8 @@
 /** An admin switches a prediction model and rolls it back, and a student withdraws from research. */
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
-import { tablesOf } from "../../../src/engines/store/port.ts";
+import { consentTablesOf } from "#slices/consent/tables.ts";
 import { buildPassingModel, studentIds } from "../../../src/slices/predictions/fixtures.ts";
-import type { PredictionsTables } from "../../../src/slices/predictions/tables.ts";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { openSettled } from "../settled.ts";
@@ -16,9 +15,17 @@ before(async () => {
   addExamples({ studentIds: students, at: 1 });
   demo = await openDemo(undefined, { moreSlices: [slice] });
   await demo.kernel.store.write(({ database }) =>
-    tablesOf<PredictionsTables>(database)
-      .insertInto("research_consents")
-      .values(students.map((person_id) => ({ person_id, given_at: 1 })))
+    consentTablesOf(database)
+      .insertInto("consent_choices")
+      .values(
+        students.map((person_id) => ({
+          person_id,
+          purpose: "research",
+          is_given: true,
+          source: "self",
+          chosen_at: 1,
+        })),
+      )
       .execute(),
   );
 });

@@ -1,6 +1,6 @@
 /**
  * A bucket that encrypts blobs and the chunks of uploads: every object whose key ends with the SHA-256 of its contents.
- * Objects from older versions are read as they are.
+ * Plain objects, such as those of a decrypted backup, are read as they are.
  *
  * Browsers can't decrypt. So if they download from the bucket or a CDN, audio and video are stored as they are, and
  * only those get links.

@@ -1,4 +1,4 @@
-/** A blob's file on this machine, which is encrypted unless an older version has stored it. */
+/** A blob's file on this machine, which is encrypted unless it was stored without a key, as from a decrypted backup. */
 import type { Readable } from "node:stream";
 import { headerBytes, isEncrypted, openHeader, rewrap } from "#engines/encryption/file-header.ts";
 import { decryptSegments, plainSize, storedRange } from "#engines/encryption/files.ts";

@@ -92,7 +92,7 @@ export function gradeOf(
     gradedBy: { personId: row.graded_by, name: lookups.people.get(row.graded_by)?.name ?? "" },
     gradedAt: row.graded_at,
     releasedAt: row.released_at,
-    rawPoints: fromHundredths(row.raw_hundredths ?? row.points_hundredths),
+    rawPoints: fromHundredths(row.raw_hundredths),
     latePercent: row.late_percent,
     lateDueAt: row.late_due_at,
     levels: lookups.levels(row),

@@ -147,13 +147,12 @@ async function requireNoGradeAbove(
   assignmentId: string,
   hundredthsMax: number,
 ): Promise<void> {
-  const { raw, counting } = await tx
+  const { raw } = await tx
     .selectFrom("grades")
     .select((each) => each.fn.max<number | null>("raw_hundredths").as("raw"))
-    .select((each) => each.fn.max<number | null>("points_hundredths").as("counting"))
     .where("assignment_id", "=", assignmentId)
     .executeTakeFirstOrThrow();
-  const highest = Math.max(Number(raw ?? 0), Number(counting ?? 0));
+  const highest = Number(raw ?? 0);
   if (highest > hundredthsMax)
     throw new Refusal(
       "points_below_grade",

@@ -48,13 +48,8 @@ export async function outdatedDeductions(
   return rows.flatMap(({ receivedAt, groupId, ...grade }) => {
     const { dueAt } = deadlineOf(assignment, groupId ?? grade.student_id).dates;
     const percent = reductionPercent(policy, { dueAt, receivedAt, timeZone });
-    if (percent === grade.late_percent || isWaived(grade, percent)) return [];
-    const hundredths = afterLateness(grade.raw_hundredths ?? grade.points_hundredths, percent);
+    if (percent === grade.late_percent || grade.late_waived) return [];
+    const hundredths = afterLateness(grade.raw_hundredths, percent);
     return [{ grade, percent, dueAt, hundredths }];
   });
-}
-
-/** A grader's waiver stays. If we don't know whether there was one, nothing more is deducted. */
-function isWaived({ late_waived, late_percent }: GradesTable, percent: number): boolean {
-  return late_waived === true || (late_waived === null && late_percent === 0 && percent > 0);
 }

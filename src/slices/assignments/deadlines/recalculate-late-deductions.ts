@@ -85,7 +85,7 @@ async function recalculate(
   for (const { grade, percent, dueAt, hundredths } of step) {
     const change = {
       points_hundredths: hundredths,
-      raw_hundredths: grade.raw_hundredths ?? grade.points_hundredths,
+      raw_hundredths: grade.raw_hundredths,
       late_percent: percent,
       late_due_at: percent === 0 ? null : dueAt,
     };

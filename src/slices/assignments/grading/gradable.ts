@@ -170,7 +170,7 @@ async function answersOf(
 
 function givenIn(grade: GradesTable): GivenGrade {
   return {
-    points: fromHundredths(grade.raw_hundredths ?? grade.points_hundredths),
+    points: fromHundredths(grade.raw_hundredths),
     levels: choicesOf(grade),
     feedback: grade.feedback,
   };

@@ -295,7 +295,7 @@ export async function addChange(
       attempt: given.attempt,
       from_hundredths: change.from,
       to_hundredths: given.points_hundredths,
-      raw_hundredths: given.raw_hundredths ?? given.points_hundredths,
+      raw_hundredths: given.raw_hundredths,
       late_percent: given.late_percent,
       levels: given.levels,
       rubric_version: given.rubric_version,

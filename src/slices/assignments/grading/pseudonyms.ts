@@ -125,7 +125,7 @@ function sealedVersion(key: string, version: string): number {
 export function withoutLateness(
   grade: Pick<GradesTable, "points_hundredths" | "raw_hundredths">,
 ): Pick<GradesTable, "points_hundredths" | "raw_hundredths" | "late_percent" | "late_due_at"> {
-  const raw = grade.raw_hundredths ?? grade.points_hundredths;
+  const raw = grade.raw_hundredths;
   return { points_hundredths: raw, raw_hundredths: raw, late_percent: 0, late_due_at: null };
 }
 

@@ -50,12 +50,12 @@ export const submissionsSection = section({
         attempts: (byWork.get(work.id) ?? []).map((attempt) => ({
           attempt: attempt.attempt,
           received_at: attempt.received_at,
-          queued_at: attempt.queued_at ?? null,
+          queued_at: attempt.queued_at,
           late: attempt.late,
           withdrawn_at: attempt.withdrawn_at,
           text: attempt.text_answer,
           // If another member submitted it, the receipt has that person's name.
-          receipt: (attempt.submitted_by ?? work.student_id) === personId ? attempt.receipt_text : null,
+          receipt: attempt.submitted_by === personId ? attempt.receipt_text : null,
           files: (files.get(attemptKey(attempt)) ?? []).map((file) => ({ ...file })),
         })),
       })),

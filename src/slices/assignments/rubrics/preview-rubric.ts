@@ -62,7 +62,7 @@ export const previewRubric = operation({
       .orderBy("student_id")
       .execute();
     const looked = rows.map((row) => {
-      const hundredths = row.raw_hundredths ?? row.points_hundredths;
+      const hundredths = row.raw_hundredths;
       return { row, move: moveGrade(next.criteria, { choices: choicesOf(row), hundredths }) };
     });
     const changed = looked.flatMap(({ row, move }) =>

@@ -103,7 +103,7 @@ async function moveGrades(
   const rows = await select.execute();
   let moved = 0;
   for (const row of rows) {
-    const hundredths = row.raw_hundredths ?? row.points_hundredths;
+    const hundredths = row.raw_hundredths;
     const move = moveGrade(job.criteria, { choices: choicesOf(row), hundredths });
     if (move.hundredths === null) continue;
     const change: Partial<GradesTable> = { rubric_version: job.version };

@@ -96,10 +96,7 @@ async function mySubmissionOf(
     .where("student_id", "=", personId)
     .where("released_at", "is not", null)
     .executeTakeFirst();
-  const people = await peopleByIds(db, [
-    row.student_id,
-    ...attempts.flatMap(({ submitted_by }) => submitted_by ?? []),
-  ]);
+  const people = await peopleByIds(db, [row.student_id, ...attempts.map(({ submitted_by }) => submitted_by)]);
   const lookups = await gradeLookups(db, grade === undefined ? [] : [grade]);
   return {
     submissionId: row.id,
@@ -113,9 +110,9 @@ async function mySubmissionOf(
         files: [...ofAttempt],
         text: each.text_answer,
         receivedAt: each.received_at,
-        queuedAt: each.queued_at ?? null,
+        queuedAt: each.queued_at,
         late: isLate(dueAt, each.received_at),
-        submittedBy: personName(each.submitted_by ?? row.student_id, people),
+        submittedBy: personName(each.submitted_by, people),
         withdrawnAt: each.withdrawn_at,
         receipt: each.receipt_text,
       };

@@ -112,7 +112,7 @@ export const getSubmission = operation({
           ? []
           : members.map((studentId) => {
               const grade = memberGrades.find((each) => each.student_id === studentId);
-              const raw = grade === undefined ? null : (grade.raw_hundredths ?? grade.points_hundredths);
+              const raw = grade === undefined ? null : grade.raw_hundredths;
               return {
                 studentId: names.idOf(studentId),
                 name: names.nameOf(studentId),

@@ -153,10 +153,9 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
         .whereRef("provisional.attempt", "=", "work.attempt")
         .as("grades_given"),
       "grade.attempt as gradeAttempt",
-      unlessHidden(
-        sql<number | null>`"grade"."points_hundredths"`,
-        sql`coalesce("grade"."raw_hundredths", "grade"."points_hundredths")`,
-      ).as("hundredths"),
+      unlessHidden(sql<number | null>`"grade"."points_hundredths"`, sql`"grade"."raw_hundredths"`).as(
+        "hundredths",
+      ),
       "grade.released_at as releasedAt",
     ])
     .$castTo<SubmissionListRow>();

@@ -93,7 +93,7 @@ const SubmissionAttempt = z
       .nullable()
       .meta({ description: "Milliseconds UTC. Null unless the submission was withdrawn." }),
     receipt: z.string().nullable().meta({
-      description: "The signed receipt. Null for attempts from before receipts existed.",
+      description: "The signed receipt. Null if the person who submitted it was erased.",
     }),
     queuedAt: claimedQueueTime,
   })

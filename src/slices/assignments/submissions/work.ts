@@ -56,7 +56,7 @@ export async function workOf(
       files: ofAttempt,
       text: attempt.text_answer,
       receivedAt: names.hidesNames ? 0 : attempt.received_at,
-      queuedAt: names.hidesNames ? null : (attempt.queued_at ?? null),
+      queuedAt: names.hidesNames ? null : attempt.queued_at,
       dueAt: names.hidesNames ? assignment.due_at : dueAt,
       late: !names.hidesNames && isLate(dueAt, attempt.received_at),
       groupId: names.hidesNames ? null : row.group_id,

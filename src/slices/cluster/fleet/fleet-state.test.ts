@@ -11,6 +11,7 @@ function fleet(changes: Readonly<Record<string, Partial<KnownNode>>> = {}) {
   return fleetStateOf(
     names.map((name) => ({
       name,
+      masterKeyIds: [],
       busNode: name,
       roles: [name],
       version: "0.3.0",

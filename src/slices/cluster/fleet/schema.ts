@@ -67,10 +67,8 @@ export const NodeReport = z.object({
   isStopping: z.boolean(),
   /** Whether it has a search index that others can copy. */
   hasIndex: z.boolean(),
-  /** Missing in versions from before encryption at rest. */
-  canDecrypt: z.boolean().optional(),
-  /** The ids of the master keys in its key file. Missing in older versions. */
-  masterKeyIds: z.array(z.string()).optional(),
+  /** The ids of the master keys in its key file. */
+  masterKeyIds: z.array(z.string()),
   /** How far its clock is ahead of the database's, give or take `marginMs`. */
   clock: z.object({ aheadMs: z.number(), marginMs: z.number() }),
   /** The nodes whose heartbeats reach it over the bus. Null until it has been connected for long enough to tell. */

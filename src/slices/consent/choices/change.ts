@@ -34,7 +34,6 @@ export async function changeConsent(step: ConsentStep, purpose: Purpose, choice:
   if (current.basis === "choice" && current.isGiven === isGiven) return;
   if (isGiven && source === "self" && (await isMinor(tx, personId)))
     throw new Refusal("guardian_needed", "Only your guardian can allow this. Ask them, or the school.");
-  await adoptEarlierChoices(step, personId);
   await withEffects(step, personId, () => saveChoice(step, purpose.name, choice));
 }
 
@@ -49,23 +48,6 @@ export async function withEffects(step: ConsentStep, personId: string, work: () 
     if (isGiven !== previous.isGiven)
       await purpose.onChange?.(step, { personId, isGiven, previousSince: previous.since });
   }
-}
-
-/** Moves all of them together, because one earlier row can cover two purposes. */
-async function adoptEarlierChoices(step: ConsentStep, personId: string): Promise<void> {
-  const purposes = consentPurpose.of(step.slices);
-  for (const purpose of purposes)
-    for (const { isGiven, at } of (await purpose.earlier?.read(step.tx, personId)) ?? []) {
-      const current = await consentOf(step.tx, purpose, personId);
-      if (current.basis === "choice" && current.isGiven !== isGiven) continue;
-      await saveChoice({ ...step, now: at }, purpose.name, {
-        personId,
-        isGiven,
-        source: "self",
-        by: personId,
-      });
-    }
-  for (const { earlier } of purposes) await earlier?.forget(step.tx, personId);
 }
 
 /** Stores a choice and adds it to the history, without any checks. */

@@ -13,7 +13,7 @@ interface Choice {
 export interface Consent {
   readonly isGiven: boolean;
   readonly basis: ConsentBasis;
-  /** When it was chosen, in milliseconds UTC. 0 if it wasn't, or if that isn't known. */
+  /** When it was chosen, in milliseconds UTC. 0 if it wasn't. */
   readonly since: number;
 }
 
@@ -63,10 +63,6 @@ export async function loadConsent(
 ): Promise<{ readonly of: (personId: string) => Consent; readonly chosenIds: readonly string[] }> {
   const among = personIds !== undefined && personIds.length <= idsPerQuery ? personIds : null;
   const { choices, minors, isGivenByDefault } = await readFacts(database, purpose, among);
-  const onlyId = among?.length === 1 ? (among[0] ?? null) : null;
-  // A new choice deletes the earlier one. If an older node or a merge has added one since, a refusal wins.
-  for (const { personId, isGiven, at } of (await purpose.earlier?.read(database, onlyId)) ?? [])
-    if (choices.get(personId)?.isGiven !== false) choices.set(personId, { isGiven, source: "self", at });
   return {
     of: (id) => decide({ choice: choices.get(id), isMinor: minors.has(id), isGivenByDefault }),
     chosenIds: [...choices.keys()],

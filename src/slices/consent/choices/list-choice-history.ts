@@ -12,10 +12,7 @@ const HistoryEntry = z
     isGiven: z.boolean(),
     source: ChoiceSource,
     chosenBy: z.string().meta({ description: "A name. Empty if that person was erased." }),
-    chosenAt: z
-      .int()
-      .nullable()
-      .meta({ description: "Milliseconds UTC. Null if it's older than the history." }),
+    chosenAt: z.int().meta({ description: "Milliseconds UTC." }),
     note: z.string(),
   })
   .meta({ id: "ConsentHistoryEntry" });
@@ -43,7 +40,7 @@ export const listChoiceHistory = operation({
         isGiven: row.is_given,
         source: row.source,
         chosenBy: nameOf(row.chosen_by),
-        chosenAt: row.chosen_at === 0 ? null : row.chosen_at,
+        chosenAt: row.chosen_at,
         note: row.note,
       })),
       nextCursor,

@@ -7,14 +7,6 @@ import type { PurposeName } from "../schema.ts";
 /** A step of any slice. */
 export type AnyStep = Omit<Step<never>, "tx"> & { readonly tx: Database };
 
-/** A person's own choice, from before this slice existed. */
-export interface EarlierChoice {
-  readonly personId: string;
-  readonly isGiven: boolean;
-  /** Milliseconds UTC, or 0 if the time wasn't stored. */
-  readonly at: number;
-}
-
 export interface ConsentChange {
   readonly personId: string;
   readonly isGiven: boolean;
@@ -26,15 +18,6 @@ export interface Purpose {
   readonly name: PurposeName;
   /** `opt_out`: allowed until someone refuses, unless the school asks first. `opt_in`: always asked first. */
   readonly mode: "opt_out" | "opt_in";
-  /**
-   * The slice's own table from before this one. Its rows stay until the person's next choice, because nodes of the
-   * previous release still obey them during an upgrade.
-   */
-  readonly earlier?: {
-    /** Of one person, or of everyone for null. */
-    read(database: Database, personId: string | null): Promise<readonly EarlierChoice[]>;
-    forget(database: Database, personId: string): Promise<unknown>;
-  };
   /** Stops what is under way. Runs in the transaction that changes a person's consent. */
   onChange?(step: AnyStep, change: ConsentChange): Promise<void>;
 }

@@ -7,7 +7,6 @@ import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import type { CoursesTables } from "../tables.ts";
 import { type CourseLifeFacts, courseAccessOf, limitByCourseState } from "./course-access.ts";
 
-// Of the enrollment we select all columns, because `limited` is missing during the upgrade that adds it.
 const accessColumns = [
   "courses.published as published",
   "courses.staged as staged",

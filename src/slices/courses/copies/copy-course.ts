@@ -2,7 +2,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { chosenOf } from "#contributions/course-setup.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { freshLife, withTimeZone } from "../course/courses.ts";
+import { freshLife } from "../course/courses.ts";
 import { codeTaken } from "../course/create-course.ts";
 import { foldKey } from "../course/keys.ts";
 import { newJoinCode } from "../members/join-code.ts";
@@ -43,12 +43,11 @@ export const copyCourse = operation({
         "too_many_copies",
         `You're already copying ${copiesOpenMax} courses. Wait until one is done.`,
       );
-    const row = await tx
+    const source = await tx
       .selectFrom("courses")
       .selectAll()
       .where("id", "=", input.courseId)
       .executeTakeFirstOrThrow();
-    const [source = { ...row, time_zone: "UTC" }] = await withTimeZone(tx, [row]);
     const course = {
       ...source,
       ...freshLife(false),

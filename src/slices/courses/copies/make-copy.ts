@@ -7,7 +7,6 @@ import { type CopyStep, copiedRowsPerStepMax } from "#kernel/declare/course-life
 import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { purgeCourse } from "#kernel/schema/purge.ts";
-import { withTimeZone } from "../course/courses.ts";
 import { courseCopied, courseCreated } from "../events.ts";
 import { enroll } from "../members/enrollments.ts";
 import { copyNotesMax } from "../schema.ts";
@@ -53,8 +52,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
       .where("id", "=", copy.source_id)
       .executeTakeFirst();
     if (row === undefined || row.trashed_at !== null) return { source: null, plan: [] };
-    const [source = null] = await withTimeZone(db, [row]);
-    return { source, plan: await planCopy(db, { slices, courseId: row.id, choices: choicesOf(copy) }) };
+    return { source: row, plan: await planCopy(db, { slices, courseId: row.id, choices: choicesOf(copy) }) };
   });
   if (source === null) {
     await run.write((step) => endCopy(step, copy.id, "The course was deleted before it could be copied."));

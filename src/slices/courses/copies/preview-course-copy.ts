@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { chosenOf } from "#contributions/course-setup.ts";
-import { withTimeZone } from "../course/courses.ts";
 import { copiesCourse } from "../policy.ts";
 import { CourseCopyPreview, copyFields, copyNotesMax, datesShownMax } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -24,8 +23,7 @@ export const previewCourseCopy = operation({
       .selectAll()
       .where("id", "=", courseId)
       .executeTakeFirstOrThrow();
-    const [course] = await withTimeZone(db, [row]);
-    const timeZone = course?.time_zone ?? "UTC";
+    const timeZone = row.time_zone;
     const plan = await planCopy(db, { slices, courseId, choices });
     const dates = datesOf(plan);
     return {

@@ -13,21 +13,6 @@ import type { CoursesTable, CoursesTables } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
 
-/** The row of a course with its time zone filled in. */
-export interface TimedCourse extends CoursesTable {
-  readonly time_zone: string;
-}
-
-/** Courses older than this setting use the school's time zone. */
-export async function withTimeZone<Row extends { readonly time_zone: string | null }>(
-  db: Db,
-  rows: readonly Row[],
-): Promise<(Row & { readonly time_zone: string })[]> {
-  const isSettled = rows.every((row) => row.time_zone !== null);
-  const school = isSettled ? null : await schoolSettings(db);
-  return rows.map((row) => ({ ...row, time_zone: row.time_zone ?? school?.timeZone ?? "UTC" }));
-}
-
 /** The time zone of a course. If null or if the course no longer exists, the school's. */
 export async function timeZoneFor(database: Database, courseId: string | null): Promise<string> {
   const db = tablesOf<CoursesTables>(database);
@@ -36,12 +21,11 @@ export async function timeZoneFor(database: Database, courseId: string | null): 
     .select("time_zone")
     .where("id", "=", courseId ?? "")
     .executeTakeFirst();
-  const [{ time_zone }] = (await withTimeZone(db, [row ?? { time_zone: null }])) as [{ time_zone: string }];
-  return time_zone;
+  return row?.time_zone ?? (await schoolSettings(db))?.timeZone ?? "UTC";
 }
 
 /** The course as `actor` sees it, given the role of their active enrollment. */
-export function courseOf(row: TimedCourse, actor: Actor, role: CourseRole | null): Course {
+export function courseOf(row: CoursesTable, actor: Actor, role: CourseRole | null): Course {
   const access = courseAccessOf(actor, role);
   return {
     ...courseNameOf(row),
@@ -86,7 +70,7 @@ export function courseNameOf(row: Pick<CoursesTable, "id" | "code" | "term" | "t
 /** The course as `actor` sees it. For operations whose policy has already found it. */
 export async function findCourse(db: Db, actor: Actor, courseId: string): Promise<Course> {
   const personId = actor.kind === "person" ? actor.personId : "";
-  const [row] = await withTimeZone(db, await courseWithRole(db, { courseId, personId }));
+  const [row] = await courseWithRole(db, { courseId, personId });
   const { role, ...course } = present(row, "a course that the policy has found");
   return courseOf(course, actor, previewsCourse(actor, courseId) ? "student" : role);
 }

@@ -97,6 +97,7 @@ export async function addCourse(
     summary: input.summary,
     join_code: newJoinCode(random),
     time_zone: input.timeZone ?? school?.timeZone ?? "UTC",
+    language: input.language ?? school?.language ?? "en",
     ...freshLife(input.published),
     version: 1,
     created_by: by,
@@ -106,11 +107,8 @@ export async function addCourse(
   };
   const [inserted] = await insertCourse(tx, row);
   if (inserted === undefined) throw await codeTaken(tx, row.code, row.term);
-  const language = input.language ?? school?.language ?? "en";
-  // Not part of the insert, so that English courses can be created during the upgrade that adds the column.
-  if (language !== "en") await tx.updateTable("courses").set({ language }).where("id", "=", row.id).execute();
   emit(courseCreated, { courseId: row.id });
-  return { ...row, language };
+  return row;
 }
 
 /** The refusal if another course in the term has this code. */

@@ -5,10 +5,9 @@ import type { CoursesTables } from "../tables.ts";
 
 /** English if the course no longer exists. */
 export async function courseLanguage(database: Database, courseId: string): Promise<Language> {
-  // All columns, because this one is missing during the upgrade that adds it.
   const course = await tablesOf<CoursesTables>(database)
     .selectFrom("courses")
-    .selectAll()
+    .select("language")
     .where("id", "=", courseId)
     .executeTakeFirst();
   return course?.language ?? "en";
@@ -18,7 +17,7 @@ export async function courseLanguage(database: Database, courseId: string): Prom
 export async function courseLanguagesAfter(database: Database, after: string, limit: number) {
   const courses = await tablesOf<CoursesTables>(database)
     .selectFrom("courses")
-    .selectAll()
+    .select(["id", "language"])
     .where("id", ">", after)
     .orderBy("id")
     .limit(limit)

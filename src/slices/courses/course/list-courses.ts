@@ -4,7 +4,7 @@ import { scopeTeaches, seesDrafts, teachingRoles } from "../access/course-access
 import { maySeeCourses } from "../policy.ts";
 import { Course, CourseState } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { courseOf, withTimeZone } from "./courses.ts";
+import { courseOf } from "./courses.ts";
 import { foldKey } from "./keys.ts";
 
 /** Lists courses, newest first, with your role in each. Admins can list all of them. */
@@ -68,10 +68,9 @@ export const listCourses = operation({
     if (input.state === "draft" || input.state === "published")
       select = select.where("courses.published", "=", !(input.state === "draft"));
     const page = await pageById(select, input, "newest first", "courses.id");
-    const rows = await withTimeZone(db, page.items);
     return {
       ...page,
-      items: rows.map(({ role, ...row }) => courseOf(row, actor, isPreview ? "student" : role)),
+      items: page.items.map(({ role, ...row }) => courseOf(row, actor, isPreview ? "student" : role)),
     };
   },
 });

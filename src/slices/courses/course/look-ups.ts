@@ -7,7 +7,7 @@ import type { TaughtCourse } from "#slices/identity/api.ts";
 import { belongs, courseAccessOf, limitByCourseState, roleInScope } from "../access/course-access.ts";
 import type { CourseName } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
-import { courseNameOf, withTimeZone } from "./courses.ts";
+import { courseNameOf } from "./courses.ts";
 import { foldKey } from "./keys.ts";
 
 /** The course with this code and term, ignoring spelling differences, or null. */
@@ -39,8 +39,7 @@ export async function courseTimeZone(database: Database, courseId: string): Prom
     .select("time_zone")
     .where("id", "=", courseId)
     .executeTakeFirstOrThrow();
-  const [{ time_zone }] = (await withTimeZone(db, [row])) as [{ time_zone: string }];
-  return time_zone;
+  return row.time_zone;
 }
 
 /** The current courses of `actor`, with the role that the session may use. */

@@ -11,7 +11,6 @@ import {
   teaches,
 } from "../access/course-access.ts";
 import { loadAccessByCourse, loadCourseAccess } from "../access/load-course-access.ts";
-import { withTimeZone } from "../course/courses.ts";
 import type { CoursesTables } from "../tables.ts";
 
 /** The courses of `actor`, or only the given one, with their role in each. */
@@ -26,7 +25,7 @@ export async function attendedCourses(
     const access = await loadCourseAccess(database, actor, courseId);
     const row = await db.selectFrom("courses").selectAll().where("id", "=", courseId).executeTakeFirst();
     if (row === undefined || !belongs(access)) return [];
-    return (await withTimeZone(db, [row])).map((course) => attendedOf(course, access));
+    return [attendedOf(row, access)];
   }
   if (actor.kind !== "person") return [];
   const courses = await enrolledCourses(database, actor.personId, (role) => courseAccessOf(actor, role));
@@ -57,7 +56,7 @@ async function enrolledCourses(
     .where("enrollments.ended_at", "is", null)
     .orderBy("courses.id")
     .execute();
-  return (await withTimeZone(db, rows)).flatMap((row) => {
+  return rows.flatMap((row) => {
     const facts = { published: row.published, staged: row.staged, trashedAt: row.trashed_at };
     const access = limitByCourseState(accessFor(row.role), facts);
     return belongs(access) ? [attendedOf(row, access)] : [];

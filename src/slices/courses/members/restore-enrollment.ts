@@ -36,7 +36,7 @@ export const restoreEnrollment = operation({
         .set({ ended_at: null, ended_by: null })
         .where("id", "=", id)
         .execute();
-      emit(enrollmentStarted, { enrollmentId: id, courseId, personId, role, origin });
+      emit(enrollmentStarted, { enrollmentId: id, courseId, personId, role, origin, isFirst: false });
       const left = await tx
         .selectFrom("former_group_members")
         .innerJoin("course_groups", "course_groups.id", "former_group_members.group_id")

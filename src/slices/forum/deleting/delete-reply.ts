@@ -23,7 +23,7 @@ export const deleteReply = operation({
   async handle(context) {
     const { tx, now } = context;
     const { row: reply, parent: row } = context.found;
-    requireNotHidden(reply.hidden_at != null);
+    requireNotHidden(reply.hidden_at !== null);
     if (reply.author_role !== "staff") await requireUngraded(context, row);
     const wasDeciding = followsItsReplies(row) && (await decidingReply(tx, row))?.id === reply.id;
     await dropReply(context, row, reply.id);

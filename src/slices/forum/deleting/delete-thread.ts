@@ -28,7 +28,7 @@ export const deleteThread = operation({
   async handle(context) {
     const { tx, now, emit } = context;
     const { row, courseId } = context.found;
-    requireNotHidden(row.visibility_before_hiding != null);
+    requireNotHidden(row.visibility_before_hiding !== null);
     await requireUngraded(context, row);
     const ownIds = await ownReplyIds(tx, row);
     for (const replyId of ownIds) await dropReply(context, row, replyId);
@@ -52,7 +52,7 @@ export const deleteThread = operation({
         .set({
           ...emptiedColumns(row, "Deleted thread"),
           ...(row.merged_into !== null && separatedFrom(row.merged_into, now)),
-          ...(row.pinned_at != null && { pinned_at: null }),
+          ...(row.pinned_at !== null && { pinned_at: null }),
           ...orderOf(life, row.updated_at),
           state: life.state,
           waiting_since: life.waitingSince,

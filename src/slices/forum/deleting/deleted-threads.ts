@@ -11,7 +11,7 @@ export function emptiedColumns(row: ThreadsTable, title: string) {
     body: "",
     anonymous: true,
     edited_at: null,
-    ...(row.poll != null && { poll: null }),
+    ...(row.poll !== null && { poll: null }),
   } as const;
 }
 

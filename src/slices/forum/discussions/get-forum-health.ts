@@ -106,7 +106,7 @@ async function studentPosts(db: Db, courseId: string, since: number): Promise<Po
     .execute();
   const post = (row: (typeof replies)[number]): Post => ({
     at: row.created_at,
-    categoryId: row.category_id ?? null,
+    categoryId: row.category_id,
     isFrustrated: frustrated.has(row.id),
     isQuestion: false,
     isUnanswered: false,
@@ -116,7 +116,7 @@ async function studentPosts(db: Db, courseId: string, since: number): Promise<Po
       .filter((row) => !row.by_staff)
       .map((row) => {
         const isQuestion =
-          row.kind !== "discussion" && row.merged_into === null && row.visibility_before_hiding == null;
+          row.kind !== "discussion" && row.merged_into === null && row.visibility_before_hiding === null;
         return { ...post(row), isQuestion, isUnanswered: isQuestion && row.state === "open" };
       }),
     ...replies.map(post),

@@ -32,7 +32,7 @@ const threads = moderatedContent({
           authorId: row.asker_id,
           text: [row.title, row.body, ...(pollSetup(row)?.options ?? [])].join("\n\n"),
           path: threadSubject.path({ courseId, id: row.id }),
-          isHidden: row.visibility_before_hiding != null,
+          isHidden: row.visibility_before_hiding !== null,
         },
       ]),
     );
@@ -82,12 +82,12 @@ const replies = moderatedContent({
           authorId: row.author_id,
           text: row.body,
           path: `${threadSubject.path({ courseId, id: row.thread_id })}#reply=${row.id}`,
-          isHidden: row.hidden_at != null,
+          isHidden: row.hidden_at !== null,
         },
       ]),
     ),
   async seenBy(viewing, courseId, ids) {
-    const rows = (await replyRows(viewing.database, courseId, ids)).filter((row) => row.hidden_at == null);
+    const rows = (await replyRows(viewing.database, courseId, ids)).filter((row) => row.hidden_at === null);
     const seen = await threadsSeenBy(
       viewing,
       rows.map((row) => row.thread_id),

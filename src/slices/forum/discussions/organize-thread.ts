@@ -21,9 +21,9 @@ export const organizeThread = operation({
   policy: teachesThread,
   refusals: { too_many_pins: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now }) {
-    const { pinned = row.pinned_at != null, categoryId = row.category_id ?? null } = input;
+    const { pinned = row.pinned_at !== null, categoryId = row.category_id } = input;
     await requireAllowed(tx, row.course_id, input);
-    if (pinned && row.pinned_at == null) await requireRoomForPin(tx, row.course_id);
+    if (pinned && row.pinned_at === null) await requireRoomForPin(tx, row.course_id);
     const changes = { pinned_at: pinned ? (row.pinned_at ?? now) : null, category_id: categoryId };
     await tx.updateTable("threads").set(changes).where("id", "=", row.id).execute();
     return threadDetailOf(tx, { ...row, ...changes }, actor, now);

@@ -6,7 +6,7 @@ import type { ThreadsTable } from "../tables.ts";
 
 /** The options of a thread's poll, or null if it has none. */
 export function pollSetup(row: ThreadsTable): PollInput | null {
-  return row.poll == null ? null : (JSON.parse(row.poll) as PollInput);
+  return row.poll === null ? null : (JSON.parse(row.poll) as PollInput);
 }
 
 /** Students see results once they have voted or the thread is closed, so that others don't sway them. */

@@ -35,7 +35,7 @@ export async function describeReplies(
   const person = (personId: string) => ({ personId, name: nameOf(personId) });
   const seesAll = (reply: RepliesTable) =>
     reply.author_id === viewer.personId || viewer.teaches(row.course_id);
-  const isReadable = (reply: RepliesTable) => reply.hidden_at == null || seesAll(reply);
+  const isReadable = (reply: RepliesTable) => reply.hidden_at === null || seesAll(reply);
   // Replies by the thread's author are marked as theirs, so they can't be more or less anonymous than the thread.
   const isAnonymous = (reply: RepliesTable) =>
     (reply.author_role === "asker" ? row : reply).anonymous === true;
@@ -52,7 +52,7 @@ export async function describeReplies(
       kind: reply.kind,
       isOwn: reply.author_id === viewer.personId,
       isShared: reply.thread_id !== row.id,
-      isHidden: reply.hidden_at != null,
+      isHidden: reply.hidden_at !== null,
       body: isReadable(reply) ? reply.body : "",
       replyTo:
         parent === undefined || !isReadable(reply)

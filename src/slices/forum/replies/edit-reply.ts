@@ -25,7 +25,7 @@ export const editReply = operation({
   async handle(context) {
     const { input, actor, tx, now, newId, emit } = context;
     const { row: reply, parent: row } = context.found;
-    requireNotHidden(reply.hidden_at != null);
+    requireNotHidden(reply.hidden_at !== null);
     requireEditable(reply.version, input.version);
     if (row.state === "closed")
       throw new Refusal("thread_closed", "This question is closed. Reopen it first.");

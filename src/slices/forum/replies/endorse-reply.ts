@@ -29,7 +29,7 @@ export const endorseReply = operation({
   async handle({ input, found: { row: reply, parent: row }, actor, tx, now, emit }) {
     if (reply.kind === "follow_up" || row.kind === "discussion")
       throw new Refusal("not_a_classmates_answer", "You can only endorse answers to questions.");
-    requireNotHidden(reply.hidden_at != null);
+    requireNotHidden(reply.hidden_at !== null);
     const page = { replyId: reply.id };
     if ((reply.endorsed_by !== null) === input.endorsed) return threadDetailOf(tx, row, actor, now, page);
     if (input.endorsed && (await endorsedRows(tx, row.id)).length >= endorsedMax)

@@ -33,7 +33,7 @@ const hashing = createLimiter({
 
 /**
  * Stored for people who have joined but only sign in elsewhere. No password has this hash of zeros, and checking it
- * takes as long as any other, also on the nodes of older releases.
+ * takes as long as any other.
  */
 export const noPassword = `$argon2id$v=19$m=19456,t=2,p=1$${"A".repeat(22)}$${"A".repeat(43)}`;
 

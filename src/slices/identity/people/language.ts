@@ -6,10 +6,9 @@ import type { IdentityTables } from "../tables.ts";
 
 /** Null if they haven't chosen one. */
 export async function chosenLanguage(database: Database, personId: string): Promise<Language | null> {
-  // All columns, because this one is missing during the upgrade that adds it.
   const person = await tablesOf<IdentityTables>(database)
     .selectFrom("people")
-    .selectAll()
+    .select("language")
     .where("id", "=", personId)
     .executeTakeFirst();
   return person?.language ?? null;

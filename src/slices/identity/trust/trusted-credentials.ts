@@ -101,7 +101,7 @@ export async function loadTrust(db: Db, personId: string) {
     credentialOf.address(row.email),
     ...(await idsIn("passkeys")).map(({ id }) => credentialOf.passkey(id)),
   ];
-  if (row.trusted_credentials == null) return { row, trusted: own };
+  if (row.trusted_credentials === null) return { row, trusted: own };
   const ids = new Set([...own, ...(await idsIn("external_identities"))].map(({ id }) => id));
   return {
     row,

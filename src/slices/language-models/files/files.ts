@@ -10,7 +10,6 @@ export function placeFor<Place>(kind: ModelFilesTable["kind"], places: { node: P
   return kind === "embedding" ? places.node : places.chat;
 }
 
-/** Empty during an upgrade from 0.2. */
 export async function allFiles(db: Kysely<LanguageModelsTables>): Promise<ModelFilesTable[]> {
   return db.selectFrom("language_model_files").selectAll().orderBy("id").execute();
 }

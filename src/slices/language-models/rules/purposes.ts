@@ -1,41 +1,19 @@
 /** What each person allows. A hosted model needs their consent to both purposes. */
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Database } from "#engines/store/port.ts";
 import { hasConsent, type Purpose, withoutConsent } from "#slices/consent/api.ts";
 import { everEnrolledQuery } from "#slices/courses/api.ts";
 import type { Consent } from "../schema.ts";
-import type { LanguageModelsTables } from "../tables.ts";
-
-/** The earlier choices with one of these values were refusals. */
-function earlierRefusals(values: readonly Consent[]): NonNullable<Purpose["earlier"]> {
-  return {
-    async read(database, personId) {
-      const all = tablesOf<LanguageModelsTables>(database)
-        .selectFrom("language_model_consents")
-        .select("person_id")
-        .where("consent", "in", values);
-      const rows = await (personId === null ? all : all.where("person_id", "=", personId)).execute();
-      return rows.map((row) => ({ personId: row.person_id, isGiven: false, at: 0 }));
-    },
-    forget: (database, personId) =>
-      tablesOf<LanguageModelsTables>(database)
-        .deleteFrom("language_model_consents")
-        .where("person_id", "=", personId)
-        .execute(),
-  };
-}
 
 /** Any chat model, including those that the school runs. */
 export const anyModels: Purpose = {
   name: "language_models",
   mode: "opt_out",
-  earlier: earlierRefusals(["none"]),
 };
 
 /** Models outside the school, and web search. */
 export const hostedModels: Purpose = {
   name: "hosted_models",
   mode: "opt_out",
-  earlier: earlierRefusals(["none", "school"]),
 };
 
 /** Both purposes of one person, on the scale of the school's rule. */

@@ -20,7 +20,7 @@ export const moderatedQuestions = moderatedContent({
           authorId: row.person_id,
           text: row.text,
           path: classSubject.path({ courseId, id: row.class_id }),
-          isHidden: row.hidden_at != null,
+          isHidden: row.hidden_at !== null,
         },
       ]),
     ),
@@ -28,7 +28,7 @@ export const moderatedQuestions = moderatedContent({
   async seenBy({ database, actor }, courseId, ids) {
     if (!takesPart(await loadCourseAccess(database, actor, courseId))) return new Set();
     const rows = await questionRows(database, courseId, ids);
-    return new Set(rows.filter((row) => row.hidden_at == null).map(({ id }) => id));
+    return new Set(rows.filter((row) => row.hidden_at === null).map(({ id }) => id));
   },
   async setHidden({ tx, now }, { courseId, id }, isHidden) {
     const [row] = await questionRows(tx, courseId, [id]);

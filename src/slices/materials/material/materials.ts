@@ -95,8 +95,8 @@ export function asPastRevision(row: MaterialsTable): MaterialRevisionsTable {
     sha256,
     pages,
     note: row.revision_note,
-    made_by: row.revised_by ?? row.created_by,
-    made_at: row.revised_at ?? row.created_at,
+    made_by: row.revised_by,
+    made_at: row.revised_at,
     shown: row.revision_shown,
     withdrawn: false,
   };

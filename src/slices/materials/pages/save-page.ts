@@ -42,7 +42,7 @@ export const savePage = operation({
     requireThere(row);
     requirePage(row);
     if (input.baseRevision !== row.revision) {
-      const by = row.revised_by ?? row.created_by;
+      const by = row.revised_by;
       const name = (await peopleByIds(tx, [by])).get(by)?.name ?? "Someone";
       throw new Refusal(
         "stale_revision",

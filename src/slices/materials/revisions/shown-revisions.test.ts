@@ -119,7 +119,7 @@ eachCourse("revisions that were locked", [materialsSlice, questionBankSlice, qui
     }
   });
 
-  test("what Lyceum 0.1 counted as shown stays closed until an instructor shows it", async () => {
+  test("what may have been shown stays closed until an instructor shows it", async () => {
     const page = await createPage();
     await page.revise();
     await page.publish(true);

@@ -17,7 +17,7 @@ export async function shownSoFar(
   const dates = datesOf(row);
   if (
     row.revision_shown === wasShown.yes ||
-    !wasReleasedSince(dates, row.revised_at ?? row.created_at, now) ||
+    !wasReleasedSince(dates, row.revised_at, now) ||
     !(await studentsSeeModule(db, { courseId: row.course_id, moduleId: row.module_id }))
   )
     return row.revision_shown;

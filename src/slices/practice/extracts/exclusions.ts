@@ -30,12 +30,12 @@ export async function loadExclusionFinder(
   };
 }
 
-/** What each asks for: its term, or its sentence if it's a question from before the study guide. */
+/** What each asks for: its term, or its sentence if its term has no card. */
 function withSubjects(extracts: readonly Worded[]) {
   const cards = extracts.filter(({ kind }) => kind === "card");
   const keys = new Map(cards.map(({ id, prompt }) => [id, termKey(prompt)]));
   return extracts.map((each) => ({
     ...each,
-    subject: `${each.kind}:${keys.get(each.term_id || each.id) ?? each.quote}`,
+    subject: `${each.kind}:${keys.get(each.term_id) ?? each.quote}`,
   }));
 }

@@ -55,7 +55,6 @@ export async function currentExtracts(
     ])
     .where("course_id", "=", courseId)
     .where("kind", "=", kind)
-    .where("term_id", "!=", "")
     .$if(ids !== undefined, (query) => query.where("id", "in", ids ?? []))
     .orderBy("position")
     .execute();

@@ -6,7 +6,7 @@ import type { PracticeRulesTable, PracticeTables } from "../tables.ts";
 /** The ids under each rule. Skills can be pinned. Skills, materials, questions and flashcards can be excluded. */
 export type PracticeRules = Readonly<Record<Rule, ReadonlySet<string>>>;
 
-/** The rules of a course. There are none during an upgrade, until the tables exist. */
+/** The rules of a course. */
 export async function practiceRulesOf(database: Database, courseId: string): Promise<PracticeRules> {
   const rules = { pinned: new Set<string>(), allowed: new Set<string>(), excluded: new Set<string>() };
   const rows = await tablesOf<PracticeTables>(database)

@@ -11,18 +11,6 @@ import { downloadableMs } from "./exports.ts";
 export const research: Purpose = {
   name: "research",
   mode: "opt_in",
-  earlier: {
-    async read(database, personId) {
-      const all = tablesOf<PredictionsTables>(database).selectFrom("research_consents").selectAll();
-      const rows = await (personId === null ? all : all.where("person_id", "=", personId)).execute();
-      return rows.map((row) => ({ personId: row.person_id, isGiven: true, at: row.given_at }));
-    },
-    forget: (database, personId) =>
-      tablesOf<PredictionsTables>(database)
-        .deleteFrom("research_consents")
-        .where("person_id", "=", personId)
-        .execute(),
-  },
   async onChange(step, { personId, isGiven, previousSince }) {
     if (!isGiven) await stopExports(step, { kinds: ["research"], madeSince: previousSince });
     step.emit(consentChanged, { personId, isGiven });

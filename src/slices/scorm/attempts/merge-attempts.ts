@@ -27,10 +27,7 @@ export async function mergeAttempts(
     .limit(attemptsAtOnce)
     .execute();
   for (const { otherId, otherStatus, otherScore, otherFinishedAt, ...kept } of pairs) {
-    const best = bestOf(
-      storedProgress(kept),
-      storedProgress({ status: otherStatus, score: otherScore, finished_at: otherFinishedAt }),
-    );
+    const best = bestOf(storedProgress(kept), { status: otherStatus, score: otherScore });
     await tx
       .updateTable("scorm_attempts")
       .set({ ...best, finished_at: kept.finished_at ?? otherFinishedAt })

@@ -66,14 +66,8 @@ function isCompleted(part: Part, elements: Elements, score: number | null): bool
   return hasEnded && !part.setsCompletion && (part.passingScore === null || score !== null);
 }
 
-/** A stored result. Earlier versions also graded an unfinished part with a score, and those grades stay. */
-export function storedProgress({
-  status,
-  score,
-  finished_at,
-}: Progress & { finished_at: number | null }): Progress {
-  return { status: status === "in_progress" && finished_at !== null ? "completed" : status, score };
-}
+/** The result in an attempt's row, without its other columns. */
+export const storedProgress = ({ status, score }: Progress): Progress => ({ status, score });
 
 /**
  * The result after a part has reported. The best score stays. A status without a score can still change, because many parts

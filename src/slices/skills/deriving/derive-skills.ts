@@ -71,7 +71,7 @@ export const deriveSkills = job({
   },
 });
 
-/** Null while the index doesn't have all of them yet, and during an upgrade. */
+/** Null while the index doesn't have all of them yet. */
 async function readMaterials(run: Run): Promise<ReadMaterial[] | null> {
   const { input, now } = run;
   const { courseId, position } = input;

@@ -5,26 +5,13 @@
  */
 
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Database } from "#engines/store/port.ts";
 import { hasConsent, loadConsent, type Purpose } from "#slices/consent/api.ts";
 import { stopExports } from "#slices/predictions/api.ts";
-import type { SkillsTables } from "../tables.ts";
 
 export const personalization: Purpose = {
   name: "personalization",
   mode: "opt_out",
-  earlier: {
-    async read(database, personId) {
-      const all = tablesOf<SkillsTables>(database).selectFrom("personalization_opt_outs").selectAll();
-      const rows = await (personId === null ? all : all.where("person_id", "=", personId)).execute();
-      return rows.map((row) => ({ personId: row.person_id, isGiven: false, at: row.since_at }));
-    },
-    forget: (database, personId) =>
-      tablesOf<SkillsTables>(database)
-        .deleteFrom("personalization_opt_outs")
-        .where("person_id", "=", personId)
-        .execute(),
-  },
   async onChange(step, { isGiven, previousSince }) {
     if (!isGiven) await stopExports(step, { kinds: ["research", "training"], madeSince: previousSince });
   },

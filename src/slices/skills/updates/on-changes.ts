@@ -30,7 +30,7 @@ function contentRule(slices: Contributors) {
 
 function evidenceRules(slices: Contributors) {
   const rejoined = on([enrollmentStarted], ({ courseId, personId, isFirst }) =>
-    isFirst === true ? null : { courseId, studentIds: [personId] },
+    isFirst ? null : { courseId, studentIds: [personId] },
   );
   return [rejoined, ...learningEvidence.of(slices).flatMap(({ changes }) => changes)];
 }

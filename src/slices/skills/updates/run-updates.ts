@@ -79,7 +79,7 @@ async function updateSchool(run: Run, update: SkillUpdatesTable): Promise<void> 
   await run.write(({ tx }) => completeUpdate(tx, update));
 }
 
-/** Courses from before this release have no skills, or those of an older study guide, and no event says so. */
+/** When a release raises `guideVersion`, courses need new skills, and no event says so. */
 export const findOlderCourses = schedule({
   name: "skills.findOlderCourses",
   everyMs: 60 * minuteMs,

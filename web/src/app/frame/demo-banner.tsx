@@ -4,9 +4,7 @@ import { useMe } from "./me.ts";
 
 export function DemoBanner() {
   const { school } = useMe();
-  // An answer that an older version saved for offline use has no such list.
-  const { missingDemoCourses = [] } = school;
-  const titles = missingDemoCourses.filter(({ hasFailed }) => !hasFailed).map(({ title }) => title);
+  const titles = school.missingDemoCourses.filter(({ hasFailed }) => !hasFailed).map(({ title }) => title);
   if (titles.length === 0) return null;
   return (
     <p className="demo-banner" role="status">

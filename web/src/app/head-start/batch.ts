@@ -1,6 +1,6 @@
 /** Sends the reads that a page starts at the same moment as one request. */
 import { batchesOf, batchPath, readsPerBatchMax } from "../../../../src/base/batches.ts";
-import { type Fetched, fetchRead, isNotFound, problemIn } from "../../client/client.ts";
+import { type Fetched, fetchRead, problemIn } from "../../client/client.ts";
 
 interface Waiting {
   readonly address: string;
@@ -39,11 +39,5 @@ function send(reads: readonly Waiting[]): void {
 async function fetchAll(addresses: readonly string[]): Promise<Batch["answers"]> {
   if (addresses.length === 1) return [];
   const query = new URLSearchParams(addresses.map((address) => ["read", address]));
-  try {
-    return ((await fetchRead(`${batchPath}?${query}`)).output as Batch).answers;
-  } catch (error) {
-    // During an upgrade, an older node doesn't know batches. That says nothing about the reads.
-    if (isNotFound(error)) return [];
-    throw error;
-  }
+  return ((await fetchRead(`${batchPath}?${query}`)).output as Batch).answers;
 }

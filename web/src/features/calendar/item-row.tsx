@@ -21,8 +21,6 @@ const tones = {
   available: "good",
   event: "accent",
   meeting: "accent",
-  material_available: "good",
-  material_until: "danger",
 } as const;
 
 export interface ItemRowProps {

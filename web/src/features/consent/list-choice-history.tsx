@@ -33,7 +33,7 @@ function Entries({ personId }: { readonly personId: string }) {
                   </p>
                   <p className="faint privacy-text">
                     {[
-                      chosenAt !== null && dateTimeText(chosenAt),
+                      dateTimeText(chosenAt),
                       text(`privacy.source.${source}`, { name: chosenBy || text("privacy.erased") }),
                       note,
                     ]

@@ -42,10 +42,10 @@ export function savedGrade({ grade, version, attempt }: SubmittedWork): GradeDra
 }
 
 /** The draft for a submission or peer review, whether it has unsaved changes, and how to change or reset it. */
-export function useGradeDraft(id: string, attempt: number, saved: GradeDraft) {
+export function useGradeDraft(id: string, saved: GradeDraft) {
   const name = gradeDraftName(id);
-  const [typed, setTyped] = useState<GradeDraft | null>(() => kept(name, attempt));
-  useEffect(() => onReplaced(name, () => setTyped(kept(name, attempt))), [name, attempt]);
+  const [typed, setTyped] = useState<GradeDraft | null>(() => kept(name));
+  useEffect(() => onReplaced(name, () => setTyped(kept(name))), [name]);
 
   function change(part: Partial<GradeDraft>) {
     const next = { ...(typed ?? saved), ...part };
@@ -60,11 +60,13 @@ export function useGradeDraft(id: string, attempt: number, saved: GradeDraft) {
   return { draft: typed ?? saved, isDirty: typed !== null, change, settle };
 }
 
-/** Drafts from older releases don't name an attempt, so they count for the current one. */
-function kept(name: string, attemptNow: number): GradeDraft | null {
+function kept(name: string): GradeDraft | null {
   const draft = draftOf(name)[field] as Partial<GradeDraft> | undefined;
-  const { points, feedback, version, levels = {}, reason = "", attempt = attemptNow } = draft ?? {};
-  return typeof points === "string" && typeof feedback === "string" && typeof version === "number"
+  const { points, feedback, version, levels = {}, reason = "", attempt } = draft ?? {};
+  return typeof points === "string" &&
+    typeof feedback === "string" &&
+    typeof version === "number" &&
+    typeof attempt === "number"
     ? { points, feedback, version, levels, reason, attempt }
     : null;
 }

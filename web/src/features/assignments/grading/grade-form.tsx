@@ -52,7 +52,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
   const own = provisionalGrades.find(({ grader }) => grader.personId === graderId);
   const saved =
     isShared && work.grade === null && own !== undefined ? provisionalDraft(own, work) : savedGrade(work);
-  const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, work.attempt, saved);
+  const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, saved);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
   const save = isAgreeing ? agree : give;

@@ -55,7 +55,7 @@ export function SignIn({ lead, onSignedIn, onlyEmail }: SignInProps) {
     read("identity.getSchool", {}).then(setSchool, setError);
   }, []);
   useEffect(() => {
-    // Passwords must work even if this fails, such as on the node of an older release.
+    // Passwords must work even if this fails.
     if (onlyEmail === undefined)
       read("sso.listSignInOptions", {}).then(
         ({ items }) => setOptions(items),

@@ -86,7 +86,7 @@ export function Essay({ item, response, answer, questionId }: ControlProps) {
   );
 }
 
-/** Essays from before the editor are plain text. As Markdown, their code and numbering can look different. */
+/** Essays that come through the API may be plain text. As Markdown, their code and numbering can look different. */
 function WrittenEssay({ source }: { readonly source: string }) {
   const [isAsTyped, setAsTyped] = useState(false);
   return (
