@@ -11,7 +11,7 @@ import { askIfSignedOut } from "../session.ts";
 import { isOwnerHere, updatedKey } from "./device.ts";
 import { removeOldEntries } from "./forget.ts";
 import { groupEntries, outbox } from "./outbox/outbox.ts";
-import { hasSendable, sendOutbox } from "./outbox/send-outbox.ts";
+import { offlineOutbox } from "./outbox/send-outbox.ts";
 import { keepModule } from "./saved/keep-module.ts";
 import { keptModules, removeCourse, trimOpened } from "./saved/kept-modules.ts";
 import { unlessRefused } from "./saved/module-download.ts";
@@ -32,7 +32,8 @@ export function catchUp(signal: AbortSignal): void {
 
   function schedule(): void {
     if (isRunning || timer !== undefined || signal.aborted) return;
-    if (connection() !== "lost" && !hasOutdatedReads() && !hasSendable()) failures = 0;
+    if (connection() !== "lost" && !hasOutdatedReads() && offlineOutbox.sendable(outbox.items()).length === 0)
+      failures = 0;
     else timer = setTimeout(() => void run(), spread(callPausesMs[failures++] ?? longPauseMs));
   }
 
@@ -69,7 +70,7 @@ async function reconnect(signal: AbortSignal): Promise<void> {
   const wasOffline = hasOutdatedReads();
   markReadsCurrent();
   if (wasOffline) reloadReads();
-  const sent = await sendOutbox(askIfSignedOut);
+  const { sent } = await offlineOutbox.sendAll();
   if (sent.length > 0) {
     reloadReads();
     const submission = sent.find(({ work }) => work.kind === "submission");

@@ -10,7 +10,7 @@ import { Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { Composer, type Intent } from "./messages/composer.tsx";
 import { MessageList } from "./messages/message-list.tsx";
-import { outboxOf } from "./messages/outbox.ts";
+import { unsentMessagesOf } from "./messages/unsent-messages.ts";
 import { Timeline, type TopicData } from "./messages/timeline.ts";
 import { useMarkRead } from "./messages/use-mark-read.ts";
 import "./messages.ts";
@@ -42,8 +42,8 @@ export function Conversation({ details, openAtSeq, activity, onTyping }: Convers
   const personId = useMe().person.id;
   const [timeline] = useState(() => new Timeline((range) => read("chat.listMessages", { roomId, ...range })));
   const state = useSyncExternalStore(timeline.subscribe, timeline.current);
-  const outbox = outboxOf(personId, roomId);
-  const unsent = useSyncExternalStore(outbox.subscribe, outbox.current);
+  const outbox = unsentMessagesOf(personId, roomId);
+  const unsent = useSyncExternalStore(outbox.subscribe, outbox.items);
   const [intent, setIntent] = useState<Intent | null>(null);
   const [isAtEnd, setAtEnd] = useState(true);
 

@@ -10,7 +10,7 @@ import { PlainForm } from "../../ui/forms/plain-form.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { idOfTarget } from "../assignments/annotations/annotation.ts";
-import { useOutbox } from "../assignments/annotations/outbox.ts";
+import { useUnsentChanges } from "../assignments/annotations/unsent-changes.ts";
 import { type Review, roundPath } from "./round.ts";
 import "./messages.ts";
 
@@ -28,10 +28,10 @@ export function ReviewForm({
   const router = useRouter();
   const { run } = useCommand("reviews.submitReview");
   const rubric = useRead("assignments.getRubric", { assignmentId: round.assignmentId }).data?.rubric;
-  const { draft, change, settle } = useGradeDraft(reviewId, empty.attempt, empty);
+  const { draft, change, settle } = useGradeDraft(reviewId, empty);
   // A submitted review takes no more notes.
-  const isSendingNotes = useOutbox().changes.some(
-    (each) => idOfTarget(each) === reviewId && each.refusal === undefined,
+  const isSendingNotes = useUnsentChanges().changes.some(
+    (each) => idOfTarget(each) === reviewId && each.problem === null,
   );
 
   async function submit(key: string) {

@@ -1,4 +1,5 @@
 /** What people can do with an entry that hasn't been sent. */
+import { requeued } from "../../outbox.ts";
 import { type Entry, outbox, type Work } from "./outbox.ts";
 import { keepUnsavedText } from "./unsaved-text.ts";
 
@@ -17,9 +18,8 @@ export function needsOverride({ problem }: Entry): boolean {
 
 export async function sendAgain(entry: Entry): Promise<void> {
   const work = overrides[entry.problem?.code ?? ""]?.(entry.work) ?? entry.work;
-  // The school gives the same refusal for the same key. But after a failure of its own, the outcome is unknown.
-  const renewed = entry.problem?.code === "bug" ? {} : { key: crypto.randomUUID(), triedAt: null };
-  await outbox.update(entry, { ...renewed, work, problem: null });
+  const triedAt = entry.problem?.isRefusal ? null : entry.triedAt;
+  await outbox.update(entry, { ...requeued(entry), work, triedAt });
 }
 
 /** A submission becomes a draft again. If the draft has changed elsewhere, the editor then shows both texts. */

@@ -1,6 +1,7 @@
 /** What people did without a network. It waits on the device, in order, until `send-outbox.ts` has sent it. */
 import { CallError, command, offline } from "../../client.ts";
 import type { CommandInput, CommandName, CommandOutput } from "../../contract.ts";
+import type { Queued } from "../../outbox.ts";
 import { deviceOwner, isOffline, isOwnerHere } from "../device.ts";
 import { DeviceList, type DeviceRecord, useDeviceList } from "../device-list.ts";
 import { withRoom } from "../saved/kept-modules.ts";
@@ -36,18 +37,15 @@ interface Description {
 
 export type NewEntry = Description & { readonly work: Work };
 
-export interface Entry extends DeviceRecord, NewEntry {
+/** The message of its problem is the school's, or empty for the app's own codes. */
+export interface Entry extends DeviceRecord, NewEntry, Queued {
   /** Raise `entryFormat` when `work` changes its meaning, and convert older entries where they are sent. */
   readonly format: number;
   /** By the device's clock. */
   readonly queuedAt: number;
-  /** The idempotency key. */
-  readonly key: string;
   /** When it first left the device with this key, so that it may have arrived. */
   readonly triedAt: number | null;
   readonly sentAt: number | null;
-  /** Why it waits for a decision. The message is the school's, or empty for the app's own codes. */
-  readonly problem: { readonly code: string; readonly message: string } | null;
 }
 
 export const entryFormat = 1;

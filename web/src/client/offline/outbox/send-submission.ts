@@ -42,7 +42,7 @@ export async function sendSubmission(
     const input = { assignmentId, version, seenLatePercent: seen.latePercent };
     await command("assignments.submitDraft", { ...input, queuedAt }, undefined, signal).catch(
       (error: unknown) => {
-        // A clock that is years off, or a node of an older release, must not cost the submission.
+        // A clock that is years off must not cost the submission.
         if (!(error instanceof CallError) || error.problems.length === 0) throw error;
         return command("assignments.submitDraft", input, undefined, signal);
       },

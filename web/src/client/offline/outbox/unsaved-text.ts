@@ -9,7 +9,7 @@ export interface DraftBase {
 
 export interface UnsavedText {
   readonly text: string;
-  /** Null for a draft from an older release. */
+  /** Null if the browser only has the text. */
   readonly base: DraftBase | null;
 }
 

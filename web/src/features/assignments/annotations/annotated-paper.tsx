@@ -21,7 +21,7 @@ import {
 import { AnnotationLayer } from "./annotation-layer.tsx";
 import { AnnotationRow } from "./annotation-list.tsx";
 import { DownloadPaper } from "./download-paper.tsx";
-import { type Change, enqueue } from "./outbox.ts";
+import { type Change, enqueue } from "./unsent-changes.ts";
 import { PaperView, paperKind } from "./paper-view.tsx";
 import { scrollToShape, shapeInMargin } from "./paper-viewport.ts";
 import { shapeFromSelection, shapeFromWords } from "./shapes.ts";
@@ -197,7 +197,7 @@ export function AnnotatedPaper(props: AnnotatedPaperProps) {
                     hasPages={kind === "pdf"}
                     isSelected={annotationId === selectedId}
                     showsAuthor={authors.size > 1 || (mayAnnotate && !isOwn(annotation))}
-                    refusal={change?.refusal}
+                    refusal={change?.problem?.message}
                     onSelect={() => {
                       select(annotationId, mayAnnotate && isOwn(annotation));
                       if (area.current !== null) scrollToShape(area.current, shape);

@@ -6,7 +6,7 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { AnnotatedPaper } from "./annotated-paper.tsx";
 import { type Annotation, idOfTarget, numberAnnotations, type Paper, type Target } from "./annotation.ts";
-import { applyChanges, useOutbox } from "./outbox.ts";
+import { applyChanges, useUnsentChanges } from "./unsent-changes.ts";
 import "./messages.ts";
 
 interface PapersProps {
@@ -33,7 +33,7 @@ interface AnnotatedPapersProps extends PapersProps {
 
 /** The same with notes that the caller has loaded. */
 export function AnnotatedPapers({ target, saved, papers, mayAnnotate, children }: AnnotatedPapersProps) {
-  const changes = useOutbox().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
+  const changes = useUnsentChanges().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
   const annotations = applyChanges(saved, changes);
   const isLatest = ({ attempt }: Paper) => attempt === papers[0]?.attempt;
   const options = papers

@@ -2,15 +2,13 @@
 import { useParams } from "@tanstack/react-router";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { text } from "../../../ui/text.ts";
-import { useOutbox } from "./outbox.ts";
+import { useUnsentChanges } from "./unsent-changes.ts";
 import "./messages.ts";
 
 export function UnsentNotes() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const { changes, isWaiting } = useOutbox();
-  const refused = changes.find(
-    (change) => change.refusal !== undefined && change.assignmentId === assignmentId,
-  );
+  const { changes, isWaiting } = useUnsentChanges();
+  const refused = changes.find((change) => change.problem !== null && change.assignmentId === assignmentId);
   return (
     <p className="soft unsent-notes" role="status">
       {refused !== undefined && "submissionId" in refused ? (

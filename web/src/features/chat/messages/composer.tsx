@@ -16,7 +16,7 @@ import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
 import { authorName } from "./message.tsx";
-import type { Outbox } from "./outbox.ts";
+import type { UnsentMessages } from "./unsent-messages.ts";
 import { useMentions } from "./use-mentions.tsx";
 
 const textLengthMax = limitOf("chat.postMessage", "text");
@@ -30,7 +30,7 @@ export interface Intent {
 
 export interface ComposerProps {
   readonly room: RoomDetails["room"];
-  readonly outbox: Outbox;
+  readonly outbox: UnsentMessages;
   readonly intent: Intent | null;
   readonly onIntent: (intent: Intent | null) => void;
   readonly onTyping?: ((isTyping: boolean) => void) | undefined;

@@ -6,11 +6,10 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { reasonOf } from "../../../ui/toast.tsx";
 import type { RoomDetails } from "../chat-room.tsx";
 import type { Intent } from "./composer.tsx";
 import { authorName, Message } from "./message.tsx";
-import type { Outbox, Unsent } from "./outbox.ts";
+import type { Unsent, UnsentMessages } from "./unsent-messages.ts";
 import type { Timeline, TimelineState } from "./timeline.ts";
 
 /** Messages of one person share a heading if they are this close. */
@@ -22,7 +21,7 @@ export interface MessageListProps {
   readonly details: RoomDetails;
   readonly timeline: Timeline;
   readonly state: TimelineState;
-  readonly outbox: Outbox;
+  readonly outbox: UnsentMessages;
   readonly unsent: readonly Unsent[];
   readonly onIntent: (intent: Intent) => void;
   readonly onAtEnd: (isAtEnd: boolean) => void;
@@ -152,22 +151,22 @@ function More({ label, load }: { readonly label: string; readonly load: () => Pr
   );
 }
 
-function UnsentMessage({ item, outbox }: { readonly item: Unsent; readonly outbox: Outbox }) {
+function UnsentMessage({ item, outbox }: { readonly item: Unsent; readonly outbox: UnsentMessages }) {
   return (
     <div className="message" data-unsent="">
       <div className="message-main">
         <Markdown source={item.input.text || text("messages.file")} />
-        {item.error === null ? (
+        {item.problem === null ? (
           <p className="faint">{text("messages.sending")}</p>
         ) : (
           <div className="row">
             <p className="field-error" role="alert">
-              {text("messages.notSent", { reason: reasonOf(item.error) })}
+              {text("messages.notSent", { reason: item.problem.message })}
             </p>
             <Button look="link" onPress={() => outbox.retry(item)}>
               {text("retry")}
             </Button>
-            <Button look="link" onPress={() => outbox.discard(item)}>
+            <Button look="link" onPress={() => outbox.remove(item)}>
               {text("messages.discard")}
             </Button>
           </div>

@@ -6,44 +6,66 @@ import { useEffect, useSyncExternalStore } from "react";
 import { CallError, commandOnce, isRefusal } from "../../../client/client.ts";
 import { queryClient } from "../../../client/data.ts";
 import { draftOf, keepField } from "../../../client/drafts.ts";
-import { Listeners } from "../../../client/listeners.ts";
-import { pause, spread } from "../../../client/patience.ts";
-import { askIfSignedOut } from "../../../client/session.ts";
+import { LocalList, Outbox, type Queued, queued } from "../../../client/outbox.ts";
+import { spread } from "../../../client/patience.ts";
 import type { Annotation, Target } from "./annotation.ts";
 
-/** The latest unsent change of one annotation. */
-export type Change = Target & {
+type Edit = Target & {
   readonly assignmentId: string;
   readonly annotation: Annotation;
   readonly isRemoval: boolean;
-  /** Why the school won't take it. It stays until the grader changes or deletes it. */
-  readonly refusal?: string;
 };
 
-interface Outbox {
-  readonly changes: readonly Change[];
-  /** Whether the last attempt to send failed. */
-  readonly isWaiting: boolean;
-}
+/** The latest unsent edit of one annotation. If the school refuses it, it stays until the grader changes or deletes it. */
+export type Change = Edit & Queued;
 
 const draft = "annotations";
 /** Waits for a pause in typing. */
 const typingMs = 500;
 const retryMs = 2_000;
 
-let outbox: Outbox = { changes: [], isWaiting: false };
+const list = new LocalList<Change>({
+  read: () => (draftOf(draft).changes ?? []) as Change[],
+  write: (changes) => keepField(draft, "changes", changes.length > 0 ? changes : undefined),
+});
+const outbox = new Outbox<Change>({
+  list,
+  lock: "lyceum-annotations",
+  async send(change) {
+    await send(change).catch((error: unknown) => {
+      if (!change.isRemoval || !isRefusal(error)) throw error;
+    });
+    list.remove(change);
+    return true;
+  },
+  problemOf: (error) =>
+    error instanceof CallError && isRefusal(error) ? { code: error.code, message: error.message } : null,
+});
 let timer: ReturnType<typeof setTimeout> | undefined;
-const listeners = new Listeners();
+/** Whether the last attempt to send failed. */
+let isWaiting = false;
 
 /** Also resumes sending what an earlier visit has left. */
-export function useOutbox(): Outbox {
-  useEffect(sendSoon, []);
-  return useSyncExternalStore(listeners.subscribe, () => outbox);
+export function useUnsentChanges(): { readonly changes: readonly Change[]; readonly isWaiting: boolean } {
+  useEffect(() => {
+    list.load();
+    sendAfter(typingMs);
+  }, []);
+  return {
+    changes: useSyncExternalStore(list.subscribe, list.items),
+    isWaiting: useSyncExternalStore(list.subscribe, () => isWaiting),
+  };
 }
 
-export function enqueue(change: Change): void {
-  keepField(draft, change.annotation.annotationId, change);
-  sendSoon();
+/** Replaces an earlier edit of the same annotation, even one that is being sent. */
+export function enqueue(edit: Edit): void {
+  const change = { ...edit, ...queued() };
+  const earlier = list
+    .load()
+    .find(({ annotation }) => annotation.annotationId === edit.annotation.annotationId);
+  if (earlier === undefined) list.add(change);
+  else list.update(earlier, change);
+  sendAfter(typingMs);
 }
 
 /** The annotations as they will be after these changes. */
@@ -56,39 +78,13 @@ export function applyChanges(saved: readonly Annotation[], changes: readonly Cha
   return [...byId.values()];
 }
 
-function storedChanges(): Change[] {
-  return Object.values(draftOf(draft)) as Change[];
-}
-
-function publish(isWaiting = outbox.isWaiting): void {
-  outbox = { changes: storedChanges(), isWaiting };
-  listeners.notify();
-}
-
-function sendSoon(): void {
-  publish();
+function sendAfter(ms: number): void {
   clearTimeout(timer);
-  // Tabs share the outbox. If two sent together, an older change could overwrite a newer one.
-  timer = setTimeout(() => void navigator.locks.request("lyceum-annotations", sendAll), typingMs);
-}
-
-async function sendAll(): Promise<void> {
-  for (;;) {
-    const change = storedChanges().find(({ refusal }) => refusal === undefined);
-    if (change === undefined) return publish(false);
-    try {
-      await send(change);
-      settle(change, undefined);
-    } catch (error) {
-      askIfSignedOut(error);
-      if (error instanceof CallError && isRefusal(error))
-        settle(change, change.isRemoval ? undefined : { ...change, refusal: error.message });
-      else {
-        publish(true);
-        await pause(spread(retryMs));
-      }
-    }
-  }
+  timer = setTimeout(async () => {
+    isWaiting = (await outbox.sendAll()).wasInterrupted;
+    list.load();
+    if (isWaiting) sendAfter(spread(retryMs));
+  }, ms);
 }
 
 /** All of these commands are safe to repeat. */
@@ -114,12 +110,4 @@ function showSent(read: readonly [string, Target], change: Change): void {
     read,
     (known) => known && { ...known, annotations: applyChanges(known.annotations, [change]) },
   );
-}
-
-/** Replaces a change that was sent, unless the grader has made a newer one since. */
-function settle(sent: Change, next: Change | undefined): void {
-  const { annotationId } = sent.annotation;
-  if (JSON.stringify(draftOf(draft)[annotationId]) === JSON.stringify(sent))
-    keepField(draft, annotationId, next);
-  publish(false);
 }
