@@ -41,7 +41,7 @@ export function StageSwitches({
   );
 }
 
-/** The stages that were switched in the form with these fields. */
+/** The stages that people have switched, given the ones that are checked now. */
 export function switchedStages(stages: Stages, checked: readonly string[]) {
   return stages
     .filter(({ stage, enabled }) => enabled !== checked.includes(stage))
