@@ -10,7 +10,7 @@ export interface CopyChoice {
   readonly name: string;
   readonly isDefault: boolean;
   /** Copied with it: group sets, the gradebook's setup, images, places of activities, the tutor's modes, the question bank. */
-  readonly needs?: readonly ("groups" | "gradebook" | "images" | "places" | "work_modes" | "items")[];
+  readonly needs?: readonly ("groups" | "gradebook" | "images" | "places" | "work_modes" | "question_bank")[];
   /** The kinds of notes that its parts give. The app translates them. */
   readonly notes?: readonly string[];
 }
