@@ -90,7 +90,7 @@ eachEngine("erasing people", (engine) => {
     for (const path of [
       "manifest.json",
       "identity/people.json",
-      "courses/enrolments.json",
+      "courses/enrollments.json",
       "assignments/submissions.json",
       "assignments/grades.json",
       "forum/threads.json",

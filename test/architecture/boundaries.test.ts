@@ -197,7 +197,13 @@ test("slices only hold files themselves where their README says why", () => {
   const holding = codeUnder("src/slices/").filter(({ code }) => /\bblobs\.(hold|release)\(/.test(code));
   assert.deepEqual(
     new Set(holding.map(({ file }) => dirname(file).replace("src/slices/", ""))),
-    new Set(["decks/exports", "materials/documents", "materials/material", "models/files", "scorm/package"]),
+    new Set([
+      "slides/exports",
+      "materials/documents",
+      "materials/material",
+      "language-models/files",
+      "scorm/package",
+    ]),
     "Use attachments().",
   );
 });

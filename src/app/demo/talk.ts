@@ -22,7 +22,7 @@ interface DemoTalk {
   readonly forClass?: boolean;
   readonly anonymous?: boolean;
   readonly sameAs?: readonly PersonKey[];
-  readonly answers?: readonly {
+  readonly replies?: readonly {
     readonly by: PersonKey;
     readonly body: string;
     /** The person who marked it as correct. */
