@@ -22,9 +22,9 @@ test("every message is named by a page, whole or with a part that the page fills
   const pages = filesUnder(web, /\.tsx?$/)
     .map((file) => readFileSync(file, "utf8"))
     .join("\n");
-  const named = new Set([...pages.matchAll(/["'`]([\w.]+)["'`]/g)].map((match) => match[1]));
+  const named = new Set([...pages.matchAll(/["'`]([\w.-]+)["'`]/g)].map((match) => match[1]));
   // `jobs.${kind}Done` names every key that begins and ends so.
-  const builtFrom = [...pages.matchAll(/`([\w.]+\.\w*)\$\{[^`}]*\}([\w.]*)`/g)];
+  const builtFrom = [...pages.matchAll(/`([\w.-]+\.\w*)\$\{[^`}]*\}([\w.-]*)`/g)];
   const isBuilt = (key: string) =>
     builtFrom.some(([, start = "", end = ""]) => key.startsWith(start) && key.endsWith(end));
   const unnamed = englishCatalogs().flatMap((file) =>
@@ -88,6 +88,6 @@ function describeModule(file: string) {
   return {
     imports: all.filter(({ line }) => !line.startsWith("import(")).map(({ to }) => to),
     loadsLater: all.filter(({ line }) => line.startsWith("import(")).map(({ to }) => to),
-    keys: [...source.matchAll(/\btext\(\s*"([\w.]+)"/g)].map(([, key = ""]) => key),
+    keys: [...source.matchAll(/\btext\(\s*"([\w.-]+)"/g)].map(([, key = ""]) => key),
   };
 }

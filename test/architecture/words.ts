@@ -24,7 +24,7 @@ export function appTexts(): Text[] {
 /** What the server and the command line say: strings of several words. */
 export function serverTexts(): Text[] {
   return filesOf("src/{kernel,contributions,slices,api,app}/**/*.ts")
-    .filter(({ file }) => !/\.test\.ts$|\/testing|\/testdata|fixtures\.ts$/.test(file))
+    .filter(({ file }) => !/\.test\.ts$|\/testing|\/testdata|(fixtures|migrations)\.ts$/.test(file))
     .flatMap(({ file, source }) =>
       [...withoutComments(source).matchAll(/"((?:[^"\\\n]|\\.)*)"|`((?:[^`\\]|\\.)*)`/g)].flatMap(
         ({ index, 1: quoted, 2: template }) => {

@@ -25,7 +25,7 @@ export function requireFormat(what: string, format: number, own: number): void {
 
 /**
  * Refuses data with a migration that this version doesn't know. The number of a release doesn't count, so a node can go back
- * as long as the new one's migrations haven't run.
+ * as long as the new migrations haven't run.
  */
 export function requireKnownMigrations(
   what: string,

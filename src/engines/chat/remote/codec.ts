@@ -58,23 +58,23 @@ function decodeTarget({ server, storedModel }: CompleteRequest): ChatTarget {
 export function encodeChunk(chunk: Relayed): MessageInitShape<typeof CompleteResponseSchema> {
   switch (chunk.type) {
     case "queued":
-      return { piece: { case: "queued", value: chunk.place } };
+      return { chunk: { case: "queued", value: chunk.place } };
     case "text":
     case "thought":
-      return { piece: { case: chunk.type, value: chunk.text } };
+      return { chunk: { case: chunk.type, value: chunk.text } };
     case "toolCall":
-      return { piece: { case: "toolCall", value: chunk.call } };
+      return { chunk: { case: "toolCall", value: chunk.call } };
     case "end":
       return {
-        piece: { case: "end", value: { isTruncated: chunk.isTruncated, usage: chunk.usage ?? undefined } },
+        chunk: { case: "end", value: { isTruncated: chunk.isTruncated, usage: chunk.usage ?? undefined } },
       };
     case "failure":
-      return { piece: { case: "failure", value: chunk } };
+      return { chunk: { case: "failure", value: chunk } };
   }
 }
 
 /** Throws if the chunk is a failure. */
-export function decodeChunk({ piece: chunk }: CompleteResponse): ChatChunk {
+export function decodeChunk({ chunk }: CompleteResponse): ChatChunk {
   switch (chunk.case) {
     case "queued":
       return { type: "queued", place: chunk.value };
