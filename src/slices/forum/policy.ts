@@ -115,7 +115,7 @@ const threadRows = courseRow<ForumTables>()({
 
 const replyRows = threadRows.child({
   table: "replies",
-  noun: "answer",
+  noun: "reply",
   idField: "replyId",
   parentId: (row) => row.thread_id,
 });
