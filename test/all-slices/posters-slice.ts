@@ -9,7 +9,7 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { withoutHistory } from "#app/migrations/difference.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 import { courseRow, onlyMembers, teachesCourse } from "#slices/courses/api.ts";
 
 const tables = declareTables({

@@ -5,7 +5,7 @@ import { changedSinceRelease } from "#app/migrations/released.ts";
 import { slices as product } from "#app/slices.ts";
 import type { Table } from "#kernel/declare/table.ts";
 import { migrations } from "#kernel/migrations.ts";
-import { differenceOf } from "#app/migrations/difference.ts";
+import { differenceOf } from "#kernel/schema/difference.ts";
 import { kernelTables } from "#kernel/tables.ts";
 import { talksSlice } from "../all-slices/talks/slice.ts";
 

@@ -10,7 +10,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { Archive } from "#kernel/files/archive.ts";
 import { FileReference, uploadIdField } from "#kernel/files/held-blobs.ts";
-import { withoutHistory } from "#app/migrations/difference.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 
 const tables = declareTables({
   notes: table({

@@ -16,7 +16,7 @@ import { Archive, textEntry } from "#kernel/files/archive.ts";
 import { FileReference, uploadIdField } from "#kernel/files/held-blobs.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
 import type { TicketDependencies, TicketedRead } from "#kernel/run/read-tickets.ts";
-import { withoutHistory } from "#app/migrations/difference.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 
 const tables = declareTables({

@@ -5,7 +5,7 @@ import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import type { DeclaredTables } from "#kernel/declare/table.ts";
-import { differenceOf } from "./difference.ts";
+import { differenceOf } from "#kernel/schema/difference.ts";
 import type { GeneratedMigration, SchemaChange } from "#kernel/schema/migration.ts";
 
 const root = join(import.meta.dirname, "../../..");

@@ -24,6 +24,7 @@ const notSources = [
   "api/http/{reference/**,mcp.ts,metric*.ts}",
   // Their messages go to the log and the command line.
   "engines/{store,peer,bus,telemetry}/**",
+  "kernel/schema/difference.ts",
 ];
 
 /** Each slice has a catalog. So do the kernel, the engines and the HTTP transport. */

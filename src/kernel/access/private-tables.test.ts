@@ -10,7 +10,7 @@ import { operationFor } from "../declare/operation.ts";
 import { allow, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { migrationsOf } from "../tables.ts";
 import { codeOf, openTestKernel, tokenOf } from "../testing.ts";
 import { evenInView } from "./private-tables.ts";

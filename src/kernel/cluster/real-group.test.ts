@@ -32,7 +32,7 @@ import { countOpenJobs } from "../jobs/job-admin.ts";
 import { enqueueJob } from "../jobs/job-queue.ts";
 import { type Kernel, openKernel } from "../kernel.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { migrationsOf } from "../tables.ts";
 
 const tables = declareTables({ guests: table({ columns: { id: text }, key: ["id"], personal: [] }) });

@@ -17,7 +17,7 @@ import type { Slice } from "../declare/slice.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { FileReference, uploadIdField } from "../files/held-blobs.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { openKernelGroup } from "../testing/kernel-group.ts";
 import { personToken } from "../testing.ts";
 import { failoverMsMax, throughFailover } from "./failover.ts";

@@ -8,7 +8,7 @@ import { type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { text } from "../declare/column.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { migrationsOf } from "../tables.ts";
 import { countUnconverted, pageMax, textConversions } from "./conversion.ts";
 import { damagedText, encryptedTexts, storeWithTextKeys } from "./encrypted-texts.ts";

@@ -10,7 +10,7 @@ import { allow, denyForbidden } from "../declare/policy.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
 import { digestOf } from "../live/protocol.ts";
 import { createRegistry } from "../run/registry.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { ReadCache } from "./read-cache.ts";
 
 const tables = declareTables({

@@ -14,7 +14,7 @@ import { operationFor } from "../declare/operation.ts";
 import { allow, denyForbidden, hasRole, personOf, signedIn } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "../schema/difference.ts";
 import { openTestKernel, personToken, type TestKernel, tokenOf } from "../testing.ts";
 
 const tables = declareTables({

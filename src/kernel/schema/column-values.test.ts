@@ -7,7 +7,7 @@ import { insertRows, rowsInRange } from "#engines/store/move/tables.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { Tracer } from "../reads/dependency-tracer.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "./difference.ts";
 import { flag, integer, json, text } from "../declare/column.ts";
 import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";

@@ -4,7 +4,7 @@ import { type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { integer, text } from "../declare/column.ts";
 import { table } from "../declare/table.ts";
-import { withoutHistory } from "../../app/migrations/difference.ts";
+import { withoutHistory } from "./difference.ts";
 import { dropRowsOfCourse } from "./purge.ts";
 
 const ofCourse = { id: text, course_id: text };

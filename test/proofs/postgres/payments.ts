@@ -6,7 +6,7 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { table } from "#kernel/declare/table.ts";
-import { withoutHistory } from "#app/migrations/difference.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 
 const operation = operationFor<{ payments: { id: string; number: number } }>();
 const paymentMade = eventType<{ number: number }>("payment.made");

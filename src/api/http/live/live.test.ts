@@ -24,7 +24,7 @@ import { Check, Checks, restMsMin } from "#kernel/live/checks.ts";
 import { sessionConnectionsMax } from "#kernel/live/live.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { watchInputLengthMax } from "#kernel/live/protocol.ts";
-import { withoutHistory } from "#app/migrations/difference.ts";
+import { withoutHistory } from "#kernel/schema/difference.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { createHttpTransport } from "../server.ts";
 import { sendRaw } from "../test-transport.ts";

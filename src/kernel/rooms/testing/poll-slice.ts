@@ -7,7 +7,7 @@ import { allow, denyNotFound, signedIn, signedInPolicy } from "../../declare/pol
 import { type RoomContext, roomFor } from "../../declare/room.ts";
 import type { Slice } from "../../declare/slice.ts";
 import { declareTables, type RowsOf, table } from "../../declare/table.ts";
-import { withoutHistory } from "../../../app/migrations/difference.ts";
+import { withoutHistory } from "../../schema/difference.ts";
 
 const tables = declareTables({
   polls: table({

@@ -4,8 +4,8 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { assert, present } from "#base/assert.ts";
-import type { Column } from "#kernel/declare/column.ts";
-import type { DeclaredTables, Index } from "#kernel/declare/table.ts";
+import type { Column } from "../declare/column.ts";
+import type { DeclaredTables, Index } from "../declare/table.ts";
 import {
   type ColumnDefinition,
   type CreateIndex,
@@ -13,7 +13,7 @@ import {
   type GeneratedMigration,
   migration,
   type SchemaChange,
-} from "#kernel/schema/migration.ts";
+} from "./migration.ts";
 
 export interface Difference {
   readonly changes: readonly SchemaChange[];

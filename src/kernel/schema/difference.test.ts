@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
-import { integer, real, text } from "#kernel/declare/column.ts";
-import { type Table, table } from "#kernel/declare/table.ts";
+import { integer, real, text } from "../declare/column.ts";
+import { type Table, table } from "../declare/table.ts";
 import { differenceOf, withoutHistory } from "./difference.ts";
-import { migration } from "#kernel/schema/migration.ts";
+import { migration } from "./migration.ts";
 
 const required = { id: text, code: text };
 const kites = table({
