@@ -46,7 +46,8 @@ function unconfirmedDrops(changes: readonly SchemaChange[]): string[] {
 function append(file: string, name: string, changes: readonly SchemaChange[]): void {
   const before = existsSync(file) ? readFileSync(file, "utf8") : emptyFile;
   const added = `migration("${name}", [\n${changes.map((change) => JSON.stringify(change)).join(",\n")}])`;
-  const input = before.replace(/(\))?,?\s*\];\s*$/, (_, last) => `${last ? ")," : ""}\n${added}];\n`);
+  const openList = before.slice(0, before.lastIndexOf("];")).trimEnd();
+  const input = `${openList}${openList.endsWith(")") ? "," : ""}\n${added}];\n`;
   const format = [
     join(root, "node_modules/@biomejs/biome/bin/biome"),
     "format",

@@ -11,6 +11,7 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { ModelNotice } from "../../language-models/get-course-model.tsx";
 import { MaterialPicker } from "../../materials/contents/material-picker.tsx";
+import "../messages.ts";
 
 const form = formFor("slides.createDeck", ["title", "prompt", "outline", "slideCount", "theme"]);
 
