@@ -6,6 +6,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { Deck } from "./decks.ts";
+import "../messages.ts";
 
 const form = formFor("slides.updateDeck", ["title", "theme"]);
 
