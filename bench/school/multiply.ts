@@ -7,6 +7,7 @@ import { sql } from "kysely";
 import { present } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
 import { seededRandom } from "#base/random.ts";
+import { runAsStored } from "#engines/store/move/tables.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { changesOf, type PersonFacts } from "./people.ts";
@@ -198,10 +199,10 @@ export class Loading {
     await this.#store.write(async ({ database }) => {
       for (const [table, rows] of batch)
         for (const some of batchesOf(rows, rowsPerStatement))
-          await tablesOf<Record<string, Record<string, Value>>>(database)
-            .insertInto(table)
-            .values(some)
-            .execute();
+          await runAsStored(
+            database,
+            tablesOf<Record<string, Record<string, Value>>>(database).insertInto(table).values(some),
+          );
     });
     this.written += this.#rows;
     this.#waiting.clear();

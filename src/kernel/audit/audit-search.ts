@@ -95,7 +95,7 @@ function entryOf(row: AuditEntriesTable): AuditEntry {
     at: row.at,
     actor: row.actor,
     operation: row.operation,
-    subject: JSON.parse(row.subject) as Record<string, string>,
+    subject: row.subject,
     outcome: row.outcome,
     requestId: row.request_id,
     origin: { transport: row.transport as Origin["transport"], address: row.address, agent: row.agent },

@@ -3,9 +3,10 @@
  * The row is written in the command's transaction, so one never exists without the other. Only autosaves can skip it.
  */
 
+import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
-import { integer, text } from "../declare/column.ts";
+import { integer, json, text } from "../declare/column.ts";
 import type { Origin } from "../declare/operation.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
@@ -25,7 +26,7 @@ export const auditTables = declareTables({
       actor: text,
       operation: text,
       /** What it was about, as JSON: `{"courseId":"…"}` (`subjectOf`). */
-      subject: text,
+      subject: json(z.record(z.string(), z.string())),
       /** `done`, or the code of the refusal. */
       outcome: text,
       request_id: text,
@@ -95,7 +96,7 @@ export async function audit(database: Database, entry: AuditEntry): Promise<void
     at: entry.at,
     actor: entry.actor,
     operation: entry.operation,
-    subject: JSON.stringify(entry.subject),
+    subject: entry.subject,
     outcome: entry.outcome,
     request_id: entry.requestId,
     transport: entry.origin.transport,

@@ -6,7 +6,7 @@ import { z } from "zod";
 import { canonicalJson } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
-import { integer, text } from "../declare/column.ts";
+import { integer, json, text } from "../declare/column.ts";
 import { Refusal } from "../declare/errors.ts";
 import { anyJson, FailureShape } from "../declare/json-schemas.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
@@ -44,7 +44,7 @@ export const idempotencyTables = declareTables({
        */
       input_hash: text,
       /** JSON of an `Outcome`, without secret fields. */
-      outcome: text,
+      outcome: json(Outcome),
       /** When it was saved. Earlier for keys that a node created, so that they are deleted sooner. */
       at: integer,
     },
@@ -102,7 +102,7 @@ export async function findIdempotencyRecord(
       "An earlier try with different input has already arrived. Check its result before you send this again.",
       { kind: "conflict" },
     );
-  return JSON.parse(row.outcome) as Outcome;
+  return row.outcome;
 }
 
 class AlreadyAnswered extends Error {}
@@ -120,7 +120,7 @@ export async function keepIdempotencyRecord(
   const rows = await insert(database, {
     ...name,
     input_hash: inputHash,
-    outcome: JSON.stringify(outcome),
+    outcome,
     at,
   });
   if (rows.length === 0) throw new AlreadyAnswered("this idempotency key has an answer");

@@ -42,7 +42,7 @@ export interface CopyStep<Tables> extends Step<Tables> {
   shift(at: number): number;
   shift(at: number | null): number | null;
   /** Replaces the ids of copied items in the links of `text`. */
-  relinked(text: string): string;
+  relinked<Value>(textOrJson: Value): Value;
 }
 
 /**

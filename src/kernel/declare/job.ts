@@ -1,7 +1,7 @@
 /** Jobs do work that takes too long for a command, or that reaches outside the store. See `jobs/README.md`. */
 import type { Kysely } from "kysely";
 import type { z } from "zod";
-import type { JsonObject } from "#base/json.ts";
+import type { JsonObject, Serializable } from "#base/json.ts";
 import { minuteMs } from "#base/time-units.ts";
 import type { Services } from "./services.ts";
 import type { Step, Steps } from "./step.ts";
@@ -160,7 +160,7 @@ export interface Job extends JobType<JsonObject> {
 
 /** Declares a job of a slice. */
 export function jobFor<Tables>() {
-  return <Input extends JsonObject, Result extends JsonObject, Chunk extends JsonObject = never>(
+  return <Input extends JsonObject, Result extends Serializable, Chunk extends Serializable = never>(
     spec: JobSpec<Tables, Input, Result> | AnyNodeJobSpec<Tables, Input, Result, Chunk>,
   ): Job & JobType<Input> => ({
     where: "leader",

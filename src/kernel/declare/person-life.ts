@@ -4,7 +4,7 @@
  * others without knowing their tables.
  */
 import type { Kysely } from "kysely";
-import type { JsonObject } from "#base/json.ts";
+import type { Serializable } from "#base/json.ts";
 import type { Contributors } from "../contributions/point.ts";
 import type { Actor } from "./actor.ts";
 import type { Step } from "./step.ts";
@@ -72,7 +72,7 @@ export interface ExportedFile {
 }
 
 export interface ExportedPage {
-  readonly rows: readonly JsonObject[];
+  readonly rows: readonly Serializable[];
   readonly files?: readonly ExportedFile[];
 }
 

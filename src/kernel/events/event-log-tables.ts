@@ -1,6 +1,7 @@
 /** The tables of the event log and of the jobs. */
 
-import { integer, real, text } from "../declare/column.ts";
+import { integer, json, real, text } from "../declare/column.ts";
+import { anyJsonObject } from "../declare/json-schemas.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
 export const eventLogTables = declareTables({
@@ -9,7 +10,7 @@ export const eventLogTables = declareTables({
       position: integer,
       type: text,
       /** JSON with ids, no personal data. */
-      data: text,
+      data: json(anyJsonObject),
       at: integer,
     },
     key: ["position"],
@@ -29,7 +30,7 @@ export const eventLogTables = declareTables({
       id: text,
       name: text,
       /** JSON. */
-      input: text,
+      input: json(anyJsonObject),
       state: text.as<"waiting" | "running" | "done" | "parked" | "cancelled">(),
       /** The number of attempts. */
       attempt: integer,

@@ -31,7 +31,7 @@ export async function readEvents(
     types = [],
   }: { readonly after: number; readonly limit: number; readonly types?: readonly string[] },
 ): Promise<LoggedEvent[]> {
-  const rows = await tablesOf<EventLogTables>(database)
+  return tablesOf<EventLogTables>(database)
     .selectFrom("event_log")
     .selectAll()
     .where("position", ">", after)
@@ -40,10 +40,4 @@ export async function readEvents(
     .orderBy("position")
     .limit(limit)
     .execute();
-  return rows.map(({ position, type, data, at }) => ({
-    position,
-    type,
-    data: JSON.parse(data) as JsonObject,
-    at,
-  }));
 }

@@ -92,7 +92,7 @@ export function readJobOf<Tables, Row extends ImportColumns, Line extends Import
           await tables.releaseFile(step, row);
         });
       try {
-        await end({ state: "ready", ignored_columns: JSON.stringify(await readFile(run, row)) });
+        await end({ state: "ready", ignored_columns: [...(await readFile(run, row))] });
       } catch (error) {
         if (error instanceof UnreadableImport)
           await end({ state: "failed", problem: error.message.slice(0, problemLengthMax) });

@@ -1,6 +1,6 @@
 /** The columns that every importer's two tables have. The tables belong to its slice, which adds its own columns. */
 import { type Kysely, sql } from "kysely";
-import { integer, type RowOf, text } from "../declare/column.ts";
+import { integer, type RowOf, text, textList } from "../declare/column.ts";
 import type { Step } from "../declare/step.ts";
 import type { FileReference } from "../files/held-blobs.ts";
 
@@ -15,7 +15,7 @@ export const importColumns = {
   /** Why the file couldn't be read, why applying stopped, or why Lyceum canceled the import. */
   problem: text.orNull,
   /** A JSON list of the parts of the file that aren't used. */
-  ignored_columns: text,
+  ignored_columns: textList,
   skipped: integer,
   made_by: text,
   made_at: integer,

@@ -142,7 +142,7 @@ export class Attempt {
     let index = chunksSaved;
     const run: JobRun<never, unknown> & AnyNodeRun<never, unknown, JsonObject> = {
       jobId,
-      input: this.job.inputSchema.parse(JSON.parse(input)),
+      input: this.job.inputSchema.parse(input),
       attempt,
       chunksSaved,
       now: clock.now(),

@@ -63,8 +63,9 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
   ) {
     const hook = jobOf(row)[name];
     if (hook === undefined) return;
-    const input: unknown = JSON.parse(row.input);
-    await takeStep(tx, { clock, random, nextId }, (step) => hook({ ...step, ...given, input } as never));
+    await takeStep(tx, { clock, random, nextId }, (step) =>
+      hook({ ...step, ...given, input: row.input } as never),
+    );
   }
 
   async function park(tx: WriteTransaction, row: JobsTable, reason: string): Promise<void> {

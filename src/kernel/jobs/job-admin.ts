@@ -5,7 +5,7 @@ import { cutPage, decodeCursor } from "../declare/paging.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Step } from "../declare/step.ts";
 import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
-import { type JobProgress, progressOf } from "./progress.ts";
+import { inputNames, type JobProgress, progressOf } from "./progress.ts";
 
 type JobState = JobProgress["state"];
 
@@ -133,7 +133,7 @@ export async function abortJob<Tables>(
     .executeTakeFirst();
   await withdrawJob(step.tx, id, step.now);
   if (row === undefined) return;
-  const given = { input: JSON.parse(row.input), reason, isCanceled: true };
+  const given = { input: row.input, reason, isCanceled: true };
   await jobNamed(slices, row.name)?.fail?.({ ...step, ...given } as never);
 }
 
@@ -154,7 +154,7 @@ export async function abortCourseJobs<Tables>(
       "in",
       jobs.map(({ name }) => name),
     )
-    .where("input", "like", `%${JSON.stringify(courseId)}%`)
+    .where(inputNames(courseId))
     .execute();
   for (const { id } of rows) await abortJob(step, slices, id, reason);
 }
@@ -173,7 +173,7 @@ export async function recipientOf(
     .select("input")
     .where("id", "=", id)
     .executeTakeFirstOrThrow();
-  return recipient(db as never, JSON.parse(input) as never);
+  return recipient(db as never, input as never);
 }
 
 /** The declaration of a job, if this version knows it. */

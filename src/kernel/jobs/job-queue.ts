@@ -7,7 +7,7 @@ import type { EnqueueOptions, JobType } from "../declare/job.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
 
-type Values = { id: string; name: string; input: string; dueAt: number; now: number; queue: string };
+type Values = { id: string; name: string; input: JsonObject; dueAt: number; now: number; queue: string };
 
 const insert = prepared<EventLogTables>()((db, p: Parameter<Values>) =>
   db.insertInto("jobs").values({
@@ -43,7 +43,7 @@ export async function enqueueJob<Input extends JsonObject>(
   await insert(database, {
     id,
     name: type.name,
-    input: JSON.stringify(input),
+    input,
     dueAt: notBefore,
     now,
     queue: job.batchId ?? (typeof courseId === "string" ? courseId : type.name) + person,
@@ -65,7 +65,7 @@ export async function updateWaitingJob<Input extends JsonObject & { readonly cou
 ): Promise<boolean> {
   const { numUpdatedRows } = await tablesOf<EventLogTables>(database)
     .updateTable("jobs")
-    .set({ input: JSON.stringify(input) })
+    .set({ input })
     .where("state", "=", "waiting")
     .where("name", "=", type.name)
     .where("queue", "=", input.courseId)

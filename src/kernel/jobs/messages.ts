@@ -3,19 +3,22 @@
  * versions for a while: unknown fields are ignored, and new fields must be optional.
  */
 import { z } from "zod";
-import type { JsonObject } from "#base/json.ts";
+import { anyJsonObject } from "../declare/json-schemas.ts";
 
 /** Each claim increases the job's fence. Only the holder of the current one can change anything. */
 const Lease = z.object({ jobId: z.string(), fence: z.int() });
 export type Lease = z.output<typeof Lease>;
 
-const Claim = Lease.extend({ name: z.string(), input: z.string(), attempt: z.int(), chunksSaved: z.int() });
+const Claim = Lease.extend({
+  name: z.string(),
+  input: anyJsonObject,
+  attempt: z.int(),
+  chunksSaved: z.int(),
+});
 export type Claim = z.output<typeof Claim>;
 
 const Progress = z.object({ fraction: z.number(), sentence: z.string() });
 export type Progress = z.output<typeof Progress>;
-
-const json = z.custom<JsonObject>();
 
 export const JobRequest = z.discriminatedUnion("kind", [
   z.object({
@@ -26,8 +29,8 @@ export const JobRequest = z.discriminatedUnion("kind", [
     lanes: z.array(z.object({ lane: z.string(), names: z.array(z.string()), free: z.int() })),
   }),
   z.object({ kind: z.literal("renew"), lease: Lease, progress: Progress.nullable() }),
-  z.object({ kind: z.literal("save"), lease: Lease, index: z.int(), chunk: json }),
-  z.object({ kind: z.literal("finish"), lease: Lease, result: json }),
+  z.object({ kind: z.literal("save"), lease: Lease, index: z.int(), chunk: anyJsonObject }),
+  z.object({ kind: z.literal("finish"), lease: Lease, result: anyJsonObject }),
   z.object({ kind: z.literal("fail"), lease: Lease, reason: z.string(), isFinal: z.boolean() }),
   z.object({ kind: z.literal("giveBack"), lease: Lease }),
 ]);

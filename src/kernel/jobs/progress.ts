@@ -1,5 +1,6 @@
 /** The progress of a job, as part of a slice's own read. That read's policy decides who sees it. */
 
+import { sql } from "kysely";
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
@@ -47,7 +48,7 @@ export async function jobAbout(
     .selectAll()
     .where("state", "in", ["waiting", "running", "parked", "cancelled"])
     .where("name", "in", names)
-    .where("input", "like", `%${JSON.stringify(id)}%`)
+    .where(inputNames(id))
     .orderBy("id", "desc")
     .limit(1)
     .executeTakeFirst();
@@ -62,4 +63,9 @@ export async function jobProgress(database: Database, id: string): Promise<JobPr
     .where("id", "=", id)
     .executeTakeFirst();
   return row === undefined || row.state === "done" ? null : progressOf(row);
+}
+
+/** A condition for jobs that have this id anywhere in their input. */
+export function inputNames(id: string) {
+  return sql<boolean>`input like ${`%${JSON.stringify(id)}%`}`;
 }

@@ -61,7 +61,7 @@ export async function discardHeld(
           .execute();
         for (const { id, input } of rows) {
           await takeStep(tx, { clock, random, nextId }, (step) =>
-            discard({ ...step, input: JSON.parse(input), reason: discardReason } as never),
+            discard({ ...step, input, reason: discardReason } as never),
           );
           await endLease(tx.database, id, {
             state: "cancelled",

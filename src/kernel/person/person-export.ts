@@ -232,7 +232,7 @@ async function take(section: Section, entries: Entries): Promise<Taken> {
   let files = 0;
   for (let offset = 0; ; offset += rowsPerPage) {
     const page = await section.page({ limit: rowsPerPage, offset });
-    rows.push(...page.rows.map((row) => readable(row) as JsonObject));
+    rows.push(...page.rows.map((row) => readable(row as JsonObject) as JsonObject));
     for (const file of page.files ?? []) entries.file(section.folder, file);
     files += page.files?.length ?? 0;
     if (page.rows.length < rowsPerPage) break;

@@ -4,6 +4,7 @@
  */
 
 import { batchesOf } from "#base/batches.ts";
+import { type JsonObject, replacedInJson } from "#base/json.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { AuditEntriesTable } from "../audit/audit.ts";
 import type { IdempotencyRecordsTable, Outcome } from "../audit/idempotency-records.ts";
@@ -50,14 +51,13 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
   const names = (text: string | null) => text !== null && named.some((word) => text.includes(word));
   const actors = new Set(personIds.map((id) => `person:${id}`));
   const isTheirs = (row: AnyRow) => actors.has(String(row.actor));
-  const erased = JSON.stringify(answerErased);
   const replaced = (text: string) =>
     personIds.reduce((rest, id) => rest.replaceAll(id, erasedPersonId), text);
 
   const records = await forEach(dependencies, {
     table: "idempotency_records",
     key: ["actor", "operation", "key"],
-    wanted: (row) => isTheirs(row) || names(String(row.outcome)),
+    wanted: (row) => isTheirs(row) || names(JSON.stringify(row.outcome)),
     change: async (database, row, key) => {
       const db = tablesOf<Tables>(database);
       if (isTheirs(row))
@@ -65,7 +65,7 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
       else
         await db
           .updateTable("idempotency_records")
-          .set({ outcome: erased })
+          .set({ outcome: answerErased })
           .where(isRow(keys.idempotency_records, key))
           .execute();
     },
@@ -85,12 +85,13 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
   const jobs = await forEach(dependencies, {
     table: "jobs",
     key: ["id"],
-    wanted: (row) => [row.input, row.reason].some((text) => names(text as string | null)),
+    wanted: (row) =>
+      [JSON.stringify(row.input), row.reason].some((text) => names(text as string | null)),
     change: async (database, row, [id]) => {
       await tablesOf<Tables>(database)
         .updateTable("jobs")
         .set({
-          input: replaced(String(row.input)),
+          input: replacedInJson(row.input as JsonObject, replaced),
           reason: names(row.reason as string | null) ? null : (row.reason as string | null),
         })
         .where("id", "=", String(id))
@@ -100,11 +101,11 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
   const events = await forEach(dependencies, {
     table: "event_log",
     key: ["position"],
-    wanted: (row) => personIds.some((id) => String(row.data).includes(id)),
+    wanted: (row) => personIds.some((id) => JSON.stringify(row.data).includes(id)),
     change: async (database, row, [position]) => {
       await tablesOf<Tables>(database)
         .updateTable("event_log")
-        .set({ data: replaced(String(row.data)) })
+        .set({ data: replacedInJson(row.data as JsonObject, replaced) })
         .where("position", "=", Number(position))
         .execute();
     },

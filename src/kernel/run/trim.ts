@@ -153,7 +153,7 @@ async function trimJobs(
   for (const { name, isAwaited } of jobs) {
     if (isAwaited === undefined || state === "done") continue;
     for (const { id, input } of await old.select(["id", "input"]).where("name", "=", name).execute())
-      if (await isAwaited(tables(database) as never, JSON.parse(input) as never, id)) awaited.push(id);
+      if (await isAwaited(tables(database) as never, input as never, id)) awaited.push(id);
   }
   const unneeded = awaited.length === 0 ? old : old.where("id", "not in", awaited);
   const result = await tables(database)

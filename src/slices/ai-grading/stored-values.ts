@@ -1,6 +1,7 @@
 /** What the slice's JSON columns hold, where the API has no schema for it. */
 import { z } from "zod";
 import { Concern, Grade } from "./grader/task.ts";
+import { Trial } from "./schema.ts";
 
 /** It names copies, so an answer that is submitted again drops out. */
 export const Sorting = z.object({
@@ -62,3 +63,6 @@ export const Reports = z.object({
   similarity: z.object({ pairs: z.array(SimilarPair), total: z.number(), covered: z.number() }),
 });
 export type Reports = z.output<typeof Reports>;
+
+export const StoredTrial = Trial.omit({ matched: true, verdict: true }).extend({ basis: z.string() });
+export type StoredTrial = z.output<typeof StoredTrial>;

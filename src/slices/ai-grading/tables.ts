@@ -1,9 +1,12 @@
 /** The tables of the ai-grading slice. Grades are not here: they belong to assignments and quizzes. */
 
-import { integer, text, versioned } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { integer, json, text, textList, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { GradeSource, StepName, StepProblem } from "./schema.ts";
+import { Concern } from "./grader/task.ts";
+import { CriterionReason, type GradeSource, type StepName, type StepProblem } from "./schema.ts";
+import { Reports, Sorting, StoredProposal, StoredTrial } from "./stored-values.ts";
 
 export const aiGradingTables = declareTables({
   /** An assignment or a quiz question that is graded with AI. The version is that of the notes. */
@@ -24,9 +27,9 @@ export const aiGradingTables = declareTables({
       /** Why the latest step ended early. */
       problem: text.as<StepProblem>().orNull,
       /** JSON: `Sorting`. */
-      sorting: text,
+      sorting: json(Sorting),
       /** JSON: the latest trials, newest first. */
-      trials: text,
+      trials: json(z.array(StoredTrial)),
       ...versioned,
     },
     key: ["id"],
@@ -46,13 +49,13 @@ export const aiGradingTables = declareTables({
       student_id: text,
       edition: text,
       /** JSON: what makes it a case for a person before any model has seen it. */
-      concerns: text,
+      concerns: json(z.array(Concern)),
       /** JSON: `StoredProposal`. */
-      proposal: text.orNull,
+      proposal: json(StoredProposal).orNull,
       /** JSON: the evidence and the reason for each criterion. */
-      reasons: text.orNull,
+      reasons: json(z.array(CriterionReason)).orNull,
       /** JSON: unreadable pages, hidden text and suspected instructions. */
-      suspected: text,
+      suspected: textList,
       text: text,
     },
     key: ["id"],
@@ -75,7 +78,7 @@ export const aiGradingTables = declareTables({
       kind: text.as<"mistakes" | "similarity">(),
       made_at: integer,
       /** JSON, with quotes from many students. */
-      content: text,
+      content: json(z.union([Reports.shape.mistakes, Reports.shape.similarity])),
     },
     key: ["id"],
     parent: { table: "ai_grading_tasks", column: "task_id" },

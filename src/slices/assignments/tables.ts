@@ -1,11 +1,18 @@
 /** The tables of the assignments slice. Points are whole hundredths, so that sums and comparisons are exact. */
 
+import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { LatePolicyKind, Resubmission, Withdrawal } from "./assignment/settings-schema.ts";
+import {
+  type LatePolicyKind,
+  type Resubmission,
+  SubmissionKind,
+  type Withdrawal,
+} from "./assignment/settings-schema.ts";
 import { gradingTables } from "./grading/grading-tables.ts";
+import { Choice } from "./rubrics/rubric.ts";
 
 export const assignmentsTables = declareTables({
   assignments: table({
@@ -32,8 +39,8 @@ export const assignmentsTables = declareTables({
       late_percent: integer.withDefault(0),
       late_floor_percent: integer.withDefault(0),
       /** JSON arrays. If both are empty, all file types are accepted. */
-      accepted_kinds: text.withDefault("[]"),
-      accepted_endings: text.withDefault("[]"),
+      accepted_kinds: json(z.array(SubmissionKind)).withDefault([]),
+      accepted_endings: textList.withDefault([]),
       file_bytes_max: integer.withDefault(2147483648),
       /** Files per attempt, 0 for text only. */
       files_max: integer.withDefault(1),
@@ -245,7 +252,7 @@ export const assignmentsTables = declareTables({
       /** The student's due date, if there was a late deduction. */
       late_due_at: integer.orNull,
       /** JSON: the chosen levels with comments. Null if graded by points. */
-      levels: text.orNull,
+      levels: json(z.array(Choice).readonly()).orNull,
       rubric_version: integer.orNull,
       /** The release that showed it. */
       release_id: text.orNull,

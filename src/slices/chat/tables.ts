@@ -1,11 +1,18 @@
 /** The tables of the chat slice. */
 
+import { z } from "zod";
 import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { DirectMessages, MessageState, ReactionName, RoomKind } from "./schema.ts";
+import {
+  ChatCitation,
+  type DirectMessages,
+  type MessageState,
+  type ReactionName,
+  type RoomKind,
+} from "./schema.ts";
 
 export const chatTables = declareTables({
   /** Everyone who listens to a room depends on this row, so it must not change with each message. */
@@ -51,7 +58,7 @@ export const chatTables = declareTables({
       author_id: text.orNull,
       body: text,
       /** The tutor's citations, as JSON. */
-      citations: text.orNull,
+      citations: json(z.array(ChatCitation)).orNull,
       reply_to_seq: integer.orNull,
       state: text.as<MessageState>(),
       created_at: integer,

@@ -1,8 +1,9 @@
 /** The tables of the cluster slice. They don't include the members of a Raft group, which are in the log itself. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { integer, json, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { NodeReport } from "./fleet/schema.ts";
 
 export const clusterTables = declareTables({
   /** The last heartbeat of each node on PostgreSQL. Empty on other engines. */
@@ -10,7 +11,7 @@ export const clusterTables = declareTables({
     columns: {
       name: text,
       /** A `NodeReport` as JSON. */
-      report: text,
+      report: json(NodeReport),
       /** By the database's clock. */
       seen_at: integer,
     },

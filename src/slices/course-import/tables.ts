@@ -1,11 +1,19 @@
 /** The tables of the course-import slice. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
-import type { ContentKind, CourseFormat, Fidelity, LineStatus, UndoState } from "./schema.ts";
+import {
+  type ContentKind,
+  type CourseFormat,
+  CourseImport,
+  type Fidelity,
+  type LineStatus,
+  type UndoState,
+} from "./schema.ts";
+import { PlannedItem } from "./stored-values.ts";
 
 export const courseImportTables = declareTables({
   /** A package for a course. */
@@ -22,7 +30,7 @@ export const courseImportTables = declareTables({
       refused: integer,
       present: integer,
       /** JSON: how many of each kind are new. */
-      kinds: text,
+      kinds: json(CourseImport.shape.kinds),
       /** The course's `importHistory` when the package was uploaded. */
       history: integer,
       as_drafts: flag,
@@ -50,11 +58,11 @@ export const courseImportTables = declareTables({
       title: text,
       place: text,
       /** Sentences as JSON. */
-      notes: text,
+      notes: textList,
       /** The id that it gets, or has already. */
       item_id: text,
       /** A `PlannedItem` as JSON. Null if there is nothing to add, and once it's added. */
-      plan: text.orNull,
+      plan: json(PlannedItem).orNull,
     },
     key: ["import_id", "position"],
     personal: [],

@@ -1,8 +1,10 @@
 /** The tables of the courses slice. */
+import { z } from "zod";
 import type { Language } from "#base/languages.ts";
 import type { CourseRole } from "#contributions/membership.ts";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
+import { CopyNote } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { announcementTables } from "./announcements/tables.ts";
@@ -223,7 +225,7 @@ export const coursesTables = declareTables({
       asked_by: text,
       asked_at: integer,
       /** A JSON array. */
-      choices: text,
+      choices: textList,
       shift_days: integer,
       state: text.as<CopyState>(),
       done: integer,
@@ -231,7 +233,7 @@ export const coursesTables = declareTables({
       reason: text.orNull,
       ended_at: integer.orNull,
       /** A JSON array of `CopyNote`. */
-      notes: text.withDefault("[]"),
+      notes: json(z.array(CopyNote).readonly()).withDefault([]),
     },
     key: ["id"],
     // It says why a copy failed, after the unfinished course is gone.

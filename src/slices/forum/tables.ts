@@ -1,10 +1,18 @@
 /** The tables of the forum slice. */
 
+import { z } from "zod";
 import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { flag, integer, type RowOf, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { AuthorRole, PostKind, ThreadState, Visibility } from "./schema.ts";
+import {
+  type AuthorRole,
+  Category,
+  PollInput,
+  type PostKind,
+  type ThreadState,
+  type Visibility,
+} from "./schema.ts";
 
 /** Someone's vote for a thread or reply, or that they follow a thread. */
 const markColumns = { id: text, course_id: text, post_id: text, person_id: text };
@@ -55,7 +63,7 @@ export const forumTables = declareTables({
       category_id: text.orNull,
       pinned_at: integer.orNull,
       /** A `PollInput` as JSON. */
-      poll: text.orNull,
+      poll: json(PollInput).orNull,
       /** Set while a moderator hides it. Its `visibility` is then `staff`. */
       visibility_before_hiding: text.as<Visibility>().orNull,
     },
@@ -156,7 +164,7 @@ export const forumTables = declareTables({
       course_id: text,
       allows_anonymous: flag,
       /** A list of `Category` as JSON. */
-      categories: text,
+      categories: json(z.array(Category)),
       ...versioned,
     },
     key: ["course_id"],
@@ -187,7 +195,7 @@ export const forumTables = declareTables({
     columns: {
       ...markColumns,
       /** The positions of the chosen options as JSON, in order. */
-      choices: text,
+      choices: json(z.array(z.number())),
     },
     key: ["id"],
     unique: { forum_ballots_by_post: ["course_id", "post_id", "person_id"] },

@@ -1,12 +1,14 @@
 /** The tables of the games slice. */
 
-import { flag, integer, real, text, versioned } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, real, text, textList, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { GameStage } from "./rules/views.ts";
-import type { GamePace } from "./schema.ts";
+import { GameAnswer, type GameStage } from "./rules/views.ts";
+import { type GamePace, GameSettings } from "./schema.ts";
+import { FrozenQuestion } from "./stored-values.ts";
 
 export const gamesTables = declareTables({
   /** A game, and where a live one stands. */
@@ -17,7 +19,7 @@ export const gamesTables = declareTables({
       title: text,
       pace: text.as<GamePace>(),
       /** JSON: `GameSettings`. They never change. */
-      settings: text,
+      settings: json(GameSettings),
       /** How many questions count: all, or those that were asked if a live game ended early. */
       question_count: integer,
       /** How many of those have a correct answer. */
@@ -38,9 +40,9 @@ export const gamesTables = declareTables({
       created_at: integer,
       ...versioned,
       /** JSON: a list of `FrozenQuestion`. They never change. */
-      questions: text,
+      questions: json(z.array(FrozenQuestion).readonly()),
       /** The ids of the graded work that its creator agreed to reveal, as JSON. */
-      confirmed_work: text.orNull,
+      confirmed_work: textList.orNull,
     },
     key: ["id"],
     unique: { games_by_code: ["code"] },
@@ -90,7 +92,7 @@ export const gamesTables = declareTables({
       number: integer,
       person_id: text.orNull,
       /** JSON: a `GameAnswer`. */
-      response: text,
+      response: json(GameAnswer),
       /** The share of the credit, from 0 to 1. Null for polls and word clouds. */
       fraction: real.orNull,
       /** Including the bonus. */

@@ -13,7 +13,7 @@ type Db = Kysely<GradesTables>;
 export const usualScheme: Pick<GradingSchemesTable, "method" | "missing" | "letters" | "shows_total"> = {
   method: "points",
   missing: "ignored",
-  letters: "[]",
+  letters: [],
   shows_total: true,
 };
 
@@ -57,7 +57,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     scheme: {
       method: scheme.method,
       missing: scheme.missing,
-      letters: lettersOf(scheme.letters).map(({ letter, from }) => ({ letter, from: from / 100 })),
+      letters: scheme.letters.map(({ letter, from }) => ({ letter, from: from / 100 })),
       showsTotal: scheme.shows_total,
       categories: categories.map(({ id, title, weight, drop_lowest }) => ({
         categoryId: id,
@@ -111,10 +111,6 @@ function settingsOf(
     posted: row?.posted !== false,
     counts: row?.counts !== false,
   };
-}
-
-function lettersOf(json: string): { letter: string; from: number }[] {
-  return JSON.parse(json) as { letter: string; from: number }[];
 }
 
 export interface Line {

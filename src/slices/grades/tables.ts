@@ -1,6 +1,7 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
@@ -16,7 +17,7 @@ export const gradesTables = declareTables({
       method: text.as<TotalMethod>(),
       missing: text.as<MissingPolicy>(),
       /** JSON: a list of `{ letter, from }`, `from` in hundredths of a percent. */
-      letters: text,
+      letters: json(z.array(z.object({ letter: z.string(), from: z.number() }))),
       shows_total: flag,
       version: integer,
       updated_by: text,

@@ -64,9 +64,7 @@ export const updateGradingScheme = operation({
     const scheme = {
       method: input.method,
       missing: input.missing,
-      letters: JSON.stringify(
-        input.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) })),
-      ),
+      letters: input.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) })),
       shows_total: input.showsTotal,
       ...nextVersion(input, changedBy(actor), now),
     };

@@ -1,14 +1,17 @@
 /** The tables of the identity slice: people, their roles, and how they sign in. */
+import { z } from "zod";
 import type { Language } from "#base/languages.ts";
 import type { SchoolRole } from "#kernel/declare/actor.ts";
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { peopleImportTables } from "./imports/tables.ts";
 import { personalDataTables } from "./personal-data/tables.ts";
+import { MissingDemoCourse } from "./schema.ts";
 import { signInTables } from "./sessions/tables.ts";
+import { Credential } from "./stored-values.ts";
 
 /** `message`: the text is in the row. All others are written and sealed while they are sent. */
 export type MailKind =
@@ -45,9 +48,9 @@ export const identityTables = declareTables({
       /** Null for English. */
       language: text.as<Language>().orNull,
       /** A JSON list of `MissingDemoCourse`. Null in a real school. */
-      missing_demo_courses: text.orNull,
+      missing_demo_courses: json(z.array(MissingDemoCourse)).orNull,
       /** JSON: the IP addresses and CIDR ranges on campus. Null until an admin sets them. */
-      networks: text.orNull,
+      networks: textList.orNull,
     },
     key: ["id"],
     personal: [],
@@ -159,7 +162,7 @@ export const identityTables = declareTables({
       /** Null for the school's. */
       language: text.as<Language>().orNull,
       /** JSON (`trust/trusted-credentials.ts`). Null until a credential changes. */
-      trusted_credentials: text.orNull,
+      trusted_credentials: json(z.array(Credential).readonly()).orNull,
       /** The name in the school's records. Null if it has always been `name`. */
       sort_name: text.orNull,
       /** The school's own student ID. Not unique, because a person can have two accounts until they're merged. */

@@ -1,10 +1,16 @@
 /** The tables of the language-models slice. Costs are in millionths of the school's currency. */
 import type { FailureKind } from "#engines/chat/port.ts";
-import { flag, integer, real, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, real, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { ModelKind, ServerKind, TestState, TrialOutcome } from "./schema.ts";
+import {
+  type ModelKind,
+  ModelRules,
+  type ServerKind,
+  type TestState,
+  type TrialOutcome,
+} from "./schema.ts";
 
 /** When a person is erased, the totals of courses and the school stay. */
 export const languageModelsTables = declareTables({
@@ -33,7 +39,7 @@ export const languageModelsTables = declareTables({
     columns: {
       id: text,
       /** `ModelRules` as JSON. */
-      rules: text,
+      rules: json(ModelRules),
     },
     key: ["id"],
     personal: [],
@@ -136,7 +142,7 @@ export const languageModelsTables = declareTables({
       /** The number of cases that were tried. */
       tried: integer,
       /** A JSON list with a sentence for each case that went wrong. */
-      mistakes: text,
+      mistakes: textList,
       /** The model's time for all cases, without waiting in the queue. */
       duration_ms: integer,
     },

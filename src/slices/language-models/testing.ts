@@ -25,7 +25,7 @@ export async function passTrials(
         version,
         outcome: isSkipped ? "skipped" : unable.has(ability) ? "failed" : "passed",
         tried: cases.length,
-        mistakes: "[]",
+        mistakes: [],
         duration_ms: 0,
       });
     }

@@ -1,7 +1,7 @@
 /** The tables of the live-classes slice. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, text, textList, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
@@ -143,7 +143,7 @@ export const liveClassesTables = declareTables({
       id: text,
       question: text,
       /** JSON: a list of texts. */
-      options: text,
+      options: textList,
       is_open: flag,
     },
     key: ["class_id", "id"],

@@ -137,3 +137,6 @@ export type Platform = z.output<typeof Platform>;
 export const NextUrl = z
   .object({ url: z.string().meta({ description: "Open it in the browser in which you're signed in." }) })
   .meta({ id: "LtiNextUrl" });
+
+/** An RSA key as a JWK. */
+export const PublicKey = z.object({ kty: z.string(), n: z.string(), e: z.string() });

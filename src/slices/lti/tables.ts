@@ -1,9 +1,12 @@
 /** The tables of the lti slice. */
 
-import { flag, integer, real, text, versioned } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, real, text, textList, versioned } from "#kernel/declare/column.ts";
+import { anyJsonObject } from "#kernel/declare/json-schemas.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { PublicKey } from "./schema.ts";
 
 export const ltiTables = declareTables({
   /** An RSA key that signs the school's messages. The newest one is in use. */
@@ -11,7 +14,7 @@ export const ltiTables = declareTables({
     columns: {
       id: text,
       /** A JWK as JSON. */
-      public_key: text,
+      public_key: json(PublicKey),
       /** The same, sealed with the master key. */
       private_key: text,
       created_at: integer,
@@ -30,10 +33,10 @@ export const ltiTables = declareTables({
       /** Null if it has no content to choose from. */
       deep_link_url: text.orNull,
       /** A JSON list. Tokens are only sent to these. */
-      redirect_urls: text,
+      redirect_urls: textList,
       jwks_url: text,
       /** Custom parameters as a JSON object. */
-      custom: text,
+      custom: json(z.record(z.string(), z.string())),
       /** Whether it learns names and email addresses. */
       shares_identity: flag,
       sends_grades: flag,
@@ -55,7 +58,7 @@ export const ltiTables = declareTables({
       title: text,
       /** Null for the tool's launch URL. */
       url: text.orNull,
-      custom: text,
+      custom: json(z.record(z.string(), z.string())),
       published: flag,
       /** The link that it was copied from, so that the tool can copy its content too. */
       source_id: text.orNull,
@@ -119,7 +122,7 @@ export const ltiTables = declareTables({
       issuer: text,
       client_id: text,
       /** A JSON list. Empty for all deployments of the client. */
-      deployment_ids: text,
+      deployment_ids: textList,
       auth_url: text,
       token_url: text,
       /** The `aud` of our assertions, if it isn't the token URL. */
@@ -219,8 +222,8 @@ export const ltiTables = declareTables({
       /** The address in an incoming launch, so that an erasure finds it before it has a person. */
       email: text.orNull,
       /** The claims of the ID token, and of the deep linking response, as JSON. */
-      claims: text.orNull,
-      response: text.orNull,
+      claims: json(anyJsonObject).orNull,
+      response: json(anyJsonObject).orNull,
       /** For incoming deep linking: the secret with which the platform's page gets the response. */
       return_key: text.orNull,
       created_at: integer,

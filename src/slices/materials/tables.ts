@@ -1,7 +1,9 @@
 /** The tables of the materials slice. */
+import { z } from "zod";
 import type { DocumentFormat } from "#engines/documents/port.ts";
+import { Cue } from "#engines/transcription/port.ts";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, type RowOf, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, type RowOf, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
@@ -156,7 +158,7 @@ export const materialsTables = declareTables({
       /** What the instructor asked to listen for. */
       terms: text,
       /** A JSON list of `Cue`. */
-      cues: text,
+      cues: json(z.array(Cue)),
       /** How much of the recording is done. */
       done_ms: integer,
       /** The captions that it was last published as. */

@@ -34,6 +34,7 @@ export const migrations = [
         position: "integer not null",
         prompt: "text not null",
         content: "text not null",
+        question: "text",
         quote: "text not null",
         heading: "text not null",
         place: "text not null",

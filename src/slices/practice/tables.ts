@@ -1,12 +1,15 @@
 /** The tables of the practice slice. Those that grow with activity have keys that start with the course. */
 
-import { integer, real, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { integer, json, real, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { ItemContent, ItemResponse, TermQuestion } from "#slices/question-bank/api.ts";
 import type { StepOutcome, StepReason } from "./path/next-steps.ts";
 import type { QuestionReason } from "./rounds/plan-round.ts";
 import type { Goal, RoundKind, Rule, RuleKind, TermStatus } from "./schema.ts";
+import { CardReview } from "./stored-values.ts";
 
 export const practiceTables = declareTables({
   /** What an instructor has pinned, allowed or excluded. */
@@ -43,8 +46,10 @@ export const practiceTables = declareTables({
       position: integer,
       /** The term of a card, or the start of a question. */
       prompt: text,
-      /** The meaning of the term in Markdown, or a `TermQuestion` as JSON, whose rivals are ids of cards. */
+      /** The meaning of the term in Markdown. Empty for a question. */
       content: text,
+      /** Null for a card. Its rivals are ids of cards. */
+      question: json(TermQuestion).orNull,
       /** The sentence that it was made from, and where that is. */
       quote: text,
       heading: text,
@@ -119,14 +124,14 @@ export const practiceTables = declareTables({
       question_id: text,
       /** An item has its version here. An extract has none, so its content is copied. */
       item_version: integer.orNull,
-      content: text.orNull,
+      content: json(ItemContent).orNull,
       /** Decides the variant. Students never see it. */
       seed: integer,
       /** Empty if it belongs to no skill. */
       skill_id: text,
       reason: text.as<QuestionReason>(),
       /** JSON: an `ItemResponse`. Null if the student didn't know. */
-      response: text.orNull,
+      response: json(ItemResponse).orNull,
       /** From 0 to 1. Null until it's answered, like `answered_at`. */
       credit: real.orNull,
       answered_at: integer.orNull,
@@ -151,7 +156,7 @@ export const practiceTables = declareTables({
       person_id: text,
       card_id: text,
       /** JSON: a list of `CardReview`, oldest first. The card's state is a fold over it. */
-      reviews: text,
+      reviews: json(z.array(CardReview)),
       reviewed_at: integer,
       due_at: integer,
     },
@@ -187,7 +192,7 @@ export const practiceTables = declareTables({
       person_id: text,
       goal: text.as<Goal>().orNull,
       /** JSON: a list of texts. */
-      interests: text,
+      interests: textList,
       minutes_per_week: integer.orNull,
     },
     key: ["person_id"],

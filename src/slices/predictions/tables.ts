@@ -1,11 +1,23 @@
 /** The tables of the predictions slice. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
+import { anyJsonObject } from "#kernel/declare/json-schemas.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { ExportKind, TrainingObstacle, TrainingReason, VersionStatus } from "./schema.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import {
+  type ExportKind,
+  ForecastQuality,
+  ModelComparison,
+  ModelDrift,
+  type TrainingObstacle,
+  type TrainingReason,
+  type VersionStatus,
+} from "./schema.ts";
+import { Distribution } from "./statistics/stability.ts";
 
 /** A trained model has sums over many people, and nothing about one of them. */
 export const predictionsTables = declareTables({
@@ -23,9 +35,9 @@ export const predictionsTables = declareTables({
       /** The version that the next two columns are about. Null for the shipped parameters. */
       measured_version_id: text.orNull,
       /** `ForecastQuality` as JSON, on examples that the version wasn't trained on. */
-      quality: text.orNull,
+      quality: json(ForecastQuality).orNull,
       /** `ModelDrift` as JSON. */
-      drift: text.orNull,
+      drift: json(ModelDrift).orNull,
     },
     key: ["model"],
     personal: [],
@@ -42,7 +54,7 @@ export const predictionsTables = declareTables({
       status: text.as<VersionStatus>(),
       format: integer,
       /** A JSON array. */
-      feature_names: text,
+      feature_names: json(z.array(z.string()).readonly()),
       reason: text.as<TrainingReason>(),
       /** It knows nothing that happened later. */
       trained_at: integer,
@@ -56,13 +68,13 @@ export const predictionsTables = declareTables({
       /** The MLflow server that has this run, and the status that it has there. */
       tracked_as: text.orNull,
       /** `ModelComparison` as JSON. */
-      held_out: text,
+      held_out: json(ModelComparison),
       /** `ModelComparison` as JSON. Null until enough has happened since the training. */
-      shadow: text.orNull,
+      shadow: json(ModelComparison).orNull,
       /** A `Distribution` for each feature as JSON, to find drift. */
-      distributions: text,
+      distributions: json(z.array(Distribution)),
       /** JSON, in the model's own schema. */
-      parameters: text,
+      parameters: json(anyJsonObject),
     },
     key: ["id"],
     unique: { prediction_versions_number: ["model", "number"] },
@@ -105,7 +117,7 @@ export const predictionsTables = declareTables({
       job_id: text,
       state: text.as<"working" | "ready" | "empty" | "withdrawn">(),
       /** `FileReference` as JSON. No row holds the blob, so it's in no backup and is deleted after a day. */
-      file: text.orNull,
+      file: json(FileReference).orNull,
       row_count: integer,
       student_count: integer,
       /** Rows that were left out because their course has too few students in the export. */

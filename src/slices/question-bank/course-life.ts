@@ -1,5 +1,6 @@
 /** Copies the newest version of each item with a course, and deletes its files with it. */
 
+import { present } from "#base/assert.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { itemImages } from "./bank/images.ts";
 import { itemVersions } from "./bank/look-ups.ts";
@@ -30,7 +31,7 @@ const items = part({
         updated_at: now,
       };
       await tx.insertInto("items").values(copy).execute();
-      await insertVersion(tx, copy, JSON.parse(relinked(JSON.stringify(source?.content))));
+      await insertVersion(tx, copy, relinked(present(source, "it was just listed").content));
     }
   },
 });

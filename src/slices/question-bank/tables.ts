@@ -1,13 +1,13 @@
 /** The tables of the question-bank slice. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { integer, json, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { generationTables } from "./generation/tables.ts";
 import { itemImportTables } from "./imports/tables.ts";
-import type { ItemType } from "./item/content.ts";
+import { ItemContent, type ItemType } from "./item/content.ts";
 import type { Difficulty } from "./schema.ts";
 
 export const questionBankTables = declareTables({
@@ -56,7 +56,7 @@ export const questionBankTables = declareTables({
       created_by: text,
       created_at: integer,
       /** `ItemContent` as JSON. */
-      content: text,
+      content: json(ItemContent),
     },
     key: ["id"],
     indexes: { item_versions_by_item: ["item_id", "version"], item_versions_by_course: ["course_id"] },

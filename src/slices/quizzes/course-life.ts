@@ -3,7 +3,6 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { withHiddenModules } from "#slices/materials/api.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
 import { newQuitPassword } from "./exams/exam-browser.ts";
-import { partsOf } from "./quiz/quizzes.ts";
 import type { QuizzesTables } from "./tables.ts";
 
 const quizRows = coursePartFor<QuizzesTables>()({
@@ -22,7 +21,7 @@ const quizRows = coursePartFor<QuizzesTables>()({
     ),
   async write({ tx, now, random, courseId, by, newIdOf, newIdIfCopied, shift, relinked }, rows) {
     for (const { hiddenModuleId, ...row } of rows) {
-      const parts = partsOf(row).map((part) => ({
+      const parts = row.parts.map((part) => ({
         ...part,
         instructions: relinked(part.instructions),
         slots: part.slots.map((slot) => ({ ...slot, itemId: slot.itemId && newIdOf(slot.itemId) })),
@@ -39,9 +38,9 @@ const quizRows = coursePartFor<QuizzesTables>()({
           instructions: relinked(row.instructions),
           opens_at: shift(row.opens_at),
           closes_at: shift(row.closes_at),
-          parts: JSON.stringify(parts),
+          parts,
           quit_password: row.quit_password && newQuitPassword(random),
-          corrections: "{}",
+          corrections: {},
           released_at: null,
           version: 1,
           updated_by: by,

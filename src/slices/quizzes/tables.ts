@@ -1,18 +1,25 @@
 /** The tables of the quizzes slice. Points are whole hundredths. */
 
+import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, real, type RowOf, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, real, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { ChosenLevel } from "#slices/assignments/api.ts";
+import { ItemResponse } from "#slices/question-bank/api.ts";
+import { Scoring } from "./attempts/schema.ts";
+import { QuizPart } from "./quiz/part-schema.ts";
 import type { QuizSettings, ReviewTime } from "./quiz/settings-schema.ts";
+import { Correction } from "./schema.ts";
+import { KeyScores } from "./stored-values.ts";
 
 /** The grade that a person gave an answer. It counts instead of the key. */
 const manualGradeColumns = {
   manual_hundredths: integer.orNull,
   comment: text,
   /** JSON: the chosen levels of the rubric, or null. */
-  levels: text.orNull,
+  levels: json(z.array(ChosenLevel)).orNull,
   graded_by: text.orNull,
   graded_at: integer.orNull,
   /** How often it was graded. Two graders can't overwrite each other. */
@@ -62,9 +69,9 @@ export const quizzesTables = declareTables({
       released_at: integer.orNull,
       ...versioned,
       /** JSON: a `Correction` for each item that has one, by the item's id. */
-      corrections: text,
+      corrections: json(z.record(z.string(), Correction)),
       /** JSON: a list of `QuizPart`. */
-      parts: text,
+      parts: json(z.array(QuizPart)),
       requires_exam_browser: flag.withDefault(false),
       requires_school_network: flag.withDefault(false),
       /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
@@ -116,7 +123,7 @@ export const quizzesTables = declareTables({
       /** The page that may save answers. */
       holder: text.orNull,
       /** JSON: how answers are scored, as set when it started. */
-      scoring: text,
+      scoring: json(Scoring),
       /** The sum so far. Null while it's open. */
       points_hundredths: integer.orNull,
       points_max_hundredths: integer,
@@ -153,15 +160,15 @@ export const quizzesTables = declareTables({
       seed: integer,
       points_max_hundredths: integer,
       /** JSON: an `ItemResponse`, or null. */
-      response: text.orNull,
+      response: json(ItemResponse).orNull,
       certainty: integer.as<1 | 2 | 3>().orNull,
       flagged: flag,
       sequence: integer,
       saved_at: integer.orNull,
       /** JSON: the responses that were checked. */
-      tries: text,
+      tries: json(z.array(ItemResponse)),
       /** JSON: `KeyScores`. Null until something is saved. */
-      key_scores: text.orNull,
+      key_scores: json(KeyScores).orNull,
       /** From 0 to 1, by the key. Null while the attempt is open, or if it needs a person. */
       fraction: real.orNull,
       /** What counts. */

@@ -1,6 +1,7 @@
 /** Stores and reads what students use together. */
 import type { Kysely } from "kysely";
 import { batchesOf } from "#base/batches.ts";
+import { isSameJson } from "#base/json.ts";
 import type { Steps } from "#kernel/declare/step.ts";
 import type { ItemUse } from "./ranking/co-use.ts";
 import { behaviorSignals, popularSignal, type Seed, type Signal, seedsMax } from "./ranking/signals.ts";
@@ -20,10 +21,7 @@ export async function signalsOfOthers(db: Db, courseId: string, recent: readonly
   const rows =
     seedIds.length === 0 ? [] : await inCourse.selectAll().where("item_id", "in", seedIds).execute();
   const use = new Map(
-    rows.map(({ item_id, people, neighbors }): [string, ItemUse] => [
-      item_id,
-      { people, neighbors: JSON.parse(neighbors) },
-    ]),
+    rows.map(({ item_id, people, neighbors }): [string, ItemUse] => [item_id, { people, neighbors }]),
   );
   return [...behaviorSignals(recent, use), popularSignal(new Map(counts.map((row) => [row.item_id, row])))];
 }
@@ -37,17 +35,16 @@ export async function storeItemUse(
   const stored = await read((db) =>
     db.selectFrom("item_use").selectAll().where("course_id", "=", courseId).execute(),
   );
-  const before = new Map(stored.map((row) => [row.item_id, `${row.people} ${row.neighbors}`]));
+  const before = new Map(stored.map((row) => [row.item_id, row]));
   const wanted = new Map(
     [...use].map(([item_id, { people, neighbors }]) => [
       item_id,
-      { course_id: courseId, item_id, people, neighbors: JSON.stringify(neighbors) },
+      { course_id: courseId, item_id, people, neighbors },
     ]),
   );
-  const changed = [...new Set([...before.keys(), ...wanted.keys()])].filter((id) => {
-    const row = wanted.get(id);
-    return row === undefined || before.get(id) !== `${row.people} ${row.neighbors}`;
-  });
+  const changed = [...new Set([...before.keys(), ...wanted.keys()])].filter(
+    (id) => !isSameJson(before.get(id), wanted.get(id)),
+  );
   for (const ids of batchesOf(changed, rowsAtOnce)) {
     const rows = ids.flatMap((id) => wanted.get(id) ?? []);
     await write(async ({ tx }) => {

@@ -1,6 +1,7 @@
 /** The tables of the recommendations slice. What each person did stays with the slices that own it. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { integer, json, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
@@ -16,7 +17,7 @@ export const recommendationsTables = declareTables({
       item_id: text,
       people: integer,
       /** JSON: `ItemUse.neighbors`. */
-      neighbors: text,
+      neighbors: json(z.array(z.tuple([z.string(), z.number()]).readonly()).readonly()),
     },
     key: ["course_id", "item_id"],
     personal: [],

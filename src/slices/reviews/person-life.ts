@@ -9,7 +9,7 @@ import { loadSubmitters, placeOfAttempt, submissionDeleted } from "#slices/assig
 import { coursesTakenBy } from "#slices/courses/api.ts";
 import { checkAt } from "./allocation/checks.ts";
 import { reviewFiles } from "./files/files.ts";
-import { emptiedReview, levelsOf, notesOf, receivedReviews, selectReviews } from "./review/reviews.ts";
+import { emptiedReview, receivedReviews, selectReviews } from "./review/reviews.ts";
 import { isRunning, roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTables } from "./tables.ts";
 
@@ -35,8 +35,8 @@ const reviewsSection = personSectionFor<ReviewsTables>()({
         title: rounds.find(({ id }) => id === row.round_id)?.title ?? "",
         role: row.reviewer_id === personId ? "reviewer" : "author",
         comment: row.comment,
-        levels: levelsOf(row),
-        notes: notesOf(row).map(({ comment }) => comment),
+        levels: row.levels,
+        notes: row.notes.map(({ comment }) => comment),
       })),
     };
   },

@@ -1,9 +1,12 @@
 /** The tables of the reviews slice. */
 import type { Kysely } from "kysely";
+import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { ChosenLevel } from "#slices/assignments/api.ts";
+import { Note, Scores } from "./stored-values.ts";
 
 export const reviewsTables = declareTables({
   /** The peer review of one assignment. */
@@ -56,11 +59,11 @@ export const reviewsTables = declareTables({
       hidden_at: integer.orNull,
       comment: text,
       /** JSON: the chosen levels, as the rubric was then. */
-      levels: text,
+      levels: json(z.array(ChosenLevel)),
       /** JSON: only their points by criterion, so that a whole class is cheap to compare. */
-      scores: text,
+      scores: json(Scores),
       /** JSON: the annotations. */
-      notes: text,
+      notes: json(z.array(Note)),
     },
     key: ["id"],
     indexes: {

@@ -20,8 +20,7 @@ export const idColumn = (kind: Kind) => (kind === "person" ? "person_id" : "reco
 export const recordIdOf = (row: ExternalIdsTable): string => row[idColumn(row.kind)] ?? "";
 
 /** What the last roster said about the record. Null if none has had it. */
-export const syncedOf = (row: ExternalIdsTable | undefined): Fields | null =>
-  JSON.parse(row?.synced ?? "null");
+export const syncedOf = (row: ExternalIdsTable | undefined): Fields | null => row?.synced ?? null;
 
 export const selectExternalIds = (db: Kysely<RostersTables>, kind: Kind) =>
   db.selectFrom("external_ids").selectAll().where("kind", "=", kind);
@@ -42,7 +41,7 @@ export async function saveExternalId(
     record_id: kind === "person" ? null : id,
     person_id: kind === "person" ? id : (fields.personId ?? null),
     course_id: kind === "course" ? id : (fields.courseId ?? null),
-    synced: synced && JSON.stringify(synced),
+    synced,
   };
   await tx
     .insertInto("external_ids")

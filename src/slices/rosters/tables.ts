@@ -1,10 +1,11 @@
 /** The tables of the rosters slice. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { Kind, Outcome } from "./schema.ts";
+import { Fields, Plan } from "./stored-values.ts";
 
 export const rostersTables = declareTables({
   /** The id that something has in the school's information system. After a merge, a person can have several. */
@@ -20,7 +21,7 @@ export const rostersTables = declareTables({
       /** Of a course or an enrollment. */
       course_id: text.orNull,
       /** Its fields in the last roster that had it, as JSON. Null if none had, and then no roster removes it. */
-      synced: text.orNull,
+      synced: json(Fields).orNull,
     },
     key: ["id"],
     unique: { external_ids_unique: ["kind", "external_id"] },
@@ -74,7 +75,7 @@ export const rostersTables = declareTables({
       /** What changes, or why nothing does. */
       reason: text.orNull,
       /** A `Plan` as JSON. Null if there is nothing to apply. */
-      plan: text.orNull,
+      plan: json(Plan).orNull,
     },
     key: ["import_id", "position"],
     indexes: {

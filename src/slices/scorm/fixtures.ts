@@ -53,7 +53,7 @@ export async function addSamplePackage(
         description: "",
         standard: "scorm_12",
         is_graded: true,
-        parts: JSON.stringify(sample.parts ?? [samplePart]),
+        parts: [...(sample.parts ?? [samplePart])],
         points_max_hundredths: 1_000,
         published: sample.isPublished,
         file_name: "lesson.zip",

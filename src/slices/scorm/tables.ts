@@ -1,10 +1,11 @@
 /** The tables of the scorm slice. */
 
+import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { Standard, Status } from "./schema.ts";
+import { Part, ScormValue, type Standard, type Status } from "./schema.ts";
 
 export const scormTables = declareTables({
   /** A package. Its file is the ZIP archive as it was uploaded. */
@@ -16,7 +17,7 @@ export const scormTables = declareTables({
       description: text,
       standard: text.as<Standard>(),
       /** JSON: a list of `Part`. */
-      parts: text,
+      parts: json(z.array(Part)),
       points_max_hundredths: integer,
       published: flag,
       ...fileColumns,
@@ -42,7 +43,7 @@ export const scormTables = declareTables({
       student_id: text,
       part: integer,
       /** JSON: the `ScormValue`s that the part has set, so that it can resume. */
-      data: text,
+      data: json(z.array(ScormValue)),
       /** The best so far. Starting over doesn't lower it. */
       status: text.as<Status>(),
       /** The best so far, from 0 to 10,000. Null if the part has reported none. */

@@ -1,6 +1,6 @@
 /** A copy of a course keeps its skills and all that instructors have edited. The rest is derived again. */
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { prerequisitesOf, skillRows, sourcesOf } from "./map/skills.ts";
+import { skillRows } from "./map/skills.ts";
 import type { SkillsTables } from "./tables.ts";
 
 const part = coursePartFor<SkillsTables>();
@@ -13,12 +13,12 @@ const skills = part({
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
     for (const row of rows) {
       const moduleId = row.module_id === "" ? "" : newIdIfCopied(row.module_id);
-      const sources = sourcesOf(row).flatMap((source) => {
+      const sources = row.sources.flatMap((source) => {
         const materialId = newIdIfCopied(source.materialId);
         return materialId === null ? [] : { ...source, materialId };
       });
       // Without its materials, a skill that was hidden with them would show.
-      if (moduleId === null || (sources.length === 0 && sourcesOf(row).length > 0)) continue;
+      if (moduleId === null || (sources.length === 0 && row.sources.length > 0)) continue;
       await tx
         .insertInto("skills")
         .values({
@@ -27,10 +27,10 @@ const skills = part({
           course_id: courseId,
           origin: relinked(row.origin),
           ...(row.merged_into && { merged_into: newIdIfCopied(row.merged_into) }),
-          ...(row.outline && { outline: relinked(row.outline) }),
+          outline: relinked(row.outline),
           module_id: moduleId,
-          sources: JSON.stringify(sources),
-          prerequisites: JSON.stringify(prerequisitesOf(row).flatMap((id) => newIdIfCopied(id) ?? [])),
+          sources,
+          prerequisites: row.prerequisites.flatMap((id) => newIdIfCopied(id) ?? []),
           updated_by: by,
           updated_at: now,
         })

@@ -1,10 +1,19 @@
 /** The tables of the skills slice. Evidence isn't among them: it stays with the slices that own it. */
 
-import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, text, textList, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import {
+  AnswerCounts,
+  DayOfActivity,
+  EditableField,
+  SkillOutline,
+  SkillSource,
+  StoredSkill,
+} from "./stored-values.ts";
 
 export const skillsTables = declareTables({
   /** Something that a course teaches. */
@@ -20,18 +29,18 @@ export const skillsTables = declareTables({
       position: integer,
       title: text,
       /** JSON: a list of `SkillSource`. */
-      sources: text,
+      sources: json(z.array(SkillSource).readonly()),
       /** JSON: the ids of the skills that come first. */
-      prerequisites: text,
+      prerequisites: textList,
       /** JSON: the `EditableField`s that an instructor has set. Deriving leaves them alone. */
-      edited: text,
+      edited: json(z.array(EditableField)),
       /** The row stays, so that the skill isn't derived again. */
       removed_at: integer.orNull,
       ...versioned,
       /** For a removed skill, the one that has taken over its sections and answers. */
       merged_into: text.orNull,
       /** JSON: a `SkillOutline`. Null if an instructor added the skill. */
-      outline: text.orNull,
+      outline: json(SkillOutline).orNull,
     },
     key: ["id"],
     indexes: { skills_by_course: ["course_id"] },
@@ -61,7 +70,7 @@ export const skillsTables = declareTables({
     columns: {
       course_id: text,
       /** JSON: the class's `AnswerCounts` at the last recomputation, by the skill's id. */
-      counts: text,
+      counts: json(z.record(z.string(), AnswerCounts)),
       /** The `guideVersion` that its skills were derived with. */
       guide_version: integer.withDefault(0),
     },
@@ -75,8 +84,8 @@ export const skillsTables = declareTables({
       course_id: text,
       person_id: text,
       /** JSON: see `mastery/stored-mastery.ts`. */
-      skills: text,
-      days: text,
+      skills: json(z.record(z.string(), StoredSkill)),
+      days: json(z.array(DayOfActivity)),
       calculated_at: integer,
     },
     key: ["course_id", "person_id"],

@@ -28,7 +28,7 @@ const decks = part({
           id: newIdOf(row.id),
           course_id: courseId,
           material_ids: relinked(row.material_ids),
-          outline: row.outline && relinked(row.outline),
+          outline: relinked(row.outline),
           job_id: null,
         })
         .execute();
@@ -72,7 +72,7 @@ const slides = part({
           course_id: courseId,
           deck_id: newIdOf(row.deck_id),
           entry: relinked(row.entry),
-          content: row.content && relinked(row.content),
+          content: relinked(row.content),
           previous: null,
           wish: null,
         })

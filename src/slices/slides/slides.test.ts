@@ -22,7 +22,6 @@ import { trimSpans, widthOfSpans } from "./layout/text.ts";
 import { notesOf } from "./render/notes.ts";
 import { render } from "./render/render.ts";
 import { visualRuns } from "./render/visual-order.ts";
-import { slideIn } from "./slides/slides.ts";
 import type { SlidesTables } from "./tables.ts";
 import { instructorOf, slicesForSlides } from "./testing.ts";
 
@@ -100,18 +99,6 @@ test("code is large and colored next to its points, which keep bold terms and in
   ]);
   assert.match(point ? textOf(point) : "", /2\*\*3 \* 4\*\*5/);
   assert(lines.every(({ size }) => size >= 24));
-});
-
-test("slides from version 0.2 are still drawn", () => {
-  for (const body of [
-    { code: { text: "x = 1", caption: "" } },
-    { bullets: { points: [{ text: "Ebb", level: 0 }] } },
-  ])
-    assert.equal(
-      blocksOf(present(slideIn(JSON.stringify({ title: "Old", ...body })), "a slide")).flatMap(paragraphsIn)
-        .length,
-      2,
-    );
 });
 
 test("right-to-left lines keep their numbers, brackets and Latin words readable", () => {

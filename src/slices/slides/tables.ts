@@ -1,10 +1,14 @@
 /** The tables of the slides slice. */
 
+import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { Outline, OutlineEntry } from "./content/outline.ts";
+import { Slide, SlideRepair } from "./content/slide.ts";
 import type { ThemeName } from "./content/themes.ts";
 
 const ofDeckColumns = { id: text, course_id: text, deck_id: text };
@@ -19,11 +23,11 @@ export const slidesTables = declareTables({
       theme: text.as<ThemeName>(),
       prompt: text,
       /** JSON: the materials that it's written from. */
-      material_ids: text,
+      material_ids: textList,
       /** JSON. Null once the entries have become slides. */
-      outline: text.orNull,
+      outline: json(Outline).orNull,
       /** JSON: what was repaired in the outline. */
-      repairs: text,
+      repairs: json(z.array(SlideRepair)),
       /** The job that writes the outline or slides, until it's done or stopped. */
       job_id: text.orNull,
       /** A job deletes it soon after. */
@@ -44,13 +48,13 @@ export const slidesTables = declareTables({
       position: integer,
       title: text,
       /** JSON: the entry of the outline that it's written from. */
-      entry: text,
+      entry: json(OutlineEntry),
       /** JSON. Null until it's written. */
-      content: text.orNull,
+      content: json(Slide).orNull,
       /** JSON: the content before the last change, to undo it. */
-      previous: text.orNull,
+      previous: json(Slide).orNull,
       /** JSON: what was repaired when it was written. */
-      repairs: text,
+      repairs: json(z.array(SlideRepair)),
       locked: flag,
       /** What the instructor wants changed, which can be empty. Null unless the slide waits to be written. */
       wish: text.orNull,
@@ -82,9 +86,9 @@ export const slidesTables = declareTables({
       ...ofDeckColumns,
       job_id: text,
       /** JSON: a `FileReference`. Null until it's ready. */
-      file: text.orNull,
+      file: json(FileReference).orNull,
       /** JSON: sentences about what the file leaves out. */
-      warnings: text,
+      warnings: textList,
     },
     key: ["id"],
     parent: { table: "slide_decks", column: "deck_id" },

@@ -1,11 +1,13 @@
 /** The tables of single sign-on: the providers, and the attempts that are under way. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { IdpMetadata } from "#engines/sign-in/saml-metadata.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { Preset } from "./schema.ts";
+import { Connection, type Preset, Rules } from "./schema.ts";
+import { SignedProfile } from "./stored-values.ts";
 
 /** Linked accounts belong to the identity slice. Here, people only appear in attempts, for minutes. */
 export const ssoTables = declareTables({
@@ -18,15 +20,15 @@ export const ssoTables = declareTables({
       /** What people's links are bound to. Null until the connection is saved. */
       issuer: text.orNull,
       /** JSON: `Connection`. */
-      connection: text,
+      connection: json(Connection),
       /** The client secret, the bind password, or our SAML key (`providers/providers.ts`). */
       sealed_secret: text.orNull,
       /** SAML only. JSON: `IdpMetadata`. */
-      idp_metadata: text.orNull,
+      idp_metadata: json(IdpMetadata).orNull,
       /** SAML only. Ours, in PEM. */
       certificate: text.orNull,
       /** JSON: `Rules`. */
-      rules: text,
+      rules: json(Rules),
       tested_at: integer.orNull,
       version: integer,
     },
@@ -46,7 +48,7 @@ export const ssoTables = declareTables({
       /** Who links or tests. */
       person_id: text.orNull,
       /** JSON: `SignedProfile`. Null until the provider has vouched for someone. */
-      profile: text.orNull,
+      profile: json(SignedProfile).orNull,
       /** The profile's, so that an erasure finds the row. */
       email: text.orNull,
       /** What went wrong instead, and the details for admins. */

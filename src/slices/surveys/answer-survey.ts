@@ -12,7 +12,7 @@ import {
   type SurveyQuestion,
   surveyIdField,
 } from "./schema.ts";
-import { questionsOf, surveyFor } from "./surveys.ts";
+import { surveyFor } from "./surveys.ts";
 import { operation } from "./tables.ts";
 
 /** Its output and refusals are stored with the student's id, so they never quote an answer. */
@@ -49,9 +49,8 @@ export const answerSurvey = operation({
     if (hasAnswered) throw new Refusal("already_answered", "You've already answered this survey.");
     if (state !== "open") throw new Refusal("not_open", "This survey isn't open.");
     await surveyRows.requireVersion(tx, row, input.version);
-    const given = input.answers.map(({ values }) => [...new Set(values)].filter((value) => value !== ""));
-    requireFit(questionsOf(row), given);
-    const answers = JSON.stringify(given);
+    const answers = input.answers.map(({ values }) => [...new Set(values)].filter((value) => value !== ""));
+    requireFit(row.questions, answers);
     await tx
       .insertInto("survey_participants")
       .values({

@@ -26,7 +26,7 @@ export const createSurvey = operation({
       course_id: courseId,
       title,
       description: "",
-      questions: "[]",
+      questions: [],
       anonymous: isAnonymous,
       points_hundredths: 0,
       published: false,

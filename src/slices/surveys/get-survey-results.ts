@@ -5,7 +5,6 @@ import { namesOf } from "#slices/identity/api.ts";
 import { runsSurvey } from "./policy.ts";
 import { resultsState } from "./responses.ts";
 import { QuestionType, type SurveyQuestion, surveyIdField } from "./schema.ts";
-import { questionsOf } from "./surveys.ts";
 import { operation, type SurveyRow, type SurveysTables } from "./tables.ts";
 
 const QuestionResult = z
@@ -46,7 +45,7 @@ export const getSurveyResults = operation({
         "An anonymous survey shows its results once it has ended with at least five responses.",
       );
     return {
-      questions: questionsOf(row).map((question, at) => tally(question, at, responses)),
+      questions: row.questions.map((question, at) => tally(question, at, responses)),
       isFinal: row.anonymous,
     };
   },
@@ -59,7 +58,7 @@ async function loadResponses(db: Kysely<SurveysTables>, { id, anonymous }: Surve
       .select("answers")
       .where("survey_id", "=", id)
       .execute();
-    return ballots.map(({ answers }) => ({ name: null, answers: JSON.parse(answers) }));
+    return ballots.map(({ answers }) => ({ name: null, answers }));
   }
   const rows = await db
     .selectFrom("survey_participants")
@@ -71,7 +70,7 @@ async function loadResponses(db: Kysely<SurveysTables>, { id, anonymous }: Surve
     db,
     rows.map((row) => row.student_id),
   );
-  return rows.map((row) => ({ name: nameOf(row.student_id), answers: JSON.parse(row.answers ?? "[]") }));
+  return rows.map((row) => ({ name: nameOf(row.student_id), answers: row.answers ?? [] }));
 }
 
 function tally({ type, text, options }: SurveyQuestion, at: number, responses: readonly Response[]) {

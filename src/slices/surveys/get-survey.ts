@@ -4,7 +4,7 @@ import { courseTimeZone, isLimited, studies, teaches } from "#slices/courses/api
 import { seesSurvey } from "./policy.ts";
 import { countResponses, resultsState } from "./responses.ts";
 import { Survey, SurveyQuestion, surveyIdField } from "./schema.ts";
-import { questionsOf, surveyFor } from "./surveys.ts";
+import { surveyFor } from "./surveys.ts";
 import { operation } from "./tables.ts";
 
 /** For a student, it reads nothing that changes when a classmate responds. */
@@ -36,7 +36,7 @@ export const getSurvey = operation({
       description: row.description,
       isStudent: studies(access),
       timeZone: await courseTimeZone(db, courseId),
-      questions: teaches(access) || survey.state === "open" ? questionsOf(row) : [],
+      questions: teaches(access) || survey.state === "open" ? row.questions : [],
       progress: answerCount === null ? null : { answerCount, results: resultsState(row, answerCount) },
     };
   },

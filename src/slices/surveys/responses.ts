@@ -40,7 +40,7 @@ export function resultsState(
 export async function addBallot(
   { tx, random }: Step<SurveysTables>,
   survey: SurveyRow,
-  answers: string,
+  answers: string[][],
 ): Promise<void> {
   const end = await countResponses(tx, survey);
   const chosen = { survey_id: survey.id, position: Buffer.from(random(6)).readUIntBE(0, 6) % (end + 1) };

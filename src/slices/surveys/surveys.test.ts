@@ -61,7 +61,7 @@ eachCourse("surveys", [surveysSlice], (built) => {
       ],
     );
     assert.notDeepEqual(
-      (await ballots(surveyId)).map(({ answers }) => JSON.parse(answers)[1][0]),
+      (await ballots(surveyId)).map(({ answers }) => answers[1]?.[0]),
       comments,
     );
 

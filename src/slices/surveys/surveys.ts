@@ -13,7 +13,7 @@ import {
   studies,
   teaches,
 } from "#slices/courses/api.ts";
-import type { Survey, SurveyQuestion } from "./schema.ts";
+import type { Survey } from "./schema.ts";
 import type { SurveyRow, SurveysTables } from "./tables.ts";
 
 /** Without the long texts, which lists don't need. */
@@ -39,8 +39,6 @@ export function surveysWith(
 
 export const surveysIn = (database: Database, courseIds: readonly string[]) =>
   surveysWith(database, "course_id", courseIds);
-
-export const questionsOf = (row: SurveyRow): SurveyQuestion[] => JSON.parse(row.questions);
 
 /** Before asking who it's assigned to. Observers see no surveys. */
 export const knowsOf = (access: CourseAccess, row: ListedRow) =>

@@ -1,8 +1,10 @@
 /** The tables of the surveys slice. Those with responses have no time and no generated id, which would contain one. */
 
-import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { SurveyQuestion } from "./schema.ts";
 
 export const surveysTables = declareTables({
   /** A survey. Answering never changes this row. */
@@ -13,7 +15,7 @@ export const surveysTables = declareTables({
       title: text,
       description: text,
       /** JSON: a list of `SurveyQuestion`. */
-      questions: text,
+      questions: json(z.array(SurveyQuestion)),
       /** Never changes. */
       anonymous: flag,
       /** For taking part. */
@@ -33,7 +35,7 @@ export const surveysTables = declareTables({
 
   /** Who has taken part. `answers` is JSON, with the values for each question. It's null in an anonymous survey. */
   survey_participants: table({
-    columns: { survey_id: text, student_id: text, answers: text.orNull },
+    columns: { survey_id: text, student_id: text, answers: json(z.array(z.array(z.string()))).orNull },
     key: ["survey_id", "student_id"],
     parent: { table: "surveys", column: "survey_id" },
     indexes: { survey_participants_by_student: ["student_id"] },
@@ -44,7 +46,7 @@ export const surveysTables = declareTables({
 
   /** The responses to an anonymous survey, in random order. Positions count from 0, without gaps. */
   survey_ballots: table({
-    columns: { survey_id: text, position: integer, answers: text },
+    columns: { survey_id: text, position: integer, answers: json(z.array(z.array(z.string()))) },
     key: ["survey_id", "position"],
     parent: { table: "surveys", column: "survey_id" },
     distributedBy: "survey_id",

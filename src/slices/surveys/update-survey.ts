@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isSameJson } from "#base/json.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
@@ -6,7 +7,7 @@ import { surveyPublished } from "./events.ts";
 import { runsSurvey, surveyRows } from "./policy.ts";
 import { countResponses, resultsState } from "./responses.ts";
 import { questionsField, Survey, surveyIdField, titleField } from "./schema.ts";
-import { questionsOf, shownSurvey } from "./surveys.ts";
+import { shownSurvey } from "./surveys.ts";
 import { operation } from "./tables.ts";
 
 /** What is left out stays as it is. */
@@ -48,14 +49,14 @@ export const updateSurvey = operation({
     const { row, courseId } = context.found;
     await surveyRows.requireVersion(tx, row, input.version);
     const {
-      questions = questionsOf(row),
+      questions = row.questions,
       opensAt = row.opens_at,
       closesAt = row.closes_at,
       published = row.published,
       isEnded = row.ended_at !== null,
     } = input;
     const count = await countResponses(tx, row);
-    if (count > 0 && JSON.stringify(questions) !== row.questions)
+    if (count > 0 && !isSameJson(questions, row.questions))
       throw new Refusal(
         "survey_answered",
         "Students have answered this survey, so its questions can't change.",
@@ -69,7 +70,7 @@ export const updateSurvey = operation({
     const updated = await surveyRows.update(context, row, {
       title: input.title ?? row.title,
       description: input.description ?? row.description,
-      questions: JSON.stringify(questions),
+      questions,
       points_hundredths: input.points === undefined ? row.points_hundredths : Math.round(input.points * 100),
       opens_at: opensAt,
       closes_at: closesAt,

@@ -1,10 +1,12 @@
 /** The tables of the tutor slice. */
 
+import { z } from "zod";
 import { textAttachmentColumns } from "#kernel/attachments/text-attachments.ts";
-import { flag, integer, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { encryptedTexts } from "#kernel/encryption/encrypted-texts.ts";
+import { SourceVersion } from "./conversations/schema.ts";
 import type { WorkMode } from "./rules/schema.ts";
 
 export const tutorTables = declareTables({
@@ -14,7 +16,7 @@ export const tutorTables = declareTables({
       id: text,
       enabled: flag,
       /** The stages that differ from the defaults, as JSON: `{"hyde":false}`. */
-      stages: text,
+      stages: json(z.record(z.string(), z.boolean())),
       courses_choose_stages: flag,
       /** Instructors see who asked the questions after this time. Null for no names at all. */
       names_shown_at: integer.orNull,
@@ -32,7 +34,7 @@ export const tutorTables = declareTables({
       course_id: text,
       enabled: flag,
       /** The stages that differ from the school's, as JSON. */
-      stages: text,
+      stages: json(z.record(z.string(), z.boolean())),
       ...versioned,
     },
     key: ["course_id"],
@@ -106,7 +108,7 @@ export const tutorTables = declareTables({
       /** The chunks of the answer, as JSON. Can contain material that has since been withdrawn. */
       chunks: text,
       /** The sources that were looked at, with their versions, as JSON. */
-      sources: text,
+      sources: json(z.array(SourceVersion)),
       /** The kind of the verdict, or `stopped` if the answer has none. */
       verdict: text,
       /** The first passage of the course that the answer cites. All null if there is none. */

@@ -9,7 +9,7 @@ import { readEvents } from "#kernel/events/event-log.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { addMessage } from "./send-message.ts";
 import { schedule, type WebhooksTable, type WebhooksTables } from "./tables.ts";
-import { actorOfToken, eventTypesOf, maySee, offersByType } from "./webhooks.ts";
+import { actorOfToken, maySee, offersByType } from "./webhooks.ts";
 
 const eventsAtOnce = 50;
 /** A webhook with rare events only saves its position this often. */
@@ -38,7 +38,7 @@ async function collect({ read, write, now, services }: ScheduleRun<WebhooksTable
     const events = await readEvents(database, {
       after: webhook.position,
       limit: eventsAtOnce,
-      types: eventTypesOf(webhook),
+      types: webhook.event_types,
     });
     const visible: { type: string; data: JsonObject; at: number }[] = [];
     for (const { type, data: all, at } of events) {

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { namesOf } from "#slices/identity/api.ts";
 import { operation } from "./tables.ts";
-import { actorOfToken, eventTypesOf, managesWebhooks, offersByType } from "./webhooks.ts";
+import { actorOfToken, managesWebhooks, offersByType } from "./webhooks.ts";
 
 const Webhook = z
   .object({
@@ -52,7 +52,7 @@ export const listWebhooks = operation({
       webhooks.push({
         webhookId: row.id,
         url: row.url,
-        eventTypes: eventTypesOf(row),
+        eventTypes: row.event_types,
         accessTokenId: row.access_token_id,
         ownerName: nameOf(row.person_id),
         state: hasToken ? state : "token_ended",

@@ -58,7 +58,7 @@ async function columnsFrom({
   if (unknown !== undefined) throw invalidField("eventTypes", `Webhooks can't get the event ${unknown}.`);
   return {
     url: input.url,
-    event_types: JSON.stringify([...new Set(input.eventTypes)]),
+    event_types: [...new Set(input.eventTypes)],
     access_token_id: input.accessTokenId,
     person_id: personId,
   };

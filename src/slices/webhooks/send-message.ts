@@ -74,7 +74,7 @@ export async function addMessage(
       id,
       webhook_id: webhookId,
       type,
-      data: JSON.stringify(data),
+      data,
       course_id: idIn(data.courseId),
       person_id: idIn(data.intoId ?? data.personId ?? data.studentId),
       occurred_at: at,
@@ -92,7 +92,7 @@ export async function replay(step: Step<WebhooksTables>, address: Address): Prom
 
 /** What the receiver gets. */
 export function bodyOf({ type, occurred_at, data }: WebhookMessagesTable): string {
-  return JSON.stringify({ type, timestamp: new Date(occurred_at).toISOString(), data: JSON.parse(data) });
+  return JSON.stringify({ type, timestamp: new Date(occurred_at).toISOString(), data });
 }
 
 async function attempt({
@@ -116,7 +116,7 @@ async function attempt({
     const isVisible =
       actor &&
       offer &&
-      (await maySee({ database, actor, now, slices: services.slices }, offer, JSON.parse(message.data)));
+      (await maySee({ database, actor, now, slices: services.slices }, offer, message.data));
     return isVisible ? { webhook, message } : withheld("The webhook's access token can no longer see this.");
   });
   if ("isWithheld" in found) return found;

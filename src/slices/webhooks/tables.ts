@@ -1,7 +1,8 @@
 /** The tables of the webhooks slice. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { integer, json, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
+import { anyJsonObject } from "#kernel/declare/json-schemas.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
@@ -13,7 +14,7 @@ export const webhooksTables = declareTables({
       id: text,
       url: text,
       /** A JSON list. */
-      event_types: text,
+      event_types: textList,
       /** Decides what it may be told. */
       access_token_id: text,
       /** The token's owner. */
@@ -42,7 +43,7 @@ export const webhooksTables = declareTables({
       webhook_id: text,
       type: text,
       /** The ids that are sent, as JSON. */
-      data: text,
+      data: json(anyJsonObject),
       /** Those among them by which it's deleted. */
       course_id: text.orNull,
       person_id: text.orNull,

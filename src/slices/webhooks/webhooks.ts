@@ -34,8 +34,6 @@ export async function changeWebhook(tx: Kysely<WebhooksTables>, id: string, chan
   await tx.updateTable("webhooks").set(changes).where("id", "=", id).execute();
 }
 
-export const eventTypesOf = (row: WebhooksTable): string[] => JSON.parse(row.event_types);
-
 /** The offer for each type of event. */
 export function offersByType(slices: Contributors): ReadonlyMap<string, WebhookOffer> {
   return new Map(webhookOffers.of(slices).flatMap((offer) => offer.events.map(({ type }) => [type, offer])));

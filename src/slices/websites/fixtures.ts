@@ -83,7 +83,7 @@ export async function addSampleWebsite(
     published_at: null,
     language: "en",
     license: "CC BY 4.0",
-    topics: "[]",
+    topics: [],
     difficulty: 35,
   };
   const steps = stepsOf<WebsitesTables>({
@@ -120,7 +120,7 @@ export async function addSampleWebsite(
         start_url: url,
         addresses: 1,
         is_cut: false,
-        counts: JSON.stringify({ new: 1, changed: 0, removed: 0, failed: 0, skipped: 0, unchanged: 0 }),
+        counts: { new: 1, changed: 0, removed: 0, failed: 0, skipped: 0, unchanged: 0 },
         problem: null,
         started_at: now,
         ended_at: now,

@@ -1,12 +1,19 @@
 /** The tables of the websites slice. In the school's library, `course_id` is empty. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, type RowOf, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, type RowOf, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { CheckInterval, RunMode, VisitOutcome, VisitReason, WebsiteKind } from "./schema.ts";
+import {
+  type CheckInterval,
+  RunCounts,
+  type RunMode,
+  type VisitOutcome,
+  type VisitReason,
+  type WebsiteKind,
+} from "./schema.ts";
 
 export const inLibrary = "";
 
@@ -26,7 +33,7 @@ const pageContentColumns = {
   language: text,
   license: text,
   /** A JSON list. */
-  topics: text,
+  topics: textList,
   /** LIX. */
   difficulty: integer.orNull,
   /** The article in Markdown. Empty for sitemaps, feeds, duplicates and pages without one. */
@@ -91,7 +98,7 @@ export const websitesTables = declareTables({
       addresses: integer,
       is_cut: flag,
       /** `RunCounts` as JSON. */
-      counts: text,
+      counts: json(RunCounts),
       problem: text.as<VisitReason>().orNull,
       started_at: integer,
       ended_at: integer.orNull,

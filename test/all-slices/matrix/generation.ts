@@ -29,16 +29,16 @@ export async function generationInputs(
         generation_id: generationId,
         position: 0,
         state: "waiting",
-        item: JSON.stringify(NewItem.parse({ content: { type: "essay", text } })),
-        source: JSON.stringify({
+        item: NewItem.parse({ content: { type: "essay", text } }),
+        source: {
           title: "Cells",
           heading: "",
           place: "",
           path: "/",
           markdown: "",
           quote: "",
-        }),
-        asked: JSON.stringify({ text, key: "", quote: "" }),
+        },
+        asked: { text, key: "", quote: "" },
       })
       .execute(),
   );

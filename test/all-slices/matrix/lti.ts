@@ -45,7 +45,7 @@ export async function ltiInputs(
         message_type: messageType.resourceLink,
         state: "opened",
         person_id: instructor.id,
-        claims: JSON.stringify({ ...launchMessage(platform.issuer, "nonce"), [claim.roles]: ["Instructor"] }),
+        claims: { ...launchMessage(platform.issuer, "nonce"), [claim.roles]: ["Instructor"] },
         created_at: clock.now(),
       })
       .execute(),

@@ -23,7 +23,7 @@ export async function predictionInputs({ kernel, clock }: TestKernel, adminId: s
         created_at: clock.now(),
         job_id: exportId,
         state: "ready",
-        file: JSON.stringify(file),
+        file,
         row_count: 0,
         student_count: 0,
         suppressed_count: 0,

@@ -50,7 +50,7 @@ export async function tablesIn(database: Database, engine: Engine): Promise<Tabl
 const anyTables = (database: Database) => tablesOf<Record<string, Row>>(database);
 
 /** A copy has the same bytes, so nothing is converted or checked. */
-async function runAsStored(database: Database, query: Compilable): Promise<Row[]> {
+export async function runAsStored(database: Database, query: Compilable): Promise<Row[]> {
   return (await anyTables(database).executeQuery<Row>(asStored(query.compile()))).rows;
 }
 

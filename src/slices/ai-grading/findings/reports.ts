@@ -18,7 +18,7 @@ async function saveReport<Kind extends keyof Reports>(
   kind: Kind,
   report: Reports[Kind],
 ): Promise<Outcome> {
-  await run.save({ report: { kind, content: JSON.stringify(report) } });
+  await run.save({ report: { kind, content: report } });
   return {};
 }
 
@@ -34,7 +34,7 @@ export async function loadReport<Kind extends keyof Reports>(
     .where("task_id", "=", taskId)
     .where("kind", "=", kind as keyof Reports)
     .executeTakeFirst();
-  return row === undefined ? null : { ...JSON.parse(row.content), madeAt: row.made_at };
+  return row === undefined ? null : { ...(row.content as Reports[Kind]), madeAt: row.made_at };
 }
 
 /** No model takes part, so flagged work is compared too. */

@@ -143,7 +143,7 @@ async function proposeAll(
     const neighbors = nearest.flatMap(({ id }) => examples.get(id) ?? []);
     const proposal = { runId: run.jobId, basis: work.basis, model, grade, runs, concerns, neighbors };
     all.push(proposal);
-    unsaved.push({ id: copy.id, proposal: JSON.stringify(proposal), reasons: JSON.stringify(criteria) });
+    unsaved.push({ id: copy.id, proposal, reasons: criteria });
     if (model !== null || unsaved.length === rowsPerSave) await run.save({ proposals: unsaved.splice(0) });
   }
   if (unsaved.length > 0) await run.save({ proposals: unsaved });

@@ -49,8 +49,8 @@ export async function readAnswers(run: Run): Promise<Work> {
         answer_id: id,
         student_id: found.authorIds[0] ?? "",
         edition: found.edition,
-        concerns: JSON.stringify(concerns),
-        suspected: JSON.stringify([...suspected, ...answer.unreadable].slice(0, suspectedMax).map(blank)),
+        concerns,
+        suspected: [...suspected, ...answer.unreadable].slice(0, suspectedMax).map(blank),
         text: blank(answer.text),
       },
     });

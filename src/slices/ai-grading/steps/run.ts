@@ -7,10 +7,10 @@ import { answerSpace } from "../grader/answer-space.ts";
 import { gradingTrial } from "../grader/model-trial.ts";
 import type { Answer } from "../grader/task.ts";
 import { StepName, type StepProblem } from "../schema.ts";
-import type { Sorting } from "../stored-values.ts";
+import type { Sorting, StoredTrial } from "../stored-values.ts";
 import type { ProposalCopiesTable, ProposalReportsTable, AiGradingTables } from "../tables.ts";
 import type { Entry } from "../task/entries.ts";
-import type { StoredTrial, Task } from "../task/task.ts";
+import type { Task } from "../task/task.ts";
 
 export const StepInput = z.object({
   taskId: z.string(),

@@ -49,7 +49,7 @@ export const stepJob = jobFor<AiGradingTables>()<StepInput, Outcome, Chunk>({
   },
 
   async save({ tx, now, newId, input: { taskId, courseId }, chunk }) {
-    if ("sorting" in chunk) return changeTask(tx, taskId, { sorting: JSON.stringify(chunk.sorting) });
+    if ("sorting" in chunk) return changeTask(tx, taskId, { sorting: chunk.sorting });
     if ("report" in chunk) {
       const { report } = chunk;
       await tx
@@ -90,7 +90,7 @@ async function endStep(
   const { taskId, courseId, personId } = input;
   const row = await tx.selectFrom("ai_grading_tasks").selectAll().where("id", "=", taskId).executeTakeFirst();
   if (row === undefined || isReplaced) return;
-  const trials = trial ? JSON.stringify([trial, ...JSON.parse(row.trials)].slice(0, trialsKept)) : row.trials;
+  const trials = trial ? [trial, ...row.trials].slice(0, trialsKept) : row.trials;
   await changeTask(tx, taskId, { trials, problem: problem ?? null });
   if (problem !== undefined) emit(stepStopped, { taskId, courseId, personId });
   else if (now - (row.started_at ?? now) >= longMs) emit(longStepFinished, { taskId, courseId, personId });

@@ -47,8 +47,8 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
   const accepted = new Set(decisions.map((each) => `${each.answer_id} ${each.edition} ${each.proposed}`));
   const copies = new Map(
     rows.map((row) => {
-      const proposal: StoredProposal | null = JSON.parse(row.proposal ?? "null");
-      const concerns: Concern[] = JSON.parse(row.concerns);
+      const proposal: StoredProposal | null = row.proposal ?? null;
+      const concerns: Concern[] = row.concerns;
       return [`${row.answer_id} ${row.edition}`, { id: row.id, proposal, concerns }];
     }),
   );

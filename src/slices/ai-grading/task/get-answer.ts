@@ -71,13 +71,13 @@ export const getAnswer = operation({
       criteria: task.owner.criteria,
       pointsMax: task.owner.pointsMax,
       text: copy?.text ?? null,
-      suspected: JSON.parse(copy?.suspected ?? "[]") as string[],
+      suspected: copy?.suspected ?? [],
       grade: entry.grade,
       proposed: proposal?.grade
         ? { points: proposal.grade.points, levels: [...proposal.grade.levels] }
         : null,
       model: proposal?.model ?? null,
-      reasons: JSON.parse((proposal && copy?.reasons) ?? "[]") as CriterionReason[],
+      reasons: (proposal && copy?.reasons) ?? [],
       runs: [...(proposal?.runs ?? [])],
       neighbors: await withTexts(
         (proposal?.neighbors ?? []).map(({ answerId }) => requireEntry(entries, answerId)),

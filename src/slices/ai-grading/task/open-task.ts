@@ -28,7 +28,7 @@ export const openTask = operation({
         notes: "",
         reference: "",
         sorting: unsorted,
-        trials: "[]",
+        trials: [],
         ...nextVersion({ version: 0 }, changedBy(actor), now),
       })
       .onConflict((conflict) => conflict.columns(["course_id", "work_id", "part_id"]).doUpdateSet({ title }))

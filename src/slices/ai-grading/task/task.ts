@@ -14,13 +14,11 @@ import { trialVerdict } from "../grader/agreement.ts";
 import type { GradingTask } from "../grader/task.ts";
 import type { Trial } from "../schema.ts";
 import type { AiGradingTables, ProposalTasksTable } from "../tables.ts";
-import type { Sorting } from "../stored-values.ts";
+import type { Sorting, StoredTrial } from "../stored-values.ts";
 
 export type Db = Kysely<AiGradingTables>;
 
-export const unsorted = JSON.stringify({ isDone: false, first: [], groups: [] } satisfies Sorting);
-
-export type StoredTrial = Omit<Trial, "matched" | "verdict"> & { basis: string };
+export const unsorted: Sorting = { isDone: false, first: [], groups: [] };
 
 export interface Task {
   readonly row: ProposalTasksTable;
@@ -65,7 +63,7 @@ export async function loadTask(db: Db, slices: Contributors, row: ProposalTasksT
     reference: row.reference || owner.reference,
   };
   const basis = createHash("sha256").update(canonicalJson(grading)).digest("base64url");
-  return { row, owner, grading, basis, sorting: JSON.parse(row.sorting), trials: JSON.parse(row.trials) };
+  return { row, owner, grading, basis, sorting: row.sorting, trials: row.trials };
 }
 
 /** The latest trial, if it measured something with today's rubric and notes. */

@@ -59,7 +59,7 @@ export async function annotationsForStudent(
     (row) =>
       row.attempt <= grade.attempt &&
       ownsAttempt(studentId, row) &&
-      !isBlankAnnotation(parseShape(row), row.comment),
+      !isBlankAnnotation(row.shape, row.comment),
   );
 }
 
@@ -82,17 +82,13 @@ function hasFittingCoordinates({ kind, coordinates, offset }: AnnotationShape): 
   return kind === "comment" ? length === 2 : length > 0 && length % 4 === 0;
 }
 
-function parseShape({ shape }: AnnotationsTable): AnnotationShape {
-  return JSON.parse(shape) as AnnotationShape;
-}
-
 /** The rows as the API returns them, with the names of their authors. */
 export async function toAnnotations(db: Db, rows: readonly AnnotationsTable[]): Promise<Annotation[]> {
   const people = await peopleByIds(db, [...new Set(rows.map(({ author_id }) => author_id))]);
   return rows.map((row) => ({
     annotationId: row.id,
     sha256: row.sha256,
-    shape: parseShape(row),
+    shape: row.shape,
     comment: row.comment,
     author: { personId: row.author_id, name: people.get(row.author_id)?.name ?? "" },
   }));

@@ -41,7 +41,7 @@ export const saveAnnotation = operation({
       attempt: known?.attempt ?? (await findAttempt(tx, work.id, sha256)),
       course_id: work.course_id,
       sha256,
-      shape: JSON.stringify(shape),
+      shape,
       comment,
       author_id: authorId,
       created_at: now,
@@ -87,7 +87,7 @@ async function requireRoom(db: Db, row: AnnotationsTable): Promise<void> {
     .where("submission_id", "=", row.submission_id)
     .where("id", "!=", row.id)
     .executeTakeFirstOrThrow();
-  const length = Number(others.length) + row.shape.length + row.comment.length;
+  const length = Number(others.length) + JSON.stringify(shape).length + row.comment.length;
   if (Number(others.count) >= annotationsMax || length > annotationsLengthMax)
     throw new Refusal("annotations_full", "This submission has no room for more notes. Delete some first.", {
       kind: "failed_precondition",

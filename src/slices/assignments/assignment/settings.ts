@@ -1,7 +1,6 @@
 /** Converts an assignment's settings between the API and its row. */
 import { cleanLine } from "#base/folding.ts";
 import { type Problem, Refusal } from "#kernel/declare/errors.ts";
-import type { FileKindName } from "#kernel/files/file-kinds.ts";
 import { requireConsistentDates } from "../deadlines/dates.ts";
 import { fromHundredths, toHundredths } from "../grading/points.ts";
 import type { AssignmentsTable } from "../tables.ts";
@@ -36,8 +35,8 @@ export function columnsOf(settings: SettingsInput): SettingsColumns {
     late_policy: settings.latePolicy,
     late_percent: settings.latePolicy === "none" ? 0 : settings.latePercent,
     late_floor_percent: isPerDay ? settings.lateFloorPercent : 0,
-    accepted_kinds: JSON.stringify([...new Set(settings.acceptedKinds)]),
-    accepted_endings: JSON.stringify([...new Set(settings.acceptedEndings)]),
+    accepted_kinds: [...new Set(settings.acceptedKinds)],
+    accepted_endings: [...new Set(settings.acceptedEndings)],
     file_bytes_max: settings.fileBytesMax,
     files_max: settings.filesMax,
     accepts_text: settings.acceptsText,
@@ -61,8 +60,8 @@ export function settingsOf(row: AssignmentsTable) {
     latePolicy: row.late_policy,
     latePercent: row.late_percent,
     lateFloorPercent: row.late_floor_percent,
-    acceptedKinds: JSON.parse(row.accepted_kinds) as FileKindName[],
-    acceptedEndings: JSON.parse(row.accepted_endings) as string[],
+    acceptedKinds: row.accepted_kinds,
+    acceptedEndings: row.accepted_endings,
     fileBytesMax: row.file_bytes_max,
     filesMax: row.files_max,
     acceptsText: row.accepts_text,

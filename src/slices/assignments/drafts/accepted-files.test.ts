@@ -4,6 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { AssignmentsTable } from "../tables.ts";
 import { requireAccepted } from "./accepted-files.ts";
 
 const bytes = 7;
@@ -11,9 +12,9 @@ const page = { fileName: "page.HTML", mediaType: "text/html", bytes };
 const drawing = { fileName: "drawing.svg", mediaType: "image/svg+xml", bytes };
 const data = { fileName: "measurements.dat", mediaType: "application/octet-stream", bytes };
 
-const settings = (kinds: readonly string[], endings: readonly string[]) => ({
-  accepted_kinds: JSON.stringify(kinds),
-  accepted_endings: JSON.stringify(endings),
+const settings = (kinds: AssignmentsTable["accepted_kinds"], endings: string[]) => ({
+  accepted_kinds: kinds,
+  accepted_endings: endings,
   file_bytes_max: 100,
 });
 

@@ -1,6 +1,6 @@
 /** Which files an assignment accepts. Refusals say what it does accept. */
 import { type Problem, Refusal } from "#kernel/declare/errors.ts";
-import { type FileKindName, fileKinds, kindOf, requireFile } from "#kernel/files/file-kinds.ts";
+import { fileKinds, kindOf, requireFile } from "#kernel/files/file-kinds.ts";
 import type { UploadedBlob } from "#kernel/files/held-blobs.ts";
 import type { AssignmentsTable } from "../tables.ts";
 
@@ -12,8 +12,8 @@ export function requireAccepted(
   assignment: Taken,
 ): void {
   requireFile(file);
-  const kinds = JSON.parse(assignment.accepted_kinds) as FileKindName[];
-  const endings = JSON.parse(assignment.accepted_endings) as string[];
+  const kinds = assignment.accepted_kinds;
+  const endings = assignment.accepted_endings;
   const kind = kindOf(file.mediaType);
   const ending = /\.([^.]+)$/.exec(file.fileName)?.[1]?.toLowerCase();
   const isTaken =

@@ -14,7 +14,7 @@ import {
 } from "../deadlines/late-policy.ts";
 import { gradeChanged, submissionGraded } from "../events.ts";
 import { type Choice, pointsOfChoices } from "../rubrics/rubric.ts";
-import { levelsColumn, refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
+import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { grade } from "../submissions/submission.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { gradeFacts } from "./grade-facts.ts";
@@ -68,7 +68,7 @@ export async function givenGrade(
     throw invalidField("levels", "This assignment has no rubric. Send points.");
   return {
     hundredths: pointsOfChoices(current.criteria, levels),
-    levels: levelsColumn(levels),
+    levels: levels,
     rubricVersion: current.row.version,
     feedback,
   };

@@ -1,8 +1,11 @@
 /** The rows of grading: rubrics, grades, releases, regrade requests and saved comments. Points are whole hundredths. */
 
+import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { AnnotationShape } from "../annotations/annotation-schema.ts";
+import { Choice, Criterion } from "../rubrics/rubric.ts";
 
 export const gradingTables = declareTables({
   /** A grader's highlight, comment or drawing on a submitted file or text. */
@@ -17,7 +20,7 @@ export const gradingTables = declareTables({
       /** Of the file, or of the text in UTF-8. */
       sha256: text,
       /** JSON: an `AnnotationShape`, which can quote the student. */
-      shape: text,
+      shape: json(AnnotationShape),
       comment: text,
       author_id: text,
       created_at: integer,
@@ -38,7 +41,7 @@ export const gradingTables = declareTables({
       version: integer,
       course_id: text,
       /** JSON: criteria with their levels. Empty if there is no rubric. */
-      criteria: text,
+      criteria: json(z.array(Criterion).readonly()),
       /** The sum of the best levels. */
       points_max_hundredths: integer,
       /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
@@ -98,7 +101,7 @@ export const gradingTables = declareTables({
       attempt: integer,
       points_hundredths: integer,
       /** JSON: the chosen levels with comments. Null if graded by points. */
-      levels: text.orNull,
+      levels: json(z.array(Choice).readonly()).orNull,
       rubric_version: integer.orNull,
       feedback: text,
       graded_at: integer,
@@ -123,7 +126,7 @@ export const gradingTables = declareTables({
       to_hundredths: integer,
       raw_hundredths: integer,
       late_percent: integer,
-      levels: text.orNull,
+      levels: json(z.array(Choice).readonly()).orNull,
       rubric_version: integer.orNull,
       feedback: text,
       reason: text,
@@ -161,7 +164,7 @@ export const gradingTables = declareTables({
       /** The release that a `hide` undoes. Null if it hides chosen grades. */
       undoes: text.orNull,
       /** JSON: the ids of the chosen submissions. Null for all. */
-      chosen: text.orNull,
+      chosen: textList.orNull,
       reason: text,
       total: integer,
       done: integer,

@@ -1,5 +1,6 @@
 /** Someone's work in the export of their data: all attempts with their files, and released grades. */
 import type { Kysely } from "kysely";
+import type { Serializable } from "#base/json.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { annotationsForStudent } from "../annotations/annotations.ts";
 import { loadFeedbackFiles } from "../grading/feedback-files.ts";
@@ -100,7 +101,7 @@ export const gradesSection = section({
       .execute();
     const filesOf = await loadFeedbackFiles(db, rows);
     const files = rows.flatMap(({ submission_id }) => filesOf({ submission_id, student_id: personId }));
-    const annotations = new Map<string, { sha256: string; shape: string; comment: string }[]>();
+    const annotations = new Map<string, Serializable[]>();
     for (const { submission_id } of rows) {
       const seen = await annotationsForStudent(db, submission_id, personId);
       annotations.set(

@@ -65,7 +65,7 @@ export const hideGrades = operation({
         course_id: courseId,
         kind: "hide",
         undoes: releaseId ?? null,
-        chosen: submissionIds === undefined ? null : JSON.stringify([...new Set(submissionIds)]),
+        chosen: submissionIds === undefined ? null : [...new Set(submissionIds)],
         reason: reason === "" ? "The release was undone." : reason,
       },
     );

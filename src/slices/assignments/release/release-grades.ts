@@ -53,7 +53,7 @@ export const releaseGrades = operation({
         course_id: courseId,
         kind: "release",
         undoes: null,
-        chosen: chosen === null ? null : JSON.stringify(chosen),
+        chosen,
         reason: "",
       },
     );

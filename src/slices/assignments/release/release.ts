@@ -69,8 +69,7 @@ function gradesLeft(
     .selectFrom("grades")
     .where("assignment_id", "=", release.assignment_id)
     .where("graded_at", "<=", release.made_at);
-  if (release.chosen !== null)
-    select = select.where("submission_id", "in", JSON.parse(release.chosen) as string[]);
+  if (release.chosen !== null) select = select.where("submission_id", "in", release.chosen);
   if (release.kind === "release") return select.where("released_at", "is", null);
   if (release.undoes !== null) select = select.where("release_id", "=", release.undoes);
   return select.where("released_at", "is not", null).where("released_at", "<=", release.made_at);

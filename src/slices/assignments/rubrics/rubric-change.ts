@@ -46,7 +46,7 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRub
     assignment_id: assignment.id,
     version,
     course_id: assignment.course_id,
-    criteria: JSON.stringify(criteria),
+    criteria,
     points_max_hundredths: best,
     state: grades === 0 ? "current" : "proposed",
     grades,

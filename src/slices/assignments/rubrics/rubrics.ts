@@ -44,7 +44,7 @@ export async function currentRubric(db: Db, assignmentId: string): Promise<Store
 }
 
 export function storedRubric(row: RubricsTable): StoredRubric {
-  return { row, criteria: JSON.parse(row.criteria) as Criterion[] };
+  return { row, criteria: row.criteria };
 }
 
 /** The highest version that the assignment's rubric ever had, 0 before the first. */
@@ -120,16 +120,12 @@ export async function rubricOf(db: Db, { row, criteria }: StoredRubric): Promise
 /** The columns that hold the chosen levels. */
 export interface LeveledRow {
   readonly assignment_id: string;
-  readonly levels: string | null;
+  readonly levels: readonly Choice[] | null;
   readonly rubric_version: number | null;
 }
 
-export function choicesOf({ levels }: Pick<LeveledRow, "levels">): Choice[] {
-  return levels === null ? [] : (JSON.parse(levels) as Choice[]);
-}
-
-export function levelsColumn(choices: readonly Choice[]): string {
-  return JSON.stringify(choices);
+export function choicesOf({ levels }: Pick<LeveledRow, "levels">): readonly Choice[] {
+  return levels ?? [];
 }
 
 /** Reads the levels of many rows as they were when chosen, loading each rubric once. */

@@ -90,7 +90,7 @@ export async function appendMessage(
       version: 1,
       author_id: authorId,
       ...(await messageTexts.encrypt(tx, id, { body: text })),
-      citations: citations === undefined ? null : JSON.stringify(citations),
+      citations: citations === undefined ? null : [...citations],
       reply_to_seq: replyToSeq,
       state: "shown",
       created_at: now,

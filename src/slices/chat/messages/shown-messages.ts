@@ -4,7 +4,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import type { RoomKey } from "../rooms/members.ts";
-import { type ChatCitation, type ChatMessage, ReactionName } from "../schema.ts";
+import { type ChatMessage, ReactionName } from "../schema.ts";
 import type { ChatTables } from "../tables.ts";
 import { chatFileOf, chatFiles } from "./files.ts";
 import { messagesIn, type StoredMessage } from "./message-store.ts";
@@ -50,7 +50,7 @@ export async function shownMessages(
       author: authorOf(message),
       isFromStaff: staffRoles.some((role) => role === roles.get(message.author_id ?? "")),
       text: isShown ? message.text : "",
-      citations: isShown ? (JSON.parse(message.citations ?? "[]") as ChatCitation[]) : [],
+      citations: isShown ? (message.citations ?? []) : [],
       files: files.filter((file) => file.message_id === message.id).map(chatFileOf),
       replyTo: isShown && message.reply_to_seq !== null ? replyTo(message.reply_to_seq) : null,
       reactions: reactions.get(message.id) ?? [],

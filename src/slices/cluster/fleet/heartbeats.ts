@@ -21,7 +21,7 @@ export interface KnownNode extends NodeReport {
 const tables = (database: Database) => tablesOf<ClusterTables>(database);
 
 export async function saveHeartbeat(database: Database, name: string, report: NodeReport): Promise<void> {
-  const row = { report: JSON.stringify(report), seen_at: await databaseNow(database) };
+  const row = { report, seen_at: await databaseNow(database) };
   await tables(database)
     .insertInto("cluster_nodes")
     .values({ name, ...row })
@@ -52,7 +52,7 @@ export async function knownNodes(database: Database): Promise<KnownNode[]> {
     .orderBy("name")
     .execute();
   return rows.flatMap(({ name, report, seen_at }) => {
-    const { data } = NodeReport.safeParse(JSON.parse(report));
+    const { data } = NodeReport.safeParse(report);
     return data === undefined ? [] : [{ ...data, name, isSilent: now - seen_at > silentAfterMs }];
   });
 }

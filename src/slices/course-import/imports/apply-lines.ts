@@ -28,7 +28,7 @@ export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line
     const results: Partial<Line>[] = [];
     let images = 0;
     for (const line of lines) {
-      const plan: PlannedItem = JSON.parse(present(line.plan, "only lines with a plan are pending"));
+      const plan: PlannedItem = present(line.plan, "only lines with a plan are pending");
       images += plan.item.images.length;
       if (results.length > 0 && images > stepImagesMax) break;
       results.push({
@@ -95,7 +95,7 @@ async function addLine(
   if (notPlaced === null) return { status: "added" };
   return {
     status: "added",
-    notes: JSON.stringify([...JSON.parse(line.notes), `It isn't in its module. ${notPlaced}`]),
+    notes: [...line.notes, `It isn't in its module. ${notPlaced}`],
   };
 }
 

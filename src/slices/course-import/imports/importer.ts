@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { importer, importFields } from "#kernel/imports/importer.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
-import { type CourseImport, importRetentionMs, packageItemsMax } from "../schema.ts";
+import { importRetentionMs, packageItemsMax } from "../schema.ts";
 import type { CourseImportTables } from "../tables.ts";
 import { courseApplier } from "./apply-lines.ts";
 import { previewCourse } from "./preview.ts";
@@ -36,7 +36,7 @@ export const courseImporter = importer({
       degraded: row.degraded,
       refused: row.refused,
       present: row.present,
-      kinds: JSON.parse(row.kinds) as CourseImport["kinds"],
+      kinds: row.kinds,
       hasStudents,
       added: row.added,
       undo: row.undo_state,

@@ -41,7 +41,7 @@ export const listCourseImportLines = operation({
         const isInCourse = line.status !== "new" && line.status !== "removed";
         return {
           ...line,
-          notes: JSON.parse(notes),
+          notes,
           reason: skipped,
           path: (isInCourse && kind?.path({ courseId, id })) || null,
         };

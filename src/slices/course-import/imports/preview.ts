@@ -76,9 +76,9 @@ export async function previewCourse(context: Context): Promise<readonly string[]
       kind: found.kind,
       title: found.title,
       place: targets.get(found.moduleKey ?? "")?.title ?? questionCategory.join(" / "),
-      notes: JSON.stringify(notes),
+      notes,
       item_id: targets.get(key)?.id ?? "",
-      plan: plan && JSON.stringify(plan),
+      plan,
     };
   }
 
@@ -88,7 +88,7 @@ export async function previewCourse(context: Context): Promise<readonly string[]
     for (const item of chunk) {
       const line = lineOf(item);
       lines.push(line);
-      length += line.plan?.length ?? 0;
+      length += JSON.stringify(line.plan).length;
       if (length < savedLengthMax) continue;
       await save(lines.splice(0));
       length = 0;
@@ -101,7 +101,7 @@ export async function previewCourse(context: Context): Promise<readonly string[]
   }));
   await save([], {
     present: items.filter(({ earlier }) => earlier !== undefined).length,
-    kinds: JSON.stringify(counts.filter(({ count }) => count > 0)),
+    kinds: counts.filter(({ count }) => count > 0),
   });
   return received.ignored;
 }

@@ -33,7 +33,7 @@ export const uploadCourseImport = operation({
       format: null,
       title: "",
       present: 0,
-      kinds: "[]",
+      kinds: [],
       history: await importHistory(context.tx, context.input.courseId),
       as_drafts: false,
       without_dates: false,

@@ -139,7 +139,7 @@ async function loadStudents(
     isEmpty ? [] : await changes.execute(),
     (row) => row.student_id,
   )) {
-    const activities = rows.flatMap((row) => JSON.parse(row.activities) as KeptActivity[]);
+    const activities = rows.flatMap((row) => row.activities);
     kept.set(
       studentId,
       Map.groupBy(activities, ({ id }) => id),

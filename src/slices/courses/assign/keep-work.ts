@@ -81,7 +81,7 @@ async function keep(
 ): Promise<void> {
   await tablesOf<AssignTables>(tx)
     .insertInto("kept_activities")
-    .values({ id: newId(), course_id: courseId, student_id: studentId, activities: JSON.stringify(kept) })
+    .values({ id: newId(), course_id: courseId, student_id: studentId, activities: kept })
     .execute();
 }
 

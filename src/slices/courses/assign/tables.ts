@@ -1,6 +1,6 @@
 /** The rows of "Assign to". An activity without any is for everyone. */
 import { z } from "zod";
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
 export const KeptActivity = z.object({
@@ -59,7 +59,7 @@ export const assignTables = declareTables({
       course_id: text,
       student_id: text,
       /** A JSON list of `KeptActivity`. One row has them all, so that moving a whole section fits in a command. */
-      activities: text,
+      activities: json(z.array(KeptActivity).readonly()),
     },
     key: ["id"],
     indexes: { kept_activities_by_course: ["course_id", "student_id"] },

@@ -1,6 +1,5 @@
 /** The records of copies: what was requested, the progress and the result. */
 import type { Kysely } from "kysely";
-import type { CopyNote } from "#kernel/declare/course-life.ts";
 import type { JobType } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { type JobProgress, jobAbout } from "#kernel/jobs/progress.ts";
@@ -30,10 +29,6 @@ export async function endCopy(
     await tx.updateTable("courses").set({ code_key: course_id }).where("id", "=", course_id).execute();
 }
 
-export function choicesOf({ choices }: Pick<CourseCopiesTable, "choices">): readonly string[] {
-  return JSON.parse(choices) as string[];
-}
-
 /** The records for the API, in the given order. */
 export async function copiesOf(
   db: Kysely<CoursesTables>,
@@ -56,7 +51,7 @@ export async function copiesOf(
     copyId: row.id,
     source: names.get(row.source_id) ?? null,
     course: row.state === "failed" ? null : (names.get(row.course_id) ?? null),
-    choices: [...choicesOf(row)],
+    choices: [...row.choices],
     shiftDays: row.shift_days,
     state: row.state,
     done: row.done,
@@ -64,7 +59,7 @@ export async function copiesOf(
     reason: row.reason,
     askedAt: row.asked_at,
     endedAt: row.ended_at,
-    notes: JSON.parse(row.notes) as CopyNote[],
+    notes: [...row.notes],
     job: jobs.get(row.id) ?? null,
   }));
 }

@@ -78,14 +78,14 @@ export const copyCourse = operation({
       course_id: course.id,
       asked_by: by,
       asked_at: now,
-      choices: JSON.stringify(chosenOf(slices, input.choices)),
+      choices: chosenOf(slices, input.choices),
       shift_days: input.keepWeekdays ? wholeWeeks(input.shiftDays) : input.shiftDays,
       state: "waiting",
       done: 0,
       total: null,
       reason: null,
       ended_at: null,
-      notes: "[]",
+      notes: [],
     } as const;
     await tx.insertInto("course_copies").values(copy).execute();
     await enqueue(makeCopy, { copyId: copy.id }, { courseId: source.id });

@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
+import { replacedInJson } from "#base/json.ts";
 import { type CopyStep, copiedRowsPerStepMax } from "#kernel/declare/course-life.ts";
 import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -11,7 +12,7 @@ import { courseCopied, courseCreated } from "../events.ts";
 import { enroll } from "../members/enrollments.ts";
 import { copyNotesMax } from "../schema.ts";
 import type { CourseCopiesTable, CoursesTables } from "../tables.ts";
-import { choicesOf, endCopy, makeCopyType } from "./copies.ts";
+import { endCopy, makeCopyType } from "./copies.ts";
 import { idsOf, notesOf, type PlannedPart, planCopy, relinked } from "./copy-plan.ts";
 import { shiftedBy } from "./shifted-dates.ts";
 
@@ -52,7 +53,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
       .where("id", "=", copy.source_id)
       .executeTakeFirst();
     if (row === undefined || row.trashed_at !== null) return { source: null, plan: [] };
-    return { source: row, plan: await planCopy(db, { slices, courseId: row.id, choices: choicesOf(copy) }) };
+    return { source: row, plan: await planCopy(db, { slices, courseId: row.id, choices: copy.choices }) };
   });
   if (source === null) {
     await run.write((step) => endCopy(step, copy.id, "The course was deleted before it could be copied."));
@@ -66,7 +67,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
         state: "running",
         done: 0,
         total,
-        notes: JSON.stringify(notesOf(plan).slice(0, copyNotesMax)),
+        notes: notesOf(plan).slice(0, copyNotesMax),
       })
       .where("id", "=", copy.id)
       .execute();
@@ -151,6 +152,6 @@ function copyStep(
     newIdOf: (id) => present(newIds.get(id), "what is copied has a new id"),
     newIdIfCopied: (id) => (id === null ? null : (newIds.get(id) ?? null)),
     shift: shift as CopyStep<CoursesTables>["shift"],
-    relinked: (text) => relinked(text, newIds),
+    relinked: (value) => replacedInJson(value, (json) => relinked(json, newIds)),
   };
 }

@@ -7,7 +7,6 @@ import { discussionStarted, threadChanged, threadCreated, threadReplied } from "
 import { threadsSeenBy } from "../seen-threads.ts";
 import { threadSubject } from "../subjects.ts";
 import type { ForumTables } from "../tables.ts";
-import { pollSetup } from "./polls.ts";
 
 const looksFor = ["abuse", "distress", "frustration"] as const;
 
@@ -30,7 +29,7 @@ const threads = moderatedContent({
         row.id,
         {
           authorId: row.asker_id,
-          text: [row.title, row.body, ...(pollSetup(row)?.options ?? [])].join("\n\n"),
+          text: [row.title, row.body, ...(row.poll?.options ?? [])].join("\n\n"),
           path: threadSubject.path({ courseId, id: row.id }),
           isHidden: row.visibility_before_hiding !== null,
         },

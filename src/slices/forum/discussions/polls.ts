@@ -1,17 +1,12 @@
 /** The poll of a discussion. Ballots are secret: no read says who chose what. */
 import { evenInView } from "#kernel/access/private-tables.ts";
 import type { Db, Viewer } from "../threads.ts";
-import type { Poll, PollInput } from "../schema.ts";
+import type { Poll } from "../schema.ts";
 import type { ThreadsTable } from "../tables.ts";
-
-/** The options of a thread's poll, or null if it has none. */
-export function pollSetup(row: ThreadsTable): PollInput | null {
-  return row.poll === null ? null : (JSON.parse(row.poll) as PollInput);
-}
 
 /** Students see results once they have voted or the thread is closed, so that others don't sway them. */
 export async function loadPoll(db: Db, row: ThreadsTable, viewer: Viewer): Promise<Poll | null> {
-  const setup = pollSetup(row);
+  const setup = row.poll;
   if (setup === null) return null;
   const ballots = (from: Db) =>
     from.selectFrom("forum_ballots").where("course_id", "=", row.course_id).where("post_id", "=", row.id);
@@ -22,10 +17,10 @@ export async function loadPoll(db: Db, row: ThreadsTable, viewer: Viewer): Promi
     .select((each) => ["choices", each.fn.countAll<number>().as("count")])
     .groupBy("choices")
     .execute();
-  const tallies = groups.map(({ choices, count }) => ({ choices: choicesIn(choices), count: Number(count) }));
+  const tallies = groups.map(({ choices, count }) => ({ choices, count: Number(count) }));
   const total = (some: typeof tallies) => some.reduce((sum, { count }) => sum + count, 0);
   const showsResults = own !== undefined || row.state === "closed" || viewer.teaches(row.course_id);
-  const chosen = choicesIn(own?.choices ?? "[]");
+  const chosen = own?.choices ?? [];
   return {
     isMultiple: setup.isMultiple,
     voterCount: total(tallies),
@@ -36,5 +31,3 @@ export async function loadPoll(db: Db, row: ThreadsTable, viewer: Viewer): Promi
     })),
   };
 }
-
-const choicesIn = (stored: string) => JSON.parse(stored) as number[];

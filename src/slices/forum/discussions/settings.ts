@@ -1,7 +1,7 @@
 /** What instructors have chosen for the forum of a course. */
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Db } from "../threads.ts";
-import type { Category, ForumSettings } from "../schema.ts";
+import type { ForumSettings } from "../schema.ts";
 import type { ForumSettingsTable } from "../tables.ts";
 
 /** Undefined until someone changes a setting. */
@@ -13,7 +13,7 @@ export async function settingsRow(db: Db, courseId: string): Promise<ForumSettin
 export async function loadSettings(db: Db, courseId: string): Promise<ForumSettings> {
   const row = await settingsRow(db, courseId);
   if (row === undefined) return { allowsAnonymous: true, categories: [], version: 1 };
-  const categories = JSON.parse(row.categories) as Category[];
+  const categories = row.categories;
   return { allowsAnonymous: row.allows_anonymous, categories, version: row.version };
 }
 

@@ -72,7 +72,7 @@ export const startDiscussion = operation({
       kind: "discussion",
       by_staff: isStaff,
       category_id: input.categoryId ?? null,
-      poll: poll ? JSON.stringify({ ...poll, options: poll.options.map(cleanLine) }) : null,
+      poll: poll ? { ...poll, options: poll.options.map(cleanLine) } : null,
     };
     await tx.insertInto("threads").values(row).execute();
     const dates = grading ? { opensAt: null, dueAt: grading.dueAt, closesAt: null } : {};

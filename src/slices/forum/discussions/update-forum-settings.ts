@@ -59,7 +59,7 @@ export const updateForumSettings = operation({
       throw invalidField("categories", "Give each category its own name.");
     const changes = {
       allows_anonymous: input.allowsAnonymous,
-      categories: JSON.stringify(categories),
+      categories,
       ...nextVersion(stored, by, now),
     } as const;
     await tx

@@ -5,7 +5,6 @@ import { seesThread } from "../policy.ts";
 import { pollOptionsMax, ThreadDetail, threadIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { threadDetailOf } from "../thread-detail.ts";
-import { pollSetup } from "./polls.ts";
 
 /** Votes in a poll. Voting again replaces the earlier vote, until the thread is closed. */
 export const voteInPoll = operation({
@@ -32,14 +31,13 @@ export const voteInPoll = operation({
   policy: seesThread,
   refusals: { no_poll: "failed_precondition", thread_closed: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, newId }) {
-    const poll = pollSetup(row);
+    const poll = row.poll;
     if (poll === null) throw new Refusal("no_poll", "This thread has no poll.");
     if (row.state === "closed") throw new Refusal("thread_closed", "This poll is closed.");
-    const chosen = [...new Set(input.choices)].sort((one, other) => one - other);
-    if (chosen.some((index) => index >= poll.options.length))
+    const choices = [...new Set(input.choices)].sort((one, other) => one - other);
+    if (choices.some((index) => index >= poll.options.length))
       throw invalidField("choices", `This poll has ${poll.options.length} options.`);
-    if (chosen.length > 1 && !poll.isMultiple) throw invalidField("choices", "Choose only one option.");
-    const choices = JSON.stringify(chosen);
+    if (choices.length > 1 && !poll.isMultiple) throw invalidField("choices", "Choose only one option.");
     await tx
       .insertInto("forum_ballots")
       .values({

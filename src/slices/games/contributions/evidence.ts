@@ -4,7 +4,6 @@ import { type CourseEvidence, learningEvidence } from "#contributions/evidence.t
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { gameDeleted, gameFinished, homeworkAnswered } from "../events.ts";
-import { frozenQuestions } from "../game/games.ts";
 import { showsResults } from "../results/results.ts";
 import { isItem } from "../rules/questions.ts";
 import { gameSubject } from "../subjects.ts";
@@ -39,7 +38,7 @@ export const gameEvidence = learningEvidence({
       .execute();
     const byGame = Map.groupBy(rows, (row) => row.game_id);
     return games.flatMap((game) => {
-      const questions = frozenQuestions(game);
+      const questions = game.questions;
       return (byGame.get(game.id) ?? []).flatMap((row): CourseEvidence | [] => {
         const question = questions[row.number - 1];
         if (question === undefined || !isItem(question) || row.fraction === null) return [];

@@ -2,7 +2,7 @@
 import type { SqlBool } from "kysely";
 import type { GradeSource, UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { frozenQuestions, isOver, itemIdsIn } from "../game/games.ts";
+import { isOver, itemIdsIn } from "../game/games.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 
 export const itemsInGames: Required<GradeSource>["questions"] = async (database, { courseId, now }) => {
@@ -29,7 +29,7 @@ export const itemsInGames: Required<GradeSource>["questions"] = async (database,
     title: game.title,
     pendingSince: game.graded && !isOver(game, now) ? game.updated_at : null,
     // A live game that ended early didn't ask the rest.
-    itemIds: itemIdsIn(frozenQuestions(game).slice(0, game.question_count)),
+    itemIds: itemIdsIn(game.questions.slice(0, game.question_count)),
     pools: [],
     ...stateOf(game, now),
   }));

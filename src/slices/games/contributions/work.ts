@@ -6,7 +6,7 @@ import { dueWork, lastActive, type WorkState } from "#contributions/work.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { joinedAt } from "#slices/courses/api.ts";
 import { gameFinished, gameUpdated, homeworkAnswered } from "../events.ts";
-import { frozenQuestions, type GameHead, gameById, isOver, selectGames } from "../game/games.ts";
+import { gameById, type GameHead, isOver, selectGames } from "../game/games.ts";
 import { loadResults, showsResults } from "../results/results.ts";
 import { isItem, loadQuestions } from "../rules/questions.ts";
 import { gameSubject } from "../subjects.ts";
@@ -83,7 +83,7 @@ export const gameColumns = gradedWork({
       isStarted: () => hasBeenPlayed(database, game.id),
       async loadText() {
         const row = present(await gameById(database, game.id), "it was just listed");
-        const questions = await loadQuestions(database, frozenQuestions(row).filter(isItem));
+        const questions = await loadQuestions(database, row.questions.filter(isItem));
         return questions.map(({ shown }) => shown.text).join("\n\n");
       },
     })),

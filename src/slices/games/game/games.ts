@@ -13,13 +13,10 @@ import type { GamesTable, GamesTables } from "../tables.ts";
 /** A game without its questions, which lists don't need. */
 export type GameHead = Omit<GamesTable, "questions" | "confirmed_work">;
 
-export const settingsOf = (row: GameHead): GameSettings => JSON.parse(row.settings);
-export const frozenQuestions = (row: GamesTable): FrozenQuestion[] => JSON.parse(row.questions);
-
 /** Creating a game confirmed what it would reveal then. */
 export const confirmationOf = ({ created_at, confirmed_work }: GamesTable): Confirmation => ({
   at: created_at,
-  ids: confirmed_work ? JSON.parse(confirmed_work) : undefined,
+  ids: confirmed_work ?? undefined,
 });
 
 /** The ids of the bank's items among these questions. */
@@ -93,11 +90,11 @@ export async function insertGame(
   const { settings, questions } = game;
   const row: GamesTable = {
     ...game,
-    confirmed_work: JSON.stringify(confirmedIds),
+    confirmed_work: [...confirmedIds],
     id: newId(),
     pace: settings.pace,
-    settings: JSON.stringify(settings),
-    questions: JSON.stringify(questions),
+    settings,
+    questions,
     question_count: questions.length,
     scored_count: questions.filter(isItem).length,
     code: settings.pace === "homework" ? null : await unusedCode(step),

@@ -8,7 +8,7 @@ import { seesGame } from "../policy.ts";
 import { isItem } from "../rules/questions.ts";
 import { gameIdField } from "../schema.ts";
 import { type GamesTable, operation } from "../tables.ts";
-import { frozenQuestions, gameById, settingsOf } from "./games.ts";
+import { gameById } from "./games.ts";
 
 const Input = z.strictObject({
   gameId: gameIdField,
@@ -21,7 +21,7 @@ const seesImages: Policy<z.output<typeof Input>, { readonly row: GamesTable }> =
   async decide(question) {
     const { gameId, code } = question.input;
     const row = await gameById(question.database, gameId);
-    const isGuest = row !== undefined && row.code === code && settingsOf(row).allowsGuests;
+    const isGuest = row !== undefined && row.code === code && row.settings.allowsGuests;
     const isOpen = isGuest && (await isLiveCourse(question.database, row.course_id));
     return isOpen ? { ...allow, found: { row } } : seesGame.decide(question);
   },
@@ -37,7 +37,7 @@ export const getGameImage = operation({
   output: FileReference,
   policy: seesImages,
   async handle({ input: { imageId }, found: { row }, db }) {
-    const isInGame = frozenQuestions(row).some((each) => isItem(each) && each.imageIds.includes(imageId));
+    const isInGame = row.questions.some((each) => isItem(each) && each.imageIds.includes(imageId));
     const [image] = await imagesByIds(db, row.course_id, isInGame ? [imageId] : []);
     if (image === undefined) throw new Refusal("not_found", "This game has no such image.");
     return image.file;

@@ -5,7 +5,7 @@ import { type Actor, changedBy } from "#kernel/declare/actor.ts";
 import { courseNames, loadAccessByCourse, takesPart, teaches } from "#slices/courses/api.ts";
 import { loadResults } from "../results/results.ts";
 import type { ListedGame } from "../schema.ts";
-import { type GameHead, isOver, settingsOf } from "./games.ts";
+import { type GameHead, isOver } from "./games.ts";
 
 interface Viewer {
   readonly actor: Actor;
@@ -32,7 +32,7 @@ export async function listedGames(
       courseId: row.course_id,
       courseTitle: courses.get(row.course_id)?.title ?? "",
       title: row.title,
-      settings: settingsOf(row),
+      settings: row.settings,
       questionCount: row.question_count,
       scoredCount: row.scored_count,
       code: isOver(row, now) ? null : row.code,

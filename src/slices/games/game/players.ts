@@ -7,10 +7,9 @@ import { staffKeys } from "#slices/question-bank/api.ts";
 import { type ScoredAnswer, scoreAnswer } from "../rules/points.ts";
 import { checkAnswer, loadQuestions, type Question, timeLimitMs } from "../rules/questions.ts";
 import { simulateAnswer, simulatedName } from "../rules/simulated.ts";
-import type { GameAnswer } from "../rules/views.ts";
 import { questionsMax } from "../schema.ts";
 import type { GameAnswersTable, GamePlayersTable, GamesTable, GamesTables } from "../tables.ts";
-import { frozenQuestions, type GameHead, settingsOf } from "./games.ts";
+import type { GameHead } from "./games.ts";
 
 type Db = Kysely<GamesTables>;
 
@@ -68,7 +67,7 @@ export function newAnswerRow(
     player_id: player.id,
     number,
     person_id: player.person_id,
-    response: JSON.stringify(answer.response),
+    response: answer.response,
     fraction: answer.fraction,
     points: answer.points,
     bonus: answer.bonus,
@@ -77,12 +76,10 @@ export function newAnswerRow(
   };
 }
 
-export const responseOf = (row: Pick<GameAnswersTable, "response">): GameAnswer => JSON.parse(row.response);
-
 /** A stored answer with its feedback. Its points are never calculated again. */
 export function storedAnswer(row: GameAnswersTable, { variant }: Question): ScoredAnswer {
   const { fraction, points, bonus, streak, elapsed_ms: elapsedMs } = row;
-  const response = responseOf(row);
+  const response = row.response;
   const feedback = variant === null ? "" : checkAnswer(variant, response).feedback;
   return { response, fraction, points, bonus, streak, elapsedMs, feedback };
 }
@@ -104,7 +101,7 @@ export async function addSimulatedPlayers(
   { tx, now, newId, found }: Step<GamesTables> & { readonly found: InCourse },
   game: GamesTable,
 ): Promise<void> {
-  const settings = settingsOf(game);
+  const settings = game.settings;
   const isHomework = game.pace === "homework";
   const fitting = isHomework ? Math.floor(rowsAtOnce / (game.question_count + 1)) : Infinity;
   const players = Array.from({ length: Math.min(settings.simulatedPlayers, fitting) }, (_, index) =>
@@ -119,7 +116,7 @@ export async function addSimulatedPlayers(
   if (players.length === 0) return;
   await tx.insertInto("game_players").values(players).execute();
   if (!isHomework) return;
-  const questions = await loadQuestions(tx, frozenQuestions(game), staffKeys(found));
+  const questions = await loadQuestions(tx, game.questions, staffKeys(found));
   for (const [index, player] of players.entries()) {
     let streak = 0;
     const answers = questions.map((question, at) => {

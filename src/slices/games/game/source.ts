@@ -18,7 +18,7 @@ import { drawQuiz, drawRefusals, examsInProgress } from "#slices/quizzes/api.ts"
 import { isItem, isPlayable } from "../rules/questions.ts";
 import { gameIdField, questionsMax } from "../schema.ts";
 import type { FrozenItem, FrozenQuestion } from "../stored-values.ts";
-import { frozenQuestions, gameById, itemIdsIn } from "./games.ts";
+import { gameById, itemIdsIn } from "./games.ts";
 
 type Bytes = (count: number) => Uint8Array;
 
@@ -91,7 +91,7 @@ async function readSource(
   if (game?.course_id !== courseId) throw new Refusal("not_found", "This game isn't in the course.");
   return {
     title: game.title,
-    wanted: frozenQuestions(game).map((each) => (isItem(each) ? each.itemId : each)),
+    wanted: game.questions.map((each) => (isItem(each) ? each.itemId : each)),
   };
 }
 

@@ -2,7 +2,6 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { homeworkAnswered } from "../events.ts";
-import { settingsOf } from "../game/games.ts";
 import { newAnswerRow } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
 import { answerRefusals, scoreAnswer, tooLate } from "../rules/points.ts";
@@ -46,7 +45,7 @@ export const answerHomework = operation({
       throw new Refusal("already_answered", "You've already answered this question.");
     if (number < player.number || phase !== "question") throw tooLate();
     const scored = scoreAnswer(question, answer, {
-      settings: settingsOf(row),
+      settings: row.settings,
       elapsedMs: Math.max(0, now - player.active_at - delayMs),
       timeFactor: player.time_percent / 100,
       streak,

@@ -7,7 +7,7 @@ import type { Asking } from "#contributions/subject.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { type Keys, keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
-import { confirmationOf, frozenQuestions, isOver, itemIdsIn, settingsOf } from "../game/games.ts";
+import { confirmationOf, isOver, itemIdsIn } from "../game/games.ts";
 import { answerRows, playerRow } from "../game/players.ts";
 import { streakAfter } from "../rules/points.ts";
 import { loadQuestions, type Question, timeLimitMs } from "../rules/questions.ts";
@@ -45,12 +45,12 @@ export async function loadProgress(
 ): Promise<Progress | null> {
   const player = await playerRow(db, game.id, personId);
   if (player === undefined) return null;
-  const questions = await loadQuestions(db, frozenQuestions(game).slice(0, player.number));
+  const questions = await loadQuestions(db, game.questions.slice(0, player.number));
   const question = present(questions.at(-1), "homework starts at its first question");
   const answers = await answerRows(db, player);
   const answerTo = (number: number) => answers.find((row) => row.number === number) ?? null;
   const answer = answerTo(player.number);
-  const limitMs = timeLimitMs(question, settingsOf(game));
+  const limitMs = timeLimitMs(question, game.settings);
   const hasTime =
     limitMs === null || now - player.active_at - delayMs <= (limitMs * player.time_percent) / 100;
   const isOpen = answer === null && hasTime;
@@ -82,5 +82,5 @@ export function requireNotOver(game: GamesTable, now: number): void {
 /** Refuses while other work pauses the game. */
 export function requireGameKeys(asking: Asking, { row, ...inCourse }: FoundRow<GamesTable>): Promise<Keys> {
   const game = { id: row.id, isGraded: row.graded, confirmed: confirmationOf(row) };
-  return requireKeys(asking, { ...inCourse, ...game, itemIds: itemIdsIn(frozenQuestions(row)) });
+  return requireKeys(asking, { ...inCourse, ...game, itemIds: itemIdsIn(row.questions) });
 }

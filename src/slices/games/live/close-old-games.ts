@@ -4,7 +4,6 @@ import { hourMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { gameFinished } from "../events.ts";
-import { frozenQuestions } from "../game/games.ts";
 import { isItem } from "../rules/questions.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 import { finalColumns } from "./phases.ts";
@@ -37,7 +36,7 @@ export const closeOldGames = scheduleFor<GamesTables>()({
 });
 
 async function close({ tx, emit }: Step<GamesTables>, game: GamesTable): Promise<void> {
-  const columns = { code: null, ...finalColumns(game, frozenQuestions(game).map(isItem)) };
+  const columns = { code: null, ...finalColumns(game, game.questions.map(isItem)) };
   await tx.updateTable("games").set(columns).where("id", "=", game.id).execute();
   await gameRoom.reload(tx, game.id);
   if (game.phase !== "podium") emit(gameFinished, { gameId: game.id, courseId: game.course_id });

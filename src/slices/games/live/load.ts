@@ -2,7 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { staffKeys } from "#slices/question-bank/api.ts";
-import { frozenQuestions, type GameHead, gameById, settingsOf } from "../game/games.ts";
+import { gameById, type GameHead } from "../game/games.ts";
 import { loadTotals, storedAnswer } from "../game/players.ts";
 import { loadQuestions, type Question } from "../rules/questions.ts";
 import type { GamesTables } from "../tables.ts";
@@ -15,7 +15,7 @@ type Db = Kysely<GamesTables>;
 export async function loadGame(db: Db, id: string): Promise<LiveGame | null> {
   const row = await gameById(db, id);
   if (row === undefined || row.pace === "homework") return null;
-  const game = emptyGame(row, await loadQuestions(db, frozenQuestions(row), staffKeys("system")));
+  const game = emptyGame(row, await loadQuestions(db, row.questions, staffKeys("system")));
   const players = await db
     .selectFrom("game_players")
     .selectAll()
@@ -37,7 +37,7 @@ export async function loadGame(db: Db, id: string): Promise<LiveGame | null> {
 
 /** A game without its players. */
 export function emptyGame(row: GameHead, questions: readonly Question[]): LiveGame {
-  const settings = settingsOf(row);
+  const settings = row.settings;
   return {
     row,
     settings,

@@ -8,7 +8,7 @@ import { personById } from "#slices/identity/api.ts";
 import { keysReserved, loadKeys } from "#slices/question-bank/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
 import { gameFinished } from "../events.ts";
-import { confirmationOf, frozenQuestions, itemIdsIn, selectGames, settingsOf } from "../game/games.ts";
+import { confirmationOf, itemIdsIn, selectGames } from "../game/games.ts";
 import { examsAtRisk } from "../game/source.ts";
 import { seesGame } from "../policy.ts";
 import { type GamesTables, room } from "../tables.ts";
@@ -27,7 +27,7 @@ const entersGame: Policy<{ readonly id: string }, Profile> = {
     const slices = present(question.slices, "the kernel asks with its slices");
     const { courseId, access, row } = decision.found;
     const isInLobby = row.phase === "lobby";
-    const game = { id: row.id, courseId, questions: frozenQuestions(row), confirmed: confirmationOf(row) };
+    const game = { id: row.id, courseId, questions: row.questions, confirmed: confirmationOf(row) };
     // A game can wait in its lobby for days, so the check at its creation isn't enough.
     const loadExams = () => examsAtRisk(database, { ...game, now, slices });
     // Everyone in the room sees the keys. We can't tell who a guest is, so anyone's attempt keeps guests out.
@@ -63,7 +63,7 @@ export const gameRoom = room({
   async findByCode(db, code) {
     const game = await selectGames(db).where("code", "=", code).executeTakeFirst();
     if (game === undefined) return null;
-    return { id: game.id, allowsGuests: settingsOf(game).allowsGuests };
+    return { id: game.id, allowsGuests: game.settings.allowsGuests };
   },
   load: loadGame,
   step,

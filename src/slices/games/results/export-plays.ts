@@ -1,6 +1,6 @@
 /** The games that a person has played, for the export of their data. */
 import { personSectionFor } from "#kernel/declare/person-life.ts";
-import { answerRows, responseOf } from "../game/players.ts";
+import { answerRows } from "../game/players.ts";
 import type { GamesTables } from "../tables.ts";
 import { showsResults } from "./results.ts";
 
@@ -22,7 +22,7 @@ export const exportedPlays = personSectionFor<GamesTables>()({
     for (const player of players) {
       const answers = (await answerRows(db, player)).map((answer) => ({
         question: answer.number,
-        ...responseOf(answer),
+        ...answer.response,
         milliseconds: answer.elapsed_ms,
         ...(showsResults(player) ? { credit: answer.fraction, points: answer.points } : {}),
       }));

@@ -2,8 +2,6 @@ import { z } from "zod";
 import { isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { staffKeys } from "#slices/question-bank/api.ts";
-import { frozenQuestions } from "../game/games.ts";
-import { responseOf } from "../game/players.ts";
 import { hostsGame } from "../policy.ts";
 import { distributionOf } from "../rules/distribution.ts";
 import { loadQuestions, revealKey } from "../rules/questions.ts";
@@ -60,7 +58,7 @@ export const getGameReport = operation({
   async handle({ found: { row, ...inCourse }, db }) {
     const questions = await loadQuestions(
       db,
-      frozenQuestions(row).slice(0, row.question_count),
+      row.questions.slice(0, row.question_count),
       staffKeys(inCourse),
     );
     const among = await visibleStudents(db, inCourse);
@@ -104,7 +102,7 @@ export const getGameReport = operation({
     return {
       questions: questions.map((question, at) => {
         const answers = byNumber.get(at + 1) ?? [];
-        const given = answers.map((answer) => ({ response: responseOf(answer), fraction: answer.fraction }));
+        const given = answers.map((answer) => ({ response: answer.response, fraction: answer.fraction }));
         const totalMs = sum(answers.map(({ elapsed_ms }) => elapsed_ms));
         return {
           number: at + 1,

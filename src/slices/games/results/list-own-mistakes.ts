@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
 import { answerIdOf } from "../contributions/evidence.ts";
-import { frozenQuestions } from "../game/games.ts";
 import { seesGame } from "../policy.ts";
 import { loadQuestions } from "../rules/questions.ts";
 import { gameIdField } from "../schema.ts";
@@ -40,7 +39,7 @@ export const listOwnMistakes = operation({
       .orderBy("answer.player_id")
       .execute();
     if (rows.length === 0) return { items: [] };
-    const questions = await loadQuestions(db, frozenQuestions(game));
+    const questions = await loadQuestions(db, game.questions);
     return {
       items: questions.flatMap(({ shown: { text } }, at) => {
         const row = rows.findLast(({ number }) => number === at + 1);

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { allowIf } from "#kernel/declare/policy.ts";
 import { changedBy, manages, studies, teaches } from "#slices/courses/api.ts";
 import { gameAssigned } from "../events.ts";
-import { frozenQuestions, insertGame, insertRefusals, isOver, selectGames } from "../game/games.ts";
+import { insertGame, insertRefusals, isOver, selectGames } from "../game/games.ts";
 import { examRefusals, examsAtRisk, requireNoExam } from "../game/source.ts";
 import { gameRows } from "../policy.ts";
 import { GameSettings, gameIdField, titleLengthMax } from "../schema.ts";
@@ -53,7 +53,7 @@ export const practiceMissed = operation({
     if (!isOver(found.row, now) && (pace !== "homework" || found.row.graded))
       throw new Refusal("game_running", "Wait until the game is over.");
     if (missed.length === 0) throw new Refusal("nothing_missed", "Most players got every question right.");
-    const questions = frozenQuestions(found.row).filter((_, at) => missed.includes(at + 1));
+    const questions = found.row.questions.filter((_, at) => missed.includes(at + 1));
     const isStaff = teaches(found.access);
     const exams = await examsAtRisk(tx, { courseId, questions, now, slices });
     // Students mustn't learn which quiz asks these questions.

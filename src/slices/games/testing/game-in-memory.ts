@@ -20,7 +20,7 @@ function lobbyRow(settings: GameSettings, questions: readonly Question[]): GameH
     course_id: "course",
     title: "Planets",
     pace: settings.pace,
-    settings: JSON.stringify(settings),
+    settings,
     question_count: questions.length,
     scored_count: questions.filter(({ variant }) => variant !== null).length,
     code: "1234567",

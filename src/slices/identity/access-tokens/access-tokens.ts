@@ -15,9 +15,9 @@ const prefix = "lyc_";
 const noLimits: TokenLimits = { readOnly: false, areas: [], courseIds: [] };
 
 /** The limits as stored in the row. Null if there are none. */
-export function limitsColumn({ readOnly, areas, courseIds }: TokenLimits): string | null {
+export function limitsColumn({ readOnly, areas, courseIds }: TokenLimits): TokenLimits | null {
   if (!readOnly && areas.length === 0 && courseIds.length === 0) return null;
-  return JSON.stringify({ readOnly, areas: [...new Set(areas)], courseIds: [...new Set(courseIds)] });
+  return { readOnly, areas: [...new Set(areas)], courseIds: [...new Set(courseIds)] };
 }
 
 /** The last four characters of the token with this id. */
@@ -74,7 +74,7 @@ export function accessTokenOfRow(row: Selectable<AccessTokensTable>): AccessToke
 }
 
 function limitsOf({ limits }: Pick<AccessTokensTable, "limits">) {
-  const { readOnly, areas, courseIds } = limits === null ? noLimits : (JSON.parse(limits) as TokenLimits);
+  const { readOnly, areas, courseIds } = limits ?? noLimits;
   return { readOnly, areas: [...areas], courseIds: [...courseIds] };
 }
 

@@ -60,7 +60,7 @@ export const addPasskey = operation({
       credential_id: made.credentialId,
       public_key: made.publicKey,
       counter: made.counter,
-      transports: JSON.stringify(input.made.transports),
+      transports: input.made.transports,
       name: cleanLine(input.name),
       synced: made.synced,
       made_at: now,

@@ -60,7 +60,7 @@ export const erasePerson = operation({
         confirmed_at: now,
         name: person.name,
         email: person.email,
-        shares: "[]",
+        shares: [],
         asked_by: personOf(actor).personId,
       })
       .where("id", "=", row.id)

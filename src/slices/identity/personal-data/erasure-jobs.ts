@@ -9,8 +9,8 @@ import { personErased } from "../events.ts";
 import type { KnownAs } from "../stored-values.ts";
 import { type IdentityTables, job, type PersonErasuresTable } from "../tables.ts";
 import { remainsAfter } from "./erasure-remains.ts";
-import { countErasureType, erasePersonType, forgetErased, sharesOf } from "./erasures.ts";
-import { gatherKnownAs, knownAsOf, personWordsOf, wordsWithin } from "./known-as.ts";
+import { countErasureType, erasePersonType, forgetErased } from "./erasures.ts";
+import { gatherKnownAs, personWordsOf, wordsWithin } from "./known-as.ts";
 
 /** Others may still write something about the person, so we repeat until nothing is found. */
 const roundsMax = 5;
@@ -30,7 +30,7 @@ export const countErasureJob = job({
     await run.write(({ tx }) =>
       tx
         .updateTable("person_erasures")
-        .set({ shares: JSON.stringify(shares), state: "ready" })
+        .set({ shares, state: "ready" })
         .where("id", "=", row.id)
         .where("state", "=", "counting")
         .execute(),
@@ -48,7 +48,7 @@ export const eraseEverywhereJob = job({
   async run(run) {
     const row = (await rowOf(run, "erasing")) ?? (await rowOf(run, "failed"));
     if (row?.person_id == null) return {};
-    await eraseEverywhere(run, row, knownAsOf(row) ?? (await gatherForGood(run, row)));
+    await eraseEverywhere(run, row, row.known_as ?? (await gatherForGood(run, row)));
     return {};
   },
   async fail({ tx, input }) {
@@ -104,7 +104,7 @@ async function eraseEverywhere(run: Run, row: PersonErasuresTable, knownAs: Know
         state: "done",
         reason: null,
         ended_at: now,
-        remains: JSON.stringify(remainsAfter(now, run.services)),
+        remains: remainsAfter(now, run.services),
       })
       .where("id", "=", row.id)
       .execute();
@@ -122,7 +122,7 @@ async function note({ write }: Run, erasureId: string, share: ErasedShare): Prom
       .where("id", "=", erasureId)
       .executeTakeFirst();
     if (row === undefined) return;
-    const shares = sharesOf(row);
+    const shares = row.shares;
     const before = shares.find(({ slice }) => slice === share.slice);
     const sum = {
       slice: share.slice,
@@ -133,7 +133,7 @@ async function note({ write }: Run, erasureId: string, share: ErasedShare): Prom
     const others = shares.filter(({ slice }) => slice !== share.slice);
     await tx
       .updateTable("person_erasures")
-      .set({ shares: JSON.stringify([...others, sum]) })
+      .set({ shares: [...others, sum] })
       .where("id", "=", erasureId)
       .execute();
   });
@@ -166,11 +166,7 @@ async function gather(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
 async function gatherForGood(run: Run, row: PersonErasuresTable): Promise<KnownAs> {
   const knownAs = await gather(run, row);
   await run.write(({ tx }) =>
-    tx
-      .updateTable("person_erasures")
-      .set({ known_as: JSON.stringify(knownAs) })
-      .where("id", "=", row.id)
-      .execute(),
+    tx.updateTable("person_erasures").set({ known_as: knownAs }).where("id", "=", row.id).execute(),
   );
   return knownAs;
 }

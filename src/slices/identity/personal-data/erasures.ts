@@ -7,7 +7,6 @@ import type { JobType } from "#kernel/declare/job.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
-import type { ErasedShare } from "#kernel/person/person-erasure.ts";
 import { ErasureShare } from "../stored-values.ts";
 import type { IdentityTables, PersonErasuresTable } from "../tables.ts";
 import { ErasureRemains } from "./erasure-remains.ts";
@@ -46,10 +45,6 @@ export const Erasure = z
   .meta({ id: "Erasure" });
 export type Erasure = z.output<typeof Erasure>;
 
-export function sharesOf(row: Pick<PersonErasuresTable, "shares">): ErasedShare[] {
-  return JSON.parse(row.shares) as ErasedShare[];
-}
-
 export async function erasureOfRow(db: Kysely<IdentityTables>, row: PersonErasuresTable): Promise<Erasure> {
   return {
     id: row.id,
@@ -57,8 +52,8 @@ export async function erasureOfRow(db: Kysely<IdentityTables>, row: PersonErasur
     personId: row.person_id,
     name: row.name,
     email: row.email,
-    shares: sharesOf(row),
-    remains: JSON.parse(row.remains) as ErasureRemains[],
+    shares: row.shares,
+    remains: row.remains,
     reason: row.reason,
     askedAt: row.asked_at,
     confirmedAt: row.confirmed_at,

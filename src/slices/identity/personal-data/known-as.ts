@@ -27,10 +27,6 @@ export async function gatherKnownAs(
   return { personIds, addresses, names, others };
 }
 
-export function knownAsOf(row: Pick<PersonErasuresTable, "known_as">): KnownAs | null {
-  return row.known_as === null ? null : (JSON.parse(row.known_as) as KnownAs);
-}
-
 /** For rows that contain nothing but one of these. */
 export function personWordsOf({ addresses, names, others }: KnownAs): PersonWords {
   return { addresses, others: [...names, ...others] };

@@ -7,7 +7,7 @@ import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { NodeSchedule } from "#kernel/declare/node-schedule.ts";
 import type { IdentityTables } from "../tables.ts";
-import { knownAsOf, wordsWithin } from "./known-as.ts";
+import { wordsWithin } from "./known-as.ts";
 
 /** By then, everything with an age limit is gone too: other people's idempotency records, events and finished jobs. */
 const trimmedMs = 31 * dayMs;
@@ -38,7 +38,7 @@ export const leaveNoTrace: NodeSchedule = {
     for (const { forgottenAt, ...row } of rows)
       if (forgottenAt === null) {
         // If it was confirmed before an update of the server, there is only a name and an email address.
-        const knownAs = knownAsOf(row);
+        const knownAs = row.known_as;
         await services.mailer.forget(
           knownAs === null ? [row.name ?? "", row.email ?? ""] : wordsWithin(knownAs),
         );

@@ -33,7 +33,7 @@ export const mergePeopleJob = job({
       merge: { from, into, by },
       signal,
     };
-    const shares = new Map((JSON.parse(row.shares) as Share[]).map((share) => [share.slice, share]));
+    const shares = new Map(row.shares.map((share) => [share.slice, share]));
     const total = dependencies.slices.length;
     let done = 0;
     for (let round = 0, rows = 1; rows > 0 && round < roundsMax; round++) {
@@ -46,7 +46,7 @@ export const mergePeopleJob = job({
         await write(({ tx }) =>
           tx
             .updateTable("person_merges")
-            .set({ shares: JSON.stringify([...shares.values()]), slices_done: done, slices_total: total })
+            .set({ shares: [...shares.values()], slices_done: done, slices_total: total })
             .where("id", "=", mergeId)
             .execute(),
         );

@@ -64,7 +64,7 @@ export const mergePeople = operation({
         state: "running",
         slices_done: 0,
         slices_total: 0,
-        shares: "[]",
+        shares: [],
         asked_by: adminId,
         asked_at: now,
         ended_at: null,

@@ -122,7 +122,7 @@ export async function mergeOfRow(
     state: row.state,
     slicesDone: row.slices_done,
     slicesTotal: row.slices_total,
-    shares: JSON.parse(row.shares) as Share[],
+    shares: row.shares,
     askedAt: row.asked_at,
     endedAt: row.ended_at,
     job: row.state === "done" ? null : await jobAbout(db, [mergePeopleType], row.id),

@@ -1,7 +1,10 @@
 /** The tables of merges, exports and erasures of people. */
 
-import { integer, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { integer, json, text } from "#kernel/declare/column.ts";
 import { table } from "#kernel/declare/table.ts";
+import { ErasureShare, KnownAs, MergedShare } from "../stored-values.ts";
+import { ErasureRemains } from "./erasure-remains.ts";
 import type { ErasureState } from "./erasures.ts";
 
 export const personalDataTables = {
@@ -16,7 +19,7 @@ export const personalDataTables = {
       slices_done: integer,
       slices_total: integer,
       /** JSON: what was moved, by slice. */
-      shares: text,
+      shares: json(z.array(MergedShare)),
       asked_by: text,
       asked_at: integer,
       ended_at: integer.orNull,
@@ -62,7 +65,7 @@ export const personalDataTables = {
       email: text.orNull,
       state: text.as<ErasureState>(),
       /** JSON: the results for each slice, first expected, then actual. */
-      shares: text,
+      shares: json(z.array(ErasureShare)),
       /** Why it couldn't be finished. */
       reason: text.orNull,
       asked_by: text,
@@ -72,9 +75,9 @@ export const personalDataTables = {
       /** When name and address were removed from this row. Everything else was gone by then. */
       forgotten_at: integer.orNull,
       /** JSON (`KnownAs`): their accounts, and what else identifies them. Null before the start and once forgotten. */
-      known_as: text.orNull,
+      known_as: json(KnownAs).orNull,
       /** JSON: what remains of the person, and until when. Empty until it is done. */
-      remains: text.withDefault("[]"),
+      remains: json(z.array(ErasureRemains)).withDefault([]),
     },
     key: ["id"],
     indexes: { person_erasures_by_person: ["person_id"] },

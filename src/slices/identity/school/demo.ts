@@ -22,7 +22,7 @@ export async function setMissingDemoCourses(
 ): Promise<void> {
   await tablesOf<IdentityTables>(database)
     .updateTable("school")
-    .set({ missing_demo_courses: JSON.stringify(courses) })
+    .set({ missing_demo_courses: [...courses] })
     .where("id", "=", schoolId)
     .execute();
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { anyone } from "#kernel/declare/policy.ts";
 import { withRoles } from "../people/people.ts";
-import { type MissingDemoCourse, School } from "../schema.ts";
+import { School } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { branding } from "./branding.ts";
 import { findSchool } from "./school.ts";
@@ -60,7 +60,7 @@ export const getSchool = operation({
       instructorsCreateCourses: school.instructors_create_courses,
       twoStepRequiredFor: school.two_step_required_for,
       demoAccounts: demoPeople.map(({ name, email, roles }) => ({ name, email, roles })),
-      missingDemoCourses: JSON.parse(school.missing_demo_courses ?? "[]") as MissingDemoCourse[],
+      missingDemoCourses: school.missing_demo_courses ?? [],
       version: school.version,
       sendsMail,
       timeZone: school.time_zone,

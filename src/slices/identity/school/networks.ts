@@ -7,7 +7,7 @@ import { findSchool } from "./school.ts";
 
 /** IP addresses and CIDR ranges. */
 export async function schoolNetworks(database: Database): Promise<string[]> {
-  return JSON.parse((await findSchool(database))?.networks ?? "[]") as string[];
+  return (await findSchool(database))?.networks ?? [];
 }
 
 /** gRPC never counts. It knows no trusted proxies, so a load balancer on campus would make every caller look local. */

@@ -26,7 +26,7 @@ export const setSchoolNetworks = operation({
       throw invalidField("networks", `“${entry}” isn't an IP address or a range such as 192.0.2.0/24.`);
     await tx
       .updateTable("school")
-      .set({ networks: JSON.stringify([...new Set(networks)]) })
+      .set({ networks: [...new Set(networks)] })
       .where("id", "=", schoolId)
       .execute();
     return {};

@@ -8,7 +8,6 @@ import {
   previewedStudentId,
   type SchoolRole,
   type SessionScope,
-  type TokenLimits,
 } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
@@ -88,7 +87,7 @@ function actorOfToken(
   const [row] = rows;
   if (row === undefined || !holds(row, now)) throw invalid("This session has ended. Sign in again.");
   const actor = { ...actorOfRows(sessionId, row, rows), isProgram: true } as const;
-  return row.limits === null ? actor : { ...actor, limits: JSON.parse(row.limits) as TokenLimits };
+  return row.limits === null ? actor : { ...actor, limits: row.limits };
 }
 
 const rolesOfPerson = prepared<IdentityTables>()((db, p: Parameter<{ id: string }>) =>

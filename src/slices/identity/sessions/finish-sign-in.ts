@@ -86,7 +86,14 @@ export async function mustHave(
 
 async function askSecondStep(
   context: SignInStep,
-  { person, scope, deviceId, party, version, lock }: Proved & { version: number; lock: string | undefined },
+  {
+    person,
+    scope,
+    deviceId,
+    party,
+    version,
+    lock,
+  }: Proved & { version: number; lock: readonly Credential[] | undefined },
   steps: SecondSteps,
   mustEnroll: boolean,
 ): Promise<SecondStep> {

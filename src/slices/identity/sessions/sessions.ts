@@ -12,6 +12,7 @@ import { type MailStep, postMail } from "../mail/mails.ts";
 import { languageOf } from "../people/language.ts";
 import { deviceLengthMax, type Session, sessionsPerPersonMax } from "../schema.ts";
 import { schoolId } from "../school/school.ts";
+import type { Credential } from "../stored-values.ts";
 import type { IdentityTables, SessionsTable } from "../tables.ts";
 import { placeOf } from "./guessing.ts";
 import type { SignedInBy } from "./tables.ts";
@@ -31,7 +32,7 @@ type SessionContext = Pick<Step<IdentityTables>, "tx" | "now" | "newId" | "enque
 
 interface Opening {
   /** From `lockFor`. */
-  readonly lock: string | null | undefined;
+  readonly lock: readonly Credential[] | null | undefined;
   readonly by?: SignedInBy;
   readonly deviceId?: string | null;
 }

@@ -1,7 +1,9 @@
 /** The tables of sessions, and of every way into an account. */
-import type { SessionScope } from "#kernel/declare/actor.ts";
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { type SessionScope, TokenLimits } from "#kernel/declare/actor.ts";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { table } from "#kernel/declare/table.ts";
+import { Credential } from "../stored-values.ts";
 
 /** How someone proved who they are. `external`: through an identity provider or another platform. */
 export type SignedInBy = "password" | "totp" | "recovery_code" | "passkey" | "invitation" | "external";
@@ -33,7 +35,7 @@ export const signInTables = {
       view_course_id: text.orNull,
       view_until: integer.orNull,
       /** JSON: the credentials that opened it, if they keep private data locked. */
-      untrusted_credential: text.orNull,
+      untrusted_credential: json(z.array(Credential).readonly()).orNull,
     },
     key: ["id"],
     indexes: { sessions_by_person: ["person_id", "id"] },
@@ -60,7 +62,7 @@ export const signInTables = {
       /** As in sessions. */
       seen_at: integer.orNull,
       /** JSON: the token's limits (`TokenLimits`), or null. */
-      limits: text.orNull,
+      limits: json(TokenLimits).orNull,
     },
     key: ["id"],
     indexes: { access_tokens_by_person: ["person_id", "id"] },
@@ -161,7 +163,7 @@ export const signInTables = {
       /** How often it has signed. Passkeys that don't count stay at 0. */
       counter: integer,
       /** JSON: how the browser reaches it. */
-      transports: text,
+      transports: textList,
       name: text,
       /** True if it is copied to the person's other devices. */
       synced: flag,
@@ -196,7 +198,7 @@ export const signInTables = {
       device_id: text.orNull,
       expires_at: integer,
       /** For the session, from the first step. */
-      untrusted_credential: text.orNull,
+      untrusted_credential: json(z.array(Credential).readonly()).orNull,
     },
     key: ["id"],
     indexes: { sign_in_challenges_by_end: ["expires_at"] },

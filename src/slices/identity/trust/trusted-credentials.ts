@@ -64,10 +64,14 @@ export async function recordCredential(
 }
 
 /** For `untrusted_credential`: what a sign-in used, unless all of it is trusted. A password is entered with the address. */
-export async function lockFor(db: Db, personId: string, credential: Credential): Promise<string | undefined> {
+export async function lockFor(
+  db: Db,
+  personId: string,
+  credential: Credential,
+): Promise<Credential[] | undefined> {
   const { row, trusted } = await loadTrust(db, personId);
   const used = credential.id === "password" ? [credential, credentialOf.address(row.email)] : [credential];
-  return used.every((each) => includes(trusted, each)) ? undefined : JSON.stringify(used);
+  return used.every((each) => includes(trusted, each)) ? undefined : used;
 }
 
 /** A trusted address can replace its key. A trusted key never vouches for an address, which may have an admin's key too. */
@@ -105,12 +109,12 @@ export async function loadTrust(db: Db, personId: string) {
   const ids = new Set([...own, ...(await idsIn("external_identities"))].map(({ id }) => id));
   return {
     row,
-    trusted: (JSON.parse(row.trusted_credentials) as Credential[]).filter(({ id }) => ids.has(id)),
+    trusted: row.trusted_credentials.filter(({ id }) => ids.has(id)),
   };
 }
 
 /** Replaces the list. Of two versions of a credential, the later one counts. */
 export async function trustOnly(tx: Db, personId: string, credentials: readonly Credential[]): Promise<void> {
-  const list = JSON.stringify([...new Map(credentials.map((each) => [each.id, each])).values()]);
+  const list = [...new Map(credentials.map((each) => [each.id, each])).values()];
   await tx.updateTable("people").set({ trusted_credentials: list }).where("id", "=", personId).execute();
 }

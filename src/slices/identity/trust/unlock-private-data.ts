@@ -8,7 +8,6 @@ import {
 } from "../passwords/confirm-password.ts";
 import { eraseAllPrivateData } from "../personal-data/erase-private-data.ts";
 import { signedInThemselves } from "../policy.ts";
-import type { Credential } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { endOtherAccess } from "./end-other-access.ts";
 import { credentialOf, includes, loadTrust, trustOnly } from "./trusted-credentials.ts";
@@ -48,10 +47,9 @@ export const unlockPrivateData = operation({
     const { tx, actor, facts: password } = context;
     const { personId, sessionId } = personOf(actor);
     const session = tx.selectFrom("sessions").select("untrusted_credential").where("id", "=", sessionId);
-    const { untrusted_credential: lock } = await session.executeTakeFirstOrThrow();
-    if (lock == null) return {};
+    const { untrusted_credential: added } = await session.executeTakeFirstOrThrow();
+    if (added === null) return {};
     const { trusted } = await loadTrust(tx, personId);
-    const added = JSON.parse(lock) as Credential[];
     if (password === null) {
       // Nothing shows who the owner is, so the earlier ways in must not open what is written from now on.
       await trustOnly(tx, personId, added);

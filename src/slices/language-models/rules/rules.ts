@@ -6,7 +6,7 @@ import type { LanguageModelsTables } from "../tables.ts";
 /** The school's rules, or the defaults. */
 export async function rulesOf(db: Kysely<LanguageModelsTables>): Promise<ModelRules> {
   const row = await db.selectFrom("language_model_rules").select("rules").executeTakeFirst();
-  return { ...defaultRules, ...JSON.parse(row?.rules ?? "{}") };
+  return { ...defaultRules, ...row?.rules };
 }
 
 /** Whether the consent covers a server. */

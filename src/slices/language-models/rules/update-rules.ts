@@ -14,13 +14,12 @@ export const updateRules = operation({
   policy: managesModels,
   examples: [{ summary: "Nothing leaves the school", input: { consent: "school" } }],
   async handle({ tx, input }) {
-    const changed = ModelRules.parse({ ...(await rulesOf(tx)), ...input });
-    const rules = JSON.stringify(changed);
+    const rules = ModelRules.parse({ ...(await rulesOf(tx)), ...input });
     await tx
       .insertInto("language_model_rules")
       .values({ id: "school", rules })
       .onConflict((conflict) => conflict.column("id").doUpdateSet({ rules }))
       .execute();
-    return changed;
+    return rules;
   },
 });

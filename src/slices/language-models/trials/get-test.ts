@@ -64,16 +64,15 @@ export const getTest = operation({
 });
 
 function report(trial: Trial, results: Results): z.output<typeof TrialReport> {
-  const { outcome = null, tried = 0, mistakes = "[]", duration_ms = 0 } = results.get(trial.ability) ?? {};
-  const wrong: string[] = JSON.parse(mistakes);
+  const { outcome = null, tried = 0, mistakes = [], duration_ms = 0 } = results.get(trial.ability) ?? {};
   return {
     ability: trial.ability,
     title: trial.title,
     outcome,
     isPending: isPending(trial, results),
-    quality: qualityText(outcome, tried, wrong.length),
+    quality: qualityText(outcome, tried, mistakes.length),
     tried,
-    mistakes: wrong,
+    mistakes,
     seconds: Math.round(duration_ms / Math.max(1, tried) / 100) / 10,
   };
 }

@@ -62,8 +62,8 @@ async function runTrials(run: Run): Promise<void> {
         (index + cases / trial.cases.length) / trials.length,
         `${trial.title}: case ${cases + 1} of ${trial.cases.length}`,
       );
-    const skipped = { outcome: "skipped", tried: 0, mistakes: "[]", duration_ms: 0 } as const;
-    let result: Result = { model, ability: trial.ability, version: trial.version, ...skipped };
+    const skipped = { outcome: "skipped", tried: 0, duration_ms: 0 } as const;
+    let result: Result = { model, ability: trial.ability, version: trial.version, ...skipped, mistakes: [] };
     if (!isHopeless(trial, results)) {
       tested ??= await openModel(run, server);
       result = { ...result, ...(await measure(run, { trial, tested, progress })) };
@@ -106,7 +106,7 @@ async function measure(
   return {
     outcome: passed ? "passed" : "failed",
     tried,
-    mistakes: JSON.stringify(mistakes.map((mistake) => mistake.slice(0, mistakeLengthMax))),
+    mistakes: mistakes.map((mistake) => mistake.slice(0, mistakeLengthMax)),
     duration_ms: Math.round(tested.workedMs - before),
   };
 }

@@ -41,7 +41,7 @@ export async function loadResults(db: Kysely<LiveClassesTables>, classId: string
     polls: polls.map(({ id, question, options }) => ({
       pollId: id,
       question,
-      options: (JSON.parse(options) as string[]).map((text, option) => ({
+      options: options.map((text, option) => ({
         text,
         votes: votesFor(id, option),
       })),

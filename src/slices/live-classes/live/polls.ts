@@ -7,7 +7,7 @@ import type { Attendee, ClassContext, ClassState, Poll } from "./state.ts";
 
 /** A poll without votes. */
 export function newPoll(row: PollRow): Poll {
-  const options: string[] = JSON.parse(row.options);
+  const options: string[] = row.options;
   return { row, options, choices: new Map(), votes: options.map(() => 0) };
 }
 
@@ -27,7 +27,7 @@ export function openPoll(state: ClassState, data: MessageData<"openPoll">, room:
     class_id: state.stage.class_id,
     id: room.newId(),
     question: data.question,
-    options: JSON.stringify(data.options),
+    options: data.options,
     is_open: true,
   };
   state.poll = newPoll(row);

@@ -96,7 +96,7 @@ export const acceptLaunch = operation({
       state: problem === null ? "verified" : "failed",
       problem,
       email: email === undefined ? null : foldEmail(email),
-      claims: claims && JSON.stringify({ ...claims, signedBy }),
+      claims: claims && { ...claims, signedBy: signedBy ?? null },
       return_key: frame,
     });
     // `completeLaunch` is in the audit trail, with the person.

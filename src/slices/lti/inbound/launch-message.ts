@@ -65,7 +65,7 @@ export async function loadIncoming(db: Kysely<LtiTables>, launchId: string) {
   if (launch?.claims == null || launch.state === "failed") return null;
   const platform = await findPlatform(db, launch.registration_id);
   if (platform?.enabled !== true) return null;
-  const message = LaunchMessage.parse(JSON.parse(launch.claims));
+  const message = LaunchMessage.parse(launch.claims);
   const connection = await db
     .selectFrom("lti_contexts")
     .selectAll()

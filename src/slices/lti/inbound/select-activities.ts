@@ -89,7 +89,7 @@ export const selectActivities = operation({
     const key = launch.return_key ?? Buffer.from(random(24)).toString("base64url");
     await updateLaunch(tx, launch.id, {
       state: "returned",
-      response: JSON.stringify(response),
+      response,
       return_key: key,
     });
     return { path: launch.return_key === null ? `${paths.selection}?key=${key}` : null };
@@ -119,7 +119,7 @@ export const getSelection = operation({
     if (incoming === null || url === undefined || incoming.launch.created_at + choosingMs <= now)
       return { isExpected: false, selection: null };
     const claims = incoming.launch.response;
-    return { isExpected: true, selection: claims === null ? null : { url, claims } };
+    return { isExpected: true, selection: claims === null ? null : { url, claims: JSON.stringify(claims) } };
   },
 });
 

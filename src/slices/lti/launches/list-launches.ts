@@ -86,6 +86,9 @@ export const getLaunchClaims = operation({
       .where("id", "=", input.launchId)
       .executeTakeFirst();
     if (row === undefined) throw refusalOfDecision(denyNotFound("launch"));
-    return row;
+    return {
+      request: row.request && JSON.stringify(row.request),
+      response: row.response && JSON.stringify(row.response),
+    };
   },
 });

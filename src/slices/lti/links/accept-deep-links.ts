@@ -68,7 +68,7 @@ export const acceptDeepLinks = operation({
     const launch = await read((db) => findLaunch(db, launchId, "outgoing"));
     const tool = await read((db) => findEnabledTool(db, launch?.registration_id ?? ""));
     if (!isWaiting(launch, now) || tool === undefined) throw notWaiting();
-    const found = { launchId, tool, response: JSON.stringify(claims) };
+    const found = { launchId, tool, response: claims };
     try {
       const expected = { jwksUrl: tool.jwks_url, issuer: tool.id, audience: [services.publicUrl()] };
       const verified = await verifyMessage(jwt, { ...expected, outbound: services.outbound, now });

@@ -74,14 +74,14 @@ export const authorizeLaunch = operation({
       return { claims: null, problem };
     }
     const all = await launchClaims(tx, { issuer, launch, tool, link: link ?? null });
-    const claims = JSON.stringify({ ...all, nonce: request.nonce });
+    const claims = { ...all, nonce: request.nonce };
     await updateLaunch(tx, launch.id, { state: "sent", claims });
     const kind = all.name === undefined ? "tool_without_name" : "tool";
     await logDisclosure({ tx, now }, { kind, personIds: [personId], recipient: tool.name });
     const isGraded = (all[claim.grades] as JsonObject | undefined)?.lineitem !== undefined;
     if (link !== undefined && !isGraded && (await roleOf(tx, link.course_id, personId)) === "student")
       emit(linkCompleted, { linkId: link.id, courseId: link.course_id, studentId: personId });
-    return { claims, problem: null };
+    return { claims: JSON.stringify(claims), problem: null };
   },
 });
 

@@ -10,7 +10,6 @@ import { administratorRole, claim, gradeScopes, ltiRoles, ltiVersion } from "../
 import { paths } from "../protocol/paths.ts";
 import { lineItemUrl, selectLineItems } from "../services/line-items.ts";
 import type { LtiLaunchesTable, LtiLinksTable, LtiTables, LtiToolsTable } from "../tables.ts";
-import { customOf } from "../tools/tools.ts";
 import { linkSubject, toolsPath } from "./links.ts";
 
 export interface OutgoingLaunch {
@@ -49,7 +48,7 @@ export async function launchClaims(db: Kysely<LtiTables>, outgoing: OutgoingLaun
     ["$ResourceLink.title", link?.title],
     ["$ResourceLink.id.history", link?.source_id ?? ""],
   ]);
-  const custom = Object.entries({ ...customOf(tool), ...(link && customOf(link)) });
+  const custom = Object.entries({ ...tool.custom, ...(link && link.custom) });
   return {
     iss: issuer,
     aud: tool.id,

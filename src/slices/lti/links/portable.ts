@@ -8,7 +8,7 @@ import { changedBy } from "#slices/courses/api.ts";
 import { linkRemoved } from "../events.ts";
 import { urlField } from "../schema.ts";
 import type { LtiTables } from "../tables.ts";
-import { customColumn, customOf, findTool, isToolUrl, sentCustom } from "../tools/tools.ts";
+import { customColumn, findTool, isToolUrl, sentCustom } from "../tools/tools.ts";
 import { insertLink, linkRows, linkSubject, selectLinks } from "./links.ts";
 
 const Settings = z.object({ url: urlField("The link's address."), custom: sentCustom });
@@ -58,7 +58,7 @@ export const portableLinks = portableKindFor<LtiTables>()({
     for (const row of await linksIn(db, courseId)) {
       const url =
         row.url ?? present(await findTool(db, row.tool_id), "a tool with links is never removed").launch_url;
-      const settings = { url, custom: customOf(row) };
+      const settings = { url, custom: row.custom };
       items.push({
         ...emptyPortableItem,
         id: row.id,

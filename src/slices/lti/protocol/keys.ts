@@ -11,6 +11,7 @@ import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { hasRole, notByToken, systemOnly } from "#kernel/declare/policy.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { PublicKey } from "../schema.ts";
 import { type LtiKeysTable, type LtiTables, operation } from "../tables.ts";
 import { paths } from "./paths.ts";
 
@@ -20,7 +21,7 @@ const messageMs = 5 * minuteMs;
 
 const Keys = z.object({
   keys: z.array(
-    z.object({ id: z.string(), public_key: z.string(), private_key: z.string(), created_at: z.int() }),
+    z.object({ id: z.string(), public_key: PublicKey, private_key: z.string(), created_at: z.int() }),
   ),
 });
 
@@ -36,7 +37,7 @@ async function generateKey({ services, random }: PrepareContext<LtiTables, unkno
   const { publicKey, privateKey } = await generateKeyPair(algorithm, { extractable: true });
   const secret = JSON.stringify(await exportJWK(privateKey));
   return {
-    public_key: JSON.stringify(await exportJWK(publicKey)),
+    public_key: PublicKey.parse(await exportJWK(publicKey)),
     private_key: sealSecret(services.tokens, { ...secretPlace, secret }, random),
   };
 }
@@ -104,7 +105,7 @@ export const jwksEndpoint: Endpoint = {
     const all = await loadKeys(request);
     const published = request.now < (all[0]?.created_at ?? 0) + dayMs ? all : all.slice(0, 1);
     const keys = published.map(({ id, public_key }) => ({
-      ...(JSON.parse(public_key) as JWK),
+      ...public_key,
       kid: id,
       alg: algorithm,
       use: "sig",

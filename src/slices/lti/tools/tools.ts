@@ -26,9 +26,9 @@ export function toolOfRow(row: LtiToolsTable): Tool {
     loginUrl: row.login_url,
     launchUrl: row.launch_url,
     deepLinkUrl: row.deep_link_url,
-    redirectUrls: JSON.parse(row.redirect_urls) as string[],
+    redirectUrls: row.redirect_urls,
     jwksUrl: row.jwks_url,
-    custom: Object.entries(customOf(row)).map(([name, value]) => ({ name, value })),
+    custom: Object.entries(row.custom).map(([name, value]) => ({ name, value })),
     sharesIdentity: row.shares_identity,
     sendsGrades: row.sends_grades,
     readsMembers: row.reads_members,
@@ -43,7 +43,7 @@ export function toolColumns(tool: ToolSettings) {
     login_url: tool.loginUrl,
     launch_url: tool.launchUrl,
     deep_link_url: tool.deepLinkUrl,
-    redirect_urls: JSON.stringify([...new Set(tool.redirectUrls.length > 0 ? tool.redirectUrls : usual)]),
+    redirect_urls: [...new Set(tool.redirectUrls.length > 0 ? tool.redirectUrls : usual)],
     jwks_url: tool.jwksUrl,
     custom: customColumn(tool.custom),
     shares_identity: tool.sharesIdentity,
@@ -75,10 +75,8 @@ export function isToolUrl(tool: LtiToolsTable, url: string): boolean {
   return [launchUrl, ...redirectUrls].some((each) => new URL(each).origin === new URL(url).origin);
 }
 
-export const customOf = (row: { readonly custom: string }): Record<string, string> => JSON.parse(row.custom);
-
-export const customColumn = (custom: z.output<typeof customField>): string =>
-  JSON.stringify(Object.fromEntries(custom.map(({ name, value }) => [name, value])));
+export const customColumn = (custom: z.output<typeof customField>) =>
+  Object.fromEntries(custom.map(({ name, value }) => [name, value]));
 
 /** Custom parameters as tools send them. The values should be strings, but some tools send numbers. */
 export const sentCustom = orBlank(

@@ -13,7 +13,7 @@ import { changesMaterial } from "../policy.ts";
 import { captionsMax, materialIdField } from "../schema.ts";
 import { type MaterialsTable, type MaterialsTables, operation } from "../tables.ts";
 import { cueLengthMax, cuesMax, languageField, Transcript } from "./schema.ts";
-import { changeTranscript, cuesOf, shownTranscript, transcriptOf } from "./transcripts.ts";
+import { changeTranscript, shownTranscript, transcriptOf } from "./transcripts.ts";
 
 const Correction = z
   .strictObject({
@@ -45,7 +45,7 @@ export const saveTranscript = operation({
   },
   async prepare({ input, found, read, services }) {
     const transcript = await read((db) => completeTranscript(db, found.row, input.version));
-    const cues = cuesOf(transcript);
+    const cues = transcript.cues;
     for (const { cue, text } of input.corrections) {
       const before = cues[cue];
       if (before === undefined) throw invalidField("corrections", `There is no cue ${cue}.`);
@@ -56,7 +56,7 @@ export const saveTranscript = operation({
     const file = input.publish
       ? await storeBytes(services, "system:materials", Buffer.from(webVttOf(cues)))
       : null;
-    return { cues: JSON.stringify(cues), file };
+    return { cues, file };
   },
   async handle(context) {
     const { tx, input, actor, now, newId, emit, facts } = context;

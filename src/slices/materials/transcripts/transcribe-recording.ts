@@ -10,13 +10,7 @@ import { materialTranscribed } from "../events.ts";
 import { job, type MaterialsTables } from "../tables.ts";
 import { courseTerms } from "./course-terms.ts";
 import { cuesMax, recordingMsMax, type TranscriptProblem } from "./schema.ts";
-import {
-  changeTranscript,
-  cuesOf,
-  type TranscribeInput,
-  transcribeType,
-  transcriptOf,
-} from "./transcripts.ts";
+import { changeTranscript, type TranscribeInput, transcribeType, transcriptOf } from "./transcripts.ts";
 
 type Part = { cues: Cue[]; doneMs: number; language: string };
 
@@ -61,17 +55,17 @@ export const transcribeRecording = job<TranscribeInput, { problem: TranscriptPro
   async save({ tx, input, chunk }) {
     const { transcript } = (await runningTranscript(tx, input)) ?? {};
     if (transcript === undefined) return;
-    const earlier = cuesOf(transcript);
+    const earlier = transcript.cues;
     // The last part is heard again if the node stopped just after it.
     const later = chunk.cues.filter(({ startMs }) => startMs > (earlier.at(-1)?.startMs ?? -1));
-    const cues = JSON.stringify([...earlier, ...later].slice(0, cuesMax));
+    const cues = [...earlier, ...later].slice(0, cuesMax);
     await changeTranscript(tx, transcript, { cues, done_ms: chunk.doneMs, language: chunk.language });
   },
   async finish({ tx, emit, input, result }) {
     const running = await runningTranscript(tx, input);
     if (running === null) return;
     const { material, transcript } = running;
-    const said = [...new Set(cuesOf(transcript).map(({ text }) => text))].join("");
+    const said = [...new Set(transcript.cues.map(({ text }) => text))].join("");
     const problem = result.problem ?? (said.length < lettersMin ? "no_speech" : null);
     await changeTranscript(tx, transcript, { state: problem === null ? "draft" : "failed", problem });
     if (problem !== null) return;

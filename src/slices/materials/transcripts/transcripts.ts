@@ -1,6 +1,5 @@
 /** The rows of transcripts, and how one begins. */
 import type { Kysely } from "kysely";
-import type { Cue } from "#engines/transcription/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { JobType } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -28,14 +27,10 @@ export function transcriptOf(db: Db, material: MaterialsTable): Promise<Transcri
     .executeTakeFirst();
 }
 
-export function cuesOf({ cues }: TranscriptsTable): Cue[] {
-  return JSON.parse(cues);
-}
-
 export function shownTranscript(row: TranscriptsTable): Transcript {
   const { state, problem, language, terms, version } = row;
   const isComplete = state === "draft" || state === "published";
-  return { state, problem, language, terms, version, cues: isComplete ? cuesOf(row) : [] };
+  return { state, problem, language, terms, version, cues: isComplete ? row.cues : [] };
 }
 
 export async function changeTranscript(tx: Db, row: TranscriptsTable, changes: Partial<TranscriptsTable>) {
@@ -79,7 +74,7 @@ export async function beginTranscript(
     problem: null,
     language: kept?.language ?? language,
     terms,
-    cues: kept?.cues ?? "[]",
+    cues: kept?.cues ?? [],
     done_ms: kept?.done_ms ?? 0,
     caption_id: earlier?.caption_id ?? null,
     created_by: changedBy(actor),

@@ -5,6 +5,7 @@ import { placeAddress } from "#base/place-address.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
+import type { TermQuestion } from "#slices/question-bank/api.ts";
 import { loadTopicFinder } from "#slices/skills/api.ts";
 import type { Passage } from "../schema.ts";
 import type { PracticeExtractsTable, PracticeTables } from "../tables.ts";
@@ -86,6 +87,7 @@ export const sourcesIn = oncePerSnapshot(async (database, courseId: string) => {
 
 export interface OpenExtract extends Extract {
   readonly content: string;
+  readonly question: TermQuestion | null;
   readonly passage: Passage;
 }
 
@@ -98,7 +100,7 @@ export async function openExtracts(
   if (extracts.length === 0) return [];
   const rows = await db
     .selectFrom("practice_extracts")
-    .select(["id", "material_id", "content", "quote"])
+    .select(["id", "material_id", "content", "question", "quote"])
     .where("course_id", "=", courseId)
     .where(
       "id",
@@ -108,13 +110,16 @@ export async function openExtracts(
     .execute();
   const byKey = new Map(rows.map((row) => [row.material_id + row.id, row]));
   return extracts.map((extract) => {
-    const { content, quote } = present(byKey.get(extract.materialId + extract.id), "it was just listed");
+    const { content, question, quote } = present(
+      byKey.get(extract.materialId + extract.id),
+      "it was just listed",
+    );
     const path = placeAddress(
       materialSubject.path({ courseId, id: extract.materialId }),
       extract.place,
       quote,
     );
-    return { ...extract, content, passage: { title: extract.materialTitle, quote, path } };
+    return { ...extract, content, question, passage: { title: extract.materialTitle, quote, path } };
   });
 }
 

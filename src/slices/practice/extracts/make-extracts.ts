@@ -75,19 +75,24 @@ export async function makeExtracts(
       kind: "card",
       prompt: plainInlineText(capitalized(term.term)),
       content: term.definition,
+      question: null,
     });
     // No question may bring back a wording that an instructor has replaced.
     if (status !== "approved" && written.some((row) => row.id === id)) continue;
     const question = await ask(term);
     const wording = question && withOptions(question);
     if (question === null || wording === null) continue;
-    const rivals = question.rivals.map((rival) => ({ ...rival, term: ids.get(rival.term) }));
+    const rivals = question.rivals.flatMap((rival) => {
+      const term = ids.get(rival.term);
+      return term === undefined ? [] : { ...rival, term };
+    });
     extracts.push({
       ...shared,
       id: idOf("question", `${question.text}\n${question.key}`),
       kind: "question",
       prompt: excerptOf(contentOfQuestion({ ...wording, explanation: "" }, seededRandom(1))),
-      content: JSON.stringify({ ...question, rivals }),
+      content: "",
+      question: { ...question, rivals },
     });
   }
   return extracts;

@@ -1,17 +1,13 @@
 /** Gives a stored question its wrong options. They are chosen late, so that they are terms that this student may see. */
+import { present } from "#base/assert.ts";
 import { seededRandom } from "#base/random.ts";
-import {
-  contentOfQuestion,
-  gapMark,
-  type ItemContent,
-  type TermQuestion,
-  withOptions,
-} from "#slices/question-bank/api.ts";
+import { contentOfQuestion, gapMark, type ItemContent, withOptions } from "#slices/question-bank/api.ts";
+import type { OpenExtract } from "./extracts.ts";
 
 const blank = "\\_\\_\\_";
 
-function worded(content: string, termIds: ReadonlySet<string>) {
-  const question = JSON.parse(content) as TermQuestion;
+function worded(extract: OpenExtract, termIds: ReadonlySet<string>) {
+  const question = present(extract.question, "only questions are worded");
   const rivals = question.rivals.filter(({ term }) => termIds.has(term));
   return { rivals, wording: withOptions({ ...question, rivals }) };
 }
@@ -19,10 +15,10 @@ function worded(content: string, termIds: ReadonlySet<string>) {
 /** Returns a function that words the questions of one round, with no wrong option twice. It gives null if too few are left. */
 export function roundWriter(
   termIds: readonly string[],
-): (content: string, seed: number) => ItemContent | null {
+): (extract: OpenExtract, seed: number) => ItemContent | null {
   const unused = new Set(termIds);
-  return (content, seed) => {
-    const { rivals, wording } = worded(content, unused);
+  return (extract, seed) => {
+    const { rivals, wording } = worded(extract, unused);
     if (wording === null) return null;
     for (const { term, option } of rivals) if (wording.distractors.includes(option)) unused.delete(term);
     // On a phone, options are easier to tap than a menu in the middle of a sentence.
@@ -36,8 +32,8 @@ export function roundWriter(
 }
 
 /** A question as it would start a round, for someone who reviews it. */
-export function sampleOf(content: string, termIds: ReadonlySet<string>) {
-  const { wording } = worded(content, termIds);
+export function sampleOf(extract: OpenExtract, termIds: ReadonlySet<string>) {
+  const { wording } = worded(extract, termIds);
   return (
     wording && {
       text: wording.text.replace(gapMark, blank),

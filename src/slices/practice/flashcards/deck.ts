@@ -11,7 +11,7 @@ export const cardMs = 12_000;
 const earlyMs = 4 * hourMs;
 
 export const reviewsOf = (row: Pick<PracticeCardsTable, "reviews"> | undefined): CardReview[] =>
-  JSON.parse(row?.reviews ?? "[]");
+  row?.reviews ?? [];
 
 /** Whether a card that has been reviewed can be reviewed again. */
 export const isDue = (row: Pick<PracticeCardsTable, "due_at">, now: number): boolean =>

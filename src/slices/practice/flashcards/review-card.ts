@@ -40,7 +40,7 @@ export const reviewCard = operation({
     if (row !== undefined && !isDue(row, now)) return { dueAt: row.due_at };
     const earlier = reviewsOf(row);
     const changes = {
-      reviews: JSON.stringify([...earlier, { at: now, rating }].slice(-reviewsMax)),
+      reviews: [...earlier, { at: now, rating }].slice(-reviewsMax),
       reviewed_at: now,
       due_at: Math.max(now + dayMs, schedule(earlier, now)[rating]),
     };

@@ -80,8 +80,9 @@ export const getGuideReview = operation({
     for (const { cards: own, ...topic } of chapter.topics) {
       const asked = own.flatMap(({ id }) => byTerm.get(id) ?? []);
       const samples = (await openExtracts(db, courseId, asked.slice(0, samplesPerTopic))).flatMap(
-        ({ id, content }) => {
-          const sample = sampleOf(content, termIds);
+        (extract) => {
+          const { id } = extract;
+          const sample = sampleOf(extract, termIds);
           return sample === null ? [] : { questionId: id, ...sample };
         },
       );

@@ -17,7 +17,7 @@ export async function loadProfile(database: Database, personId: string): Promise
     .where("person_id", "=", personId)
     .executeTakeFirst();
   if (row === undefined) return null;
-  return { goal: row.goal, interests: JSON.parse(row.interests), minutesPerWeek: row.minutes_per_week };
+  return { goal: row.goal, interests: row.interests, minutesPerWeek: row.minutes_per_week };
 }
 
 /** The topics that a person said they're interested in, in their own words. None while their data is locked. */

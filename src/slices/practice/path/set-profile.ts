@@ -14,7 +14,7 @@ export const setProfile = operation({
   async handle({ input, actor, tx }) {
     const columns = {
       goal: input.goal,
-      interests: JSON.stringify([...new Set(input.interests)]),
+      interests: [...new Set(input.interests)],
       minutes_per_week: input.minutesPerWeek,
     };
     await tx

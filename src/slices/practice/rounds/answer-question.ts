@@ -57,7 +57,7 @@ export const answerQuestion = operation({
 
     const shownAt = Math.max(round.started_at, ...all.map(({ answered_at }) => answered_at ?? 0));
     const answer = {
-      response: isBlank(input.response) ? null : JSON.stringify(input.response),
+      response: isBlank(input.response) ? null : input.response,
       credit,
       answered_at: now,
       duration_ms: Math.min(durationMsMax, Math.max(0, now - shownAt)),

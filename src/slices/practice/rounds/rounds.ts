@@ -8,10 +8,8 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { InCourse } from "#slices/courses/api.ts";
 import {
-  type ItemContent,
-  type ItemResponse,
-  type ItemSolution,
   imagesFor,
+  type ItemSolution,
   itemVersions,
   keysReserved,
   loadKeys,
@@ -102,8 +100,7 @@ export function rowsOfRound(
 
 /** The question as this student gets it, with its key. */
 export async function loadVariant({ db }: Practicing, row: PracticeAnswersTable): Promise<Variant> {
-  if (row.item_version === null)
-    return variantOf(JSON.parse(present(row.content, "an extract is copied")) as ItemContent, row.seed);
+  if (row.item_version === null) return variantOf(present(row.content, "an extract is copied"), row.seed);
   const [item] = await itemVersions(db, [{ itemId: row.question_id, version: row.item_version }]);
   return variantOf(present(item, "one was asked for").content, row.seed);
 }
@@ -114,7 +111,7 @@ export async function resultOf(
   { variant, solution }: { readonly variant: Variant; readonly solution: ItemSolution },
   row: PracticeAnswersTable,
 ): Promise<AnswerResult> {
-  const response = row.response === null ? null : (JSON.parse(row.response) as ItemResponse);
+  const response = row.response;
   const feedback = { score: score(variant, response), solution };
   return { response, ...feedback, images: await imagesFor(db, row.course_id, feedback) };
 }

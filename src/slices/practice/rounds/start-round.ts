@@ -79,14 +79,13 @@ async function newQuestions(practicing: Practicing, wish: RoundWish, newSeed: ()
   const cards = chosen.some(({ question }) => question.extract !== null) ? await student.catalog.cards() : [];
   const write = roundWriter(cards.map(({ id }) => id));
   for (const { skillId, reason, question } of chosen) {
-    const content =
-      question.extract && write((await openExtract(db, courseId, question.extract)).content, newSeed());
+    const content = question.extract && write(await openExtract(db, courseId, question.extract), newSeed());
     // A short round is better than a bad question.
     if (question.extract !== null && content === null) continue;
     questions.push({
       question_id: question.id,
       item_version: question.version,
-      content: content && JSON.stringify(content),
+      content,
       seed: newSeed(),
       skill_id: skillId,
       reason,

@@ -38,7 +38,7 @@ export const trackRuns = schedule({
 });
 
 function runFor(version: PredictionVersionsTable): TrackedRun {
-  const heldOut: ModelComparison = JSON.parse(version.held_out);
+  const heldOut: ModelComparison = version.held_out;
   return {
     experiment: `lyceum-${version.model}`,
     id: version.id,
@@ -46,7 +46,7 @@ function runFor(version: PredictionVersionsTable): TrackedRun {
     at: version.trained_at,
     params: {
       format: `${version.format}`,
-      features: version.feature_names,
+      features: JSON.stringify(version.feature_names),
       data_hash: version.data_hash,
       examples: `${version.example_count}`,
       students: `${version.student_count}`,
@@ -55,7 +55,10 @@ function runFor(version: PredictionVersionsTable): TrackedRun {
     },
     metrics: { ...metricsFor("", heldOut.candidate), ...metricsFor("baseline_", heldOut.baseline) },
     tags: { "lyceum.status": version.status, "lyceum.verdict": heldOut.verdict },
-    artifacts: { "parameters.json": version.parameters, "held-out.json": version.held_out },
+    artifacts: {
+      "parameters.json": JSON.stringify(version.parameters),
+      "held-out.json": JSON.stringify(heldOut),
+    },
   };
 }
 

@@ -35,6 +35,6 @@ export const downloadFeatures = operation({
       throw new Refusal("not_found", "You have no export with this id.");
     const state = stateOfExport(row, now);
     if (state !== "ready") throw new Refusal("no_file", whyNoFile[state]);
-    return FileReference.parse(JSON.parse(row.file ?? "null"));
+    return FileReference.parse(row.file ?? null);
   },
 });

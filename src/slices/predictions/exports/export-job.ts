@@ -52,7 +52,7 @@ export const exportJob = job({
     const parquet = await parquetFile(rows, model.featureNames, metadata);
     const { sha256, bytes } = await storeBytes(services, "system:predictions", parquet);
     const fileName = `${model.name}-${row.kind}-${new Date(row.created_at).toISOString().slice(0, 10)}.parquet`;
-    const file = JSON.stringify({ fileName, mediaType: "application/vnd.apache.parquet", sha256, bytes });
+    const file = { fileName, mediaType: "application/vnd.apache.parquet", sha256, bytes };
     if ((await readRow()).state === "working") {
       const kind = row.kind === "research" ? "research_export" : "feature_export";
       const personIds = kept.map(({ personId }) => personId);

@@ -1,5 +1,5 @@
 /** Decides which parameters a model uses: those of the approved version if this release can use them, or the shipped ones. */
-import type { JsonObject } from "#base/json.ts";
+import { isSameJson, type JsonObject } from "#base/json.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { PredictionsTables, PredictionVersionsTable } from "../tables.ts";
 import type { TrainableModel } from "../trainable-model.ts";
@@ -18,7 +18,7 @@ export function fitsModel(
   model: Pick<TrainableModel, "format" | "featureNames">,
   row: Pick<PredictionVersionsTable, "format" | "feature_names">,
 ): boolean {
-  return row.format === model.format && row.feature_names === JSON.stringify(model.featureNames);
+  return row.format === model.format && isSameJson(row.feature_names, model.featureNames);
 }
 
 /** Null if the version comes from a release with other features or another format. */
@@ -27,7 +27,7 @@ export function usableParameters<Parameters extends JsonObject>(
   row: Pick<PredictionVersionsTable, "format" | "feature_names" | "parameters">,
 ): Parameters | null {
   if (!fitsModel(model, row)) return null;
-  return model.parametersSchema.safeParse(JSON.parse(row.parameters)).data ?? null;
+  return model.parametersSchema.safeParse(row.parameters).data ?? null;
 }
 
 /** The parameters to forecast with. It costs one small query, so call it once in each operation. */

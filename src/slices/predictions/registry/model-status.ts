@@ -84,7 +84,7 @@ export async function modelStatus(
     .execute();
   const { versionId: activeVersionId } = await activeVersion(db, model);
   const latestComparison = (row: (typeof rows)[number] | undefined): ModelComparison | null =>
-    row === undefined ? null : JSON.parse(row.shadow ?? row.held_out);
+    row === undefined ? null : (row.shadow ?? row.held_out);
   // After a switch, the last check is about another version.
   const measured = check?.measured_version_id === activeVersionId ? check : undefined;
   const nameOf = await namesOf(
@@ -99,10 +99,8 @@ export async function modelStatus(
     exampleNoun: model.exampleNoun,
     activeVersionId,
     quality:
-      JSON.parse(measured?.quality ?? "null") ??
-      latestComparison(rows.find(({ id }) => id === activeVersionId))?.candidate ??
-      null,
-    drift: JSON.parse(measured?.drift ?? "null"),
+      measured?.quality ?? latestComparison(rows.find(({ id }) => id === activeVersionId))?.candidate ?? null,
+    drift: measured?.drift ?? null,
     comparison: latestComparison(rows.find((row) => row.status === "shadow" && fitsModel(model, row))),
     checkedAt: check?.checked_at ?? null,
     exampleCount: check?.example_count ?? 0,
@@ -112,7 +110,7 @@ export async function modelStatus(
     obstacle: check?.obstacle ?? null,
     job,
     versions: rows.map((row) => {
-      const { candidate }: ModelComparison = JSON.parse(row.held_out);
+      const { candidate }: ModelComparison = row.held_out;
       return {
         versionId: row.id,
         number: row.number,

@@ -1,5 +1,5 @@
 /** The job that checks and trains a model, and the schedule that starts it each day. */
-import type { Kysely } from "kysely";
+import { type Kysely, sql } from "kysely";
 import { z } from "zod";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { FinalFailure, type Lane } from "#kernel/declare/job.ts";
@@ -51,12 +51,12 @@ async function registryState(db: Kysely<PredictionsTables>, model: TrainableMode
     .selectFrom("prediction_versions")
     .where("model", "=", model.name)
     .where("format", "=", model.format)
-    .where("feature_names", "=", JSON.stringify(model.featureNames));
+    .where("feature_names", "=", sql.val(model.featureNames));
   async function withStatus(status: "active" | "shadow"): Promise<StoredVersion | null> {
     const row = await versions.selectAll().where("status", "=", status).executeTakeFirst();
     const parameters = row === undefined ? null : usableParameters(model, row);
     if (row === undefined || parameters === null) return null;
-    const distributions = JSON.parse(row.distributions);
+    const distributions = row.distributions;
     return { id: row.id, number: row.number, parameters, trainedAt: row.trained_at, distributions };
   }
   const latest = await versions

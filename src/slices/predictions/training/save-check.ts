@@ -14,8 +14,6 @@ interface Checked {
   readonly schoolUrl: string;
 }
 
-const jsonOrNull = (value: object | null) => (value === null ? null : JSON.stringify(value));
-
 export async function saveCheck(step: Step<PredictionsTables>, checked: Checked): Promise<void> {
   const { check, model } = checked;
   await step.tx
@@ -26,8 +24,8 @@ export async function saveCheck(step: Step<PredictionsTables>, checked: Checked)
       student_count: check.studentCount,
       obstacle: check.obstacle,
       measured_version_id: check.measuredVersionId,
-      quality: jsonOrNull(check.quality),
-      drift: jsonOrNull(check.drift),
+      quality: check.quality,
+      drift: check.drift,
     })
     .where("model", "=", model.name)
     .execute();
@@ -35,7 +33,7 @@ export async function saveCheck(step: Step<PredictionsTables>, checked: Checked)
     const { versionId, comparison } = check.shadow;
     const { numUpdatedRows } = await step.tx
       .updateTable("prediction_versions")
-      .set({ shadow: JSON.stringify(comparison) })
+      .set({ shadow: comparison })
       .where("id", "=", versionId)
       .where("status", "=", "shadow")
       .executeTakeFirstOrThrow();
@@ -73,15 +71,15 @@ async function addVersion(
       number,
       status: "shadow",
       format: model.format,
-      feature_names: JSON.stringify(model.featureNames),
-      parameters: JSON.stringify(trained.parameters),
+      feature_names: model.featureNames,
+      parameters: trained.parameters,
       reason: trained.reason,
       trained_at: check.asOf,
       data_hash: trained.dataHash,
       example_count: check.exampleCount,
       student_count: check.studentCount,
-      distributions: JSON.stringify(trained.distributions),
-      held_out: JSON.stringify(trained.heldOut),
+      distributions: trained.distributions,
+      held_out: trained.heldOut,
     })
     .execute();
   await tx

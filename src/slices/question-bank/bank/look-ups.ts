@@ -3,11 +3,11 @@ import { type Kysely, sql } from "kysely";
 import { present } from "#base/assert.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { ItemContent } from "../item/content.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import type { ItemPool, ListedItem, StoredItem } from "../schema.ts";
 import type { ItemsTable, QuestionBankTables } from "../tables.ts";
 import { joinNames, listedItemOf, tidyTags, versionIdOf } from "./rows.ts";
-import { parseContent } from "./stored-content.ts";
 
 export interface VersionRef {
   readonly itemId: string;
@@ -21,8 +21,8 @@ const withContent = (database: Database) =>
     .selectAll("items")
     .select(["content", "item_versions.version as shown"]);
 
-function storedItemOf(row: ItemsTable & { content: string; shown: number }): StoredItem {
-  const content = parseContent(row.content);
+function storedItemOf(row: ItemsTable & { content: ItemContent; shown: number }): StoredItem {
+  const content = row.content;
   return {
     ...listedItemOf(row),
     version: row.shown,

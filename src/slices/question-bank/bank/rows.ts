@@ -6,7 +6,6 @@ import type { ItemContent } from "../item/content.ts";
 import { fingerprintOf } from "../item/part-ids.ts";
 import type { ListedItem, NewItem } from "../schema.ts";
 import type { ItemsTable, QuestionBankTables } from "../tables.ts";
-import { serializeContent } from "./stored-content.ts";
 
 const excerptLengthMax = 120;
 const searchedLengthMax = 4_000;
@@ -90,7 +89,7 @@ export async function insertVersion(
       course_id: row.course_id,
       item_id: row.id,
       version: row.version,
-      content: serializeContent(content),
+      content: content,
       created_by: row.updated_by,
       created_at: row.updated_at,
     })

@@ -59,11 +59,11 @@ export const generateItems = operation({
         id: generationId,
         course_id: courseId,
         title: (topic === "" ? all : `${all}: ${topic}`).slice(0, categoryLengthMax).toWellFormed(),
-        material_ids: JSON.stringify(materialIds),
+        material_ids: materialIds,
         topic,
         uses_model: input.usesModel,
         wanted: input.count,
-        dropped: "{}",
+        dropped: {},
         job_id: await enqueue(writeDrafts, { generationId, courseId, personId: changedBy(actor) }),
         updated_at: now,
       })

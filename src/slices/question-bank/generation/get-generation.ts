@@ -20,17 +20,17 @@ export const getGeneration = operation({
     const drafts = (await draftsOf(db, row.id).selectAll().execute()).map((draft) => ({
       draftId: draft.id,
       state: draft.state,
-      item: JSON.parse(draft.item),
-      source: JSON.parse(draft.source),
+      item: draft.item,
+      source: draft.source,
       model: draft.model,
       itemId: draft.state === "accepted" ? draft.item_id : null,
     }));
-    const dropped = JSON.parse(row.dropped);
+    const dropped = row.dropped;
     return {
       generationId: row.id,
       courseId: row.course_id,
       title: row.title,
-      materialIds: JSON.parse(row.material_ids),
+      materialIds: row.material_ids,
       topic: row.topic,
       wanted: row.wanted,
       drafts,
@@ -39,7 +39,7 @@ export const getGeneration = operation({
         row.course_id,
         drafts.map(({ item }) => item),
       ),
-      dropped: flaws.filter((flaw) => flaw in dropped).map((flaw) => ({ flaw, count: dropped[flaw] })),
+      dropped: flaws.filter((flaw) => flaw in dropped).map((flaw) => ({ flaw, count: dropped[flaw] ?? 0 })),
       noModelReason: row.no_model_reason,
       job: row.job_id === null ? null : await jobAbout(db, [writeDrafts], row.id),
     };

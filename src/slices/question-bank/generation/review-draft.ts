@@ -49,7 +49,7 @@ export const reviewDraft = operation({
         "already_reviewed",
         `This question was already ${row.state === "accepted" ? "accepted" : "rejected"}. Undo that first.`,
       );
-    const item: NewItem = edited ?? JSON.parse(row.item);
+    const item: NewItem = edited ?? row.item;
     let itemId = edited === undefined ? row.item_id : null;
     if (itemId === null && state === "accepted")
       [itemId = null] = await addItems(context, { courseId: row.course_id, by, items: [item] });
@@ -61,7 +61,7 @@ export const reviewDraft = operation({
         .execute();
     await tx
       .updateTable("item_drafts")
-      .set({ state, item: JSON.stringify(item), item_id: itemId })
+      .set({ state, item, item_id: itemId })
       .where("id", "=", row.id)
       .execute();
     await updateGeneration(

@@ -1,9 +1,12 @@
 /** The tables of generated questions. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { NoModelReason } from "#slices/language-models/api.ts";
-import type { DraftState } from "./schema.ts";
+import { NewItem } from "../schema.ts";
+import { Asked } from "../stored-values.ts";
+import { DraftSource, type DraftState } from "./schema.ts";
 
 export const generationTables = declareTables({
   /** A request for questions about some materials. */
@@ -13,12 +16,12 @@ export const generationTables = declareTables({
       course_id: text,
       title: text,
       /** JSON. */
-      material_ids: text,
+      material_ids: textList,
       topic: text,
       uses_model: flag,
       wanted: integer,
       /** A count for each `Flaw`, as JSON. */
-      dropped: text,
+      dropped: json(z.record(z.string(), z.number())),
       no_model_reason: text.as<NoModelReason>().orNull,
       /** Null unless drafts are being written. */
       job_id: text.orNull,
@@ -41,11 +44,11 @@ export const generationTables = declareTables({
       /** Stays if accepting is undone, so that accepting again adds no copy. */
       item_id: text.orNull,
       /** `Asked` as JSON. Edits don't change it. */
-      asked: text,
+      asked: json(Asked),
       /** `NewItem` as JSON. */
-      item: text,
+      item: json(NewItem),
       /** `DraftSource` as JSON. */
-      source: text,
+      source: json(DraftSource),
     },
     key: ["id"],
     indexes: {

@@ -49,7 +49,7 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     const all = await passagesOfSources(run, {
       courseId,
       kind: materialSubject.kind,
-      sourceIds: JSON.parse(row.material_ids),
+      sourceIds: row.material_ids,
     });
     const use = { ...input, purpose: "questions", ability: questionsTrial.trial.ability };
     const models = row.uses_model ? await modelsForJob(run, use) : null;
@@ -81,9 +81,9 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     if (row === undefined) return;
     if ("reason" in chunk) return updateGeneration(step, row.id, { no_model_reason: chunk.reason });
     if ("flaw" in chunk) {
-      const dropped = JSON.parse(row.dropped);
+      const dropped = row.dropped;
       dropped[chunk.flaw] = (dropped[chunk.flaw] ?? 0) + 1;
-      return updateGeneration(step, row.id, { dropped: JSON.stringify(dropped) });
+      return updateGeneration(step, row.id, { dropped });
     }
     const position = await countDrafts(tx, row.id);
     await tx
@@ -136,7 +136,7 @@ async function askedBefore(
   const own = await draftsOf(db, id).select("asked").execute();
   return [
     ...items.map(({ search_key }) => ({ text: search_key, key: "", quote: "" })),
-    ...[...decided.reverse(), ...own].map(({ asked }) => JSON.parse(asked)),
+    ...[...decided.reverse(), ...own].map(({ asked }) => asked),
   ];
 }
 
@@ -150,8 +150,8 @@ function columnsOf(question: Question, row: ItemGenerationsTable) {
     tags: ["generated"],
   });
   return {
-    item: JSON.stringify(item),
-    source: JSON.stringify({ title, heading, place, path, markdown, quote } satisfies DraftSource),
-    asked: JSON.stringify({ text, key, quote } satisfies Asked),
+    item,
+    source: { title, heading, place, path, markdown, quote } satisfies DraftSource,
+    asked: { text, key, quote } satisfies Asked,
   };
 }

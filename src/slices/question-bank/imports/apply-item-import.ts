@@ -26,7 +26,7 @@ export const applyItemImport = operation({
   refusals: applyRefusals,
   handle: (context) =>
     itemImporter.apply(context, async () => ({
-      category: JSON.stringify(context.input.category),
+      category: context.input.category,
       adds_duplicates: context.input.addDuplicates,
     })),
 });

@@ -7,7 +7,6 @@ import { unlessAllowed } from "#slices/identity/api.ts";
 import { addItems } from "../bank/add-items.ts";
 import { fingerprintOf } from "../item/part-ids.ts";
 import { editsBankOfImport } from "../policy.ts";
-import type { NewItem } from "../schema.ts";
 import type { QuestionBankTables } from "../tables.ts";
 import { inBank } from "./preview.ts";
 import type { ItemImportsTable, ItemImportLinesTable as Line } from "./tables.ts";
@@ -34,11 +33,11 @@ async function addLine(
   row: ItemImportsTable,
   line: Line,
 ): Promise<Partial<Line>> {
-  const item: NewItem = JSON.parse(present(line.item, "only refused lines have no item"));
+  const item = { ...present(line.item, "only refused lines have no item") };
   // Asked again, because someone may have imported the same file since the preview.
   if (!row.adds_duplicates && (await inBank(step.tx, row.course_id, [fingerprintOf(item.content)])).size > 0)
     return { skipped: "It's already in the question bank.", is_duplicate: true };
-  if (item.category.length === 0) item.category = JSON.parse(row.category);
+  if (item.category.length === 0) item.category = row.category;
   try {
     const [itemId = null] = await addItems(step, {
       courseId: row.course_id,

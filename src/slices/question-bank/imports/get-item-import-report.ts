@@ -25,13 +25,7 @@ export const getItemImportReport = operation({
       .execute();
     const rows = [
       ["place", "question", "outcome", "details", "not added because"],
-      ...lines.map((line) => [
-        line.place,
-        line.title,
-        line.outcome,
-        JSON.parse(line.notes).join("\n"),
-        line.skipped,
-      ]),
+      ...lines.map((line) => [line.place, line.title, line.outcome, line.notes.join("\n"), line.skipped]),
       ...importFields(row).ignoredColumns.map((part) => ["", "", "ignored", part, ""]),
     ];
     const name = row.file_name.replace(/\.[^.]*$/, "").slice(0, 100);

@@ -22,10 +22,10 @@ export const listItemImportLines = operation({
         place: line.place,
         title: line.title,
         outcome: line.outcome,
-        notes: JSON.parse(line.notes),
+        notes: line.notes,
         isDuplicate: line.is_duplicate,
         skipped: line.skipped,
-        item: JSON.parse(line.item ?? "null"),
+        item: line.item ?? null,
         itemId: line.item_id,
       }),
     );

@@ -34,11 +34,11 @@ await serveReader(async function* (file): AsyncGenerator<Chunk> {
         outcome: fidelity,
         place,
         title,
-        notes: JSON.stringify(notes),
-        item: item && JSON.stringify(item),
+        notes,
+        item,
       };
       lines.push({ ...line, fingerprint: item && fingerprintOf(item.content) });
-      length += line.notes.length + (line.item?.length ?? 0);
+      length += JSON.stringify(line).length;
       if (length < chunkLengthMax) continue;
       yield { kind: "lines", lines: lines.splice(0) };
       length = 0;

@@ -1,9 +1,10 @@
 /** The tables of imports. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import type { ItemFidelity, ItemFormat } from "../formats/format.ts";
+import { NewItem } from "../schema.ts";
 
 export const itemImportTables = declareTables({
   /** A file of questions for a course's bank. */
@@ -20,7 +21,7 @@ export const itemImportTables = declareTables({
       duplicates: integer,
       adds_duplicates: flag,
       /** For questions without a category: a path as JSON. */
-      category: text,
+      category: textList,
       /** The position of the last line that was applied. */
       applied_to: integer,
       added: integer,
@@ -39,12 +40,12 @@ export const itemImportTables = declareTables({
       place: text,
       title: text,
       /** Sentences as JSON. */
-      notes: text,
+      notes: textList,
       is_duplicate: flag,
       /** Set once it's in the bank. */
       item_id: text.orNull,
       /** `NewItem` as JSON. Null if it's refused, and once it's in the bank. */
-      item: text.orNull,
+      item: json(NewItem).orNull,
     },
     key: ["import_id", "position"],
     personal: [],

@@ -33,7 +33,7 @@ export const uploadItemImport = operation({
       format: null,
       duplicates: 0,
       adds_duplicates: false,
-      category: "[]",
+      category: [],
       applied_to: -1,
       added: 0,
     }),

@@ -7,7 +7,7 @@ import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { operation } from "../tables.ts";
 import { answerFiles, requireRoomForFiles } from "./answer-files.ts";
-import { answerAt, contentOf, responseOf } from "./attempts.ts";
+import { answerAt, contentOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { AnswerFile, answerFileBytesMax, heldFields, positionField } from "./schema.ts";
@@ -48,7 +48,7 @@ export const addAnswerFile = operation({
       added_at: now,
     });
     // Uploads that were never saved make room, so that they neither pile up nor block the student.
-    const saved = responseOf(answer)?.fileIds ?? [];
+    const saved = answer.response?.fileIds ?? [];
     const unsaved = (await answerFiles.list(tx, place)).filter(({ id }) => !saved.includes(id));
     await answerFiles.remove(context, unsaved.slice(0, -filesMax));
     return { fileId: row.id, file: fileOf(row) };

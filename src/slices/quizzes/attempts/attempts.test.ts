@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import type * as Re2 from "re2js";
+import { sql } from "kysely";
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { gradedWork } from "#contributions/grades.ts";
@@ -233,7 +234,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       tablesOf<AuditTables>(database)
         .selectFrom("audit_entries")
         .select("outcome")
-        .where("subject", "like", `%${attemptId}%`)
+        .where(sql.ref("subject"), "like", `%${attemptId}%`)
         .orderBy("id")
         .execute(),
     );

@@ -3,14 +3,8 @@ import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
-import {
-  type ItemContent,
-  type ItemResponse,
-  itemVersions,
-  withCorrectedKey,
-} from "#slices/question-bank/api.ts";
+import { type ItemContent, itemVersions, withCorrectedKey } from "#slices/question-bank/api.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
-import type { Scoring } from "./schema.ts";
 
 type Db = Kysely<QuizzesTables>;
 /** An answer, or an item that was drawn for a preview. */
@@ -78,19 +72,4 @@ export const keyVersionOf = (answer: Pinned): number => answer.key_version ?? an
 /** `contentsOf` for one answer. */
 export async function contentOf(db: Db, answer: Pinned): Promise<ItemContent> {
   return present((await contentsOf(db, [answer]))[0], "versions of items are kept");
-}
-
-/** The settings that the attempt started with. */
-export function scoringOf({ scoring }: Pick<QuizAttemptsTable, "scoring">): Scoring {
-  return JSON.parse(scoring) as Scoring;
-}
-
-/** What the student last saved, or null. */
-export function responseOf({ response }: Pick<QuizAnswersTable, "response">): ItemResponse | null {
-  return response === null ? null : (JSON.parse(response) as ItemResponse);
-}
-
-/** The responses that the student had checked, oldest first. */
-export function triesOf({ tries }: Pick<QuizAnswersTable, "tries">): ItemResponse[] {
-  return JSON.parse(tries) as ItemResponse[];
 }

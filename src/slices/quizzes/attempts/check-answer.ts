@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { isSameJson } from "#base/json.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { isGradedByHand, keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
-import { answerAt, contentOf, scoringOf, triesOf } from "./attempts.ts";
+import { answerAt, contentOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
 import { columnsAfterTry } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
@@ -38,7 +39,7 @@ export const checkAnswer = operation({
     await requireHeld(tx, context);
     const answer = await answerAt(tx, input);
     const content = await contentOf(tx, answer);
-    const scoring = scoringOf(found.row);
+    const scoring = found.row.scoring;
     if (scoring.feedback === "deferred" || isGradedByHand(content.type))
       throw new Refusal("no_feedback_yet", "This question is graded after you submit the quiz.");
     if (answer.response === null) throw new Refusal("nothing_to_check", "Answer the question first.");
@@ -46,8 +47,7 @@ export const checkAnswer = operation({
       throw new Refusal("answer_outdated", "The answer has changed. Check it again.", { kind: "conflict" });
     const keys = await requireKeys({ ...context, database: tx }, await keysWanted(tx, found));
     // After the last try, `saveAnswer` keeps the response as it is, so no more can be added.
-    const columns =
-      JSON.stringify(triesOf(answer).at(-1)) === answer.response ? null : columnsAfterTry(answer);
+    const columns = isSameJson(answer.tries.at(-1), answer.response) ? null : columnsAfterTry(answer);
     if (columns !== null)
       await tx
         .updateTable("quiz_answers")

@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/question-bank/api.ts";
-import { partsOf, quizzesByIds } from "../quiz/quizzes.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export type DrawnItem = Pick<
@@ -24,7 +24,7 @@ export async function drawItems(
   quiz: QuizzesTable,
   { random, seen = new Map() }: { readonly random: Bytes; readonly seen?: ReadonlyMap<string, number> },
 ): Promise<DrawnItem[]> {
-  const places = partsOf(quiz).flatMap(({ partId, slots, shuffle }) => {
+  const places = quiz.parts.flatMap(({ partId, slots, shuffle }) => {
     const own = slots.flatMap((slot) =>
       Array.from({ length: slot.draw?.count ?? 1 }, () => ({ ...slot, partId })),
     );

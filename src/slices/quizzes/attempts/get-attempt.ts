@@ -2,7 +2,6 @@ import { z } from "zod";
 import { ItemImage, loadKeys } from "#slices/question-bank/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
-import { scoringOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { answeredQuestions, checkedResult, imagesOf, keysWanted } from "./questions.ts";
@@ -27,7 +26,7 @@ export const getAttempt = operation({
   async handle(context) {
     const { found, db, now } = context;
     await requireHeld(db, context);
-    const scoring = scoringOf(found.row);
+    const scoring = found.row.scoring;
     const { solutions } = await loadReview(db, found.parent, now);
     const keys =
       scoring.feedback === "deferred"

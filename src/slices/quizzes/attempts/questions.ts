@@ -11,11 +11,10 @@ import {
   show,
   variantOf,
 } from "#slices/question-bank/api.ts";
-import { partsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, pointsOf } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
-import { answersOf, contentsOf, scoringOf, responseOf, triesOf } from "./attempts.ts";
+import { answersOf, contentsOf } from "./attempts.ts";
 import type { DrawnItem } from "./draw.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import type { FoundAttempt } from "./policy.ts";
@@ -30,7 +29,7 @@ export async function questionsOf<Row extends DrawnItem>(
 ): Promise<{ row: Row; content: ItemContent; question: Question }[]> {
   const contents = await contentsOf(db, rows);
   const parts = new Map(
-    partsOf(quiz).map(({ partId, title, instructions }) => [partId, { title, instructions }]),
+    quiz.parts.map(({ partId, title, instructions }) => [partId, { title, instructions }]),
   );
   return rows.map((row, at) => {
     const content = present(contents[at], "each answer has its item");
@@ -54,11 +53,11 @@ export async function answeredQuestions<Revealed>(
   const files = await answerFiles.list(db, { attempt_id: attempt.id });
   const questions = await questionsOf(db, await answersOf(db, attempt.id), {
     quiz,
-    scoring: scoringOf(attempt),
+    scoring: attempt.scoring,
   });
   return questions.map(({ row, content, question }) => ({
     ...question,
-    response: responseOf(row),
+    response: row.response,
     certainty: row.certainty,
     isFlagged: row.flagged,
     sequence: row.sequence,
@@ -89,7 +88,7 @@ export function checkedResult(
   const triesLeft =
     scoring.feedback === "interactive" && checked.fraction !== 1 ? scoring.triesMax - tries.length : 0;
   return {
-    response: triesOf(answer).at(-1) ?? null,
+    response: answer.tries.at(-1) ?? null,
     score: keys === null ? withoutFeedback(checked) : checked,
     points: pointsOf(scoreAnswer(answer, tries, scoring).points_hundredths),
     triesUsed: tries.length,

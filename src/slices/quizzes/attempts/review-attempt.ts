@@ -10,7 +10,6 @@ import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
-import { scoringOf, responseOf } from "./attempts.ts";
 import { isRunning } from "./holder.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import { type FoundAttempt, seesAttempt } from "./policy.ts";
@@ -81,7 +80,7 @@ export const reviewAttempt = operation({
       answerId: answer.id,
       correction: corrections.get(answer.item_id) ?? null,
       comment: answer.comment,
-      levels: JSON.parse(answer.levels ?? "[]") as ChosenLevel[],
+      levels: answer.levels ?? [],
       graderId: answer.manual_hundredths === null ? null : answer.graded_by,
     }));
     const shown = review.answers ? all : [];
@@ -103,7 +102,7 @@ export const reviewAttempt = operation({
         : null,
       title: quiz.title,
       studentName: nameOf(attempt.student_id),
-      scoring: scoringOf(attempt),
+      scoring: attempt.scoring,
       questionCount: all.length,
       answeredCount: all.filter(({ response }) => response !== null).length,
       canContinue: !teaches(found.access) && hasTime,
@@ -133,7 +132,7 @@ async function reviewOf(
 function resultOf(answer: QuizAnswersTable, content: ItemContent, keys: Keys): AnswerResult {
   const { saved, tries } = keyScoresOf(answer);
   return {
-    response: responseOf(answer),
+    response: answer.response,
     score: keys !== null || saved === null ? saved : withoutFeedback(saved),
     points: pointsOf(answer.points_hundredths),
     triesUsed: tries.length,

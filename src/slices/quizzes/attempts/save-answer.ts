@@ -1,12 +1,14 @@
 import { z } from "zod";
+import { isSameJson } from "#base/json.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { ItemResponse, isBlank, responseProblem } from "#slices/question-bank/api.ts";
+import type { KeyScores } from "../stored-values.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
-import { answerAt, contentOf, scoringOf, responseOf } from "./attempts.ts";
+import { answerAt, contentOf } from "./attempts.ts";
 import { heldRefusals, holderOf, requireHeld } from "./holder.ts";
 import { scoresAfterSaving } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
@@ -22,7 +24,7 @@ type Saved = Pick<
 const auditPeriodOf = (at: number) => Math.floor(at / (5 * minuteMs));
 
 /** By the whole key of one index. Otherwise PostgreSQL reads all answers of the attempt, and locks their neighbors too. */
-const save = preparedForRow<QuizzesTables, Saved & { key_scores: string }>()(
+const save = preparedForRow<QuizzesTables, Saved & { key_scores: KeyScores }>()(
   (db, { position, attempt_id, ...columns }) =>
     db
       .updateTable("quiz_answers")
@@ -67,18 +69,19 @@ export const saveAnswer = operation({
     } = context;
     const answer = await answerAt(tx, input);
     if (auditPeriodOf(answer.saved_at ?? 0) === auditPeriodOf(now)) context.skipAudit();
-    const scoring = scoringOf(attempt);
+    const scoring = attempt.scoring;
     const { response } = input;
     const next: Saved = {
       position: answer.position,
       attempt_id: answer.attempt_id,
-      response: response === null || isBlank(response) ? null : JSON.stringify(response),
+      response: response === null || isBlank(response) ? null : response,
       certainty: scoring.asksCertainty ? (input.certainty as Saved["certainty"]) : null,
       flagged: input.isFlagged,
       sequence: input.sequence,
       saved_at: now,
     };
-    const keeps = (...columns: (keyof Saved)[]) => columns.every((column) => next[column] === answer[column]);
+    const keeps = (...columns: (keyof Saved)[]) =>
+      columns.every((column) => isSameJson(next[column], answer[column]));
     // A retry learns that its answer counts, even if the time is up by now.
     if (
       keeps("sequence", "response", "certainty", "flagged") &&
@@ -114,7 +117,7 @@ async function keepFiles(
   const files = await answerFiles.list(step.tx, { attempt_id: answer.attempt_id, answer_id: answer.id });
   if (files.filter(({ id }) => fileIds.includes(id)).length !== fileIds.length)
     throw invalidField("response", "One of these files doesn't belong to this question. Upload it again.");
-  const before = responseOf(answer)?.fileIds ?? [];
+  const before = answer.response?.fileIds ?? [];
   await answerFiles.remove(
     step,
     files.filter(({ id }) => before.includes(id) && !fileIds.includes(id)),

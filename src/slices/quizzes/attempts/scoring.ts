@@ -5,7 +5,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import type { KeyScores } from "../stored-values.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
-import { answersOf, scoringOf } from "./attempts.ts";
+import { answersOf } from "./attempts.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import type { Scoring } from "./schema.ts";
 
@@ -37,7 +37,7 @@ export function scoredAttempt(
   given: readonly QuizAnswersTable[],
 ): { readonly answers: QuizAnswersTable[]; readonly total: Total } {
   const corrections = correctionsOf(quiz);
-  const scoring = scoringOf(attempt);
+  const scoring = attempt.scoring;
   const answers = given.map((answer) => {
     const { saved, tries } = keyScoresOf(answer);
     // What is left unchecked is one more try. If it repeats the last one, it can't be better.

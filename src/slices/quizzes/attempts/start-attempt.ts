@@ -89,7 +89,7 @@ export const startAttempt = operation({
         number: earlier.length + 1,
         started_at: now,
         holder: holderOf(actor, input.tab),
-        scoring: JSON.stringify(Scoring.parse(settingsOf(quiz))),
+        scoring: Scoring.parse(settingsOf(quiz)),
         points_max_hundredths: drawn.reduce((sum, item) => sum + item.points_max_hundredths, 0),
         ungraded: 0,
       })
@@ -100,8 +100,8 @@ export const startAttempt = operation({
       attempt_id: attemptId,
       flagged: false,
       sequence: 0,
-      tries: "[]",
-    } as const;
+      tries: [],
+    };
     await tx
       .insertInto("quiz_answers")
       .values(drawn.map((item) => ({ ...blank, ...item, id: newId() })))

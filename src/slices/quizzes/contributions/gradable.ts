@@ -16,7 +16,6 @@ import {
   variantOf,
 } from "#slices/question-bank/api.ts";
 import { answerFiles } from "../attempts/answer-files.ts";
-import { responseOf } from "../attempts/attempts.ts";
 import { loadOwnReview, loadReview } from "../quiz/review.ts";
 import { submittedAnswers } from "../results/answers.ts";
 import { writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
@@ -91,7 +90,7 @@ export async function gradableQuestion(
 
     async contentOf(id) {
       const answer = await answerOf(id).executeTakeFirstOrThrow();
-      const response = responseOf(answer);
+      const response = answer.response;
       const files = await answerFiles.list(db, { attempt_id: answer.attempt_id });
       return {
         text: response?.text ?? "",
@@ -138,7 +137,7 @@ function givenIn(
   row: Pick<ManualGradeColumns, "manual_hundredths" | "levels" | "comment">,
 ): GivenGrade | null {
   if (row.manual_hundredths === null) return null;
-  const levels: ChosenLevel[] = JSON.parse(row.levels ?? "[]");
+  const levels: ChosenLevel[] = row.levels ?? [];
   return {
     points: fromHundredths(row.manual_hundredths),
     levels: levels.map(({ criterionId, levelId, note }) => ({ criterionId, levelId, note })),

@@ -7,7 +7,7 @@ import { loadVisibility } from "#slices/materials/api.ts";
 import { asAssigned, type ClassRules, classRulesOf, loadClassRules } from "../accommodations/rules.ts";
 import { isExam } from "../attempts/open-work.ts";
 import { fixedIdsOf } from "../quiz/parts.ts";
-import { partsOf, quizzesIn } from "../quiz/quizzes.ts";
+import { quizzesIn } from "../quiz/quizzes.ts";
 import { partsShownFrom } from "../quiz/review.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
@@ -36,7 +36,7 @@ export const itemsInQuizzes: Required<GradeSource>["questions"] = async (databas
           .execute();
   const takenIds = new Set(taken.map(({ id }) => id));
   return quizzes.map((quiz) => {
-    const parts = partsOf(quiz);
+    const parts = quiz.parts;
     return {
       id: quiz.id,
       title: quiz.title,

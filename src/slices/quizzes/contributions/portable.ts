@@ -6,7 +6,7 @@ import { insertQuiz, newQuizRow } from "../quiz/create-quiz.ts";
 import { removeQuiz } from "../quiz/delete-quiz.ts";
 import { partsField } from "../quiz/part-schema.ts";
 import { readinessOf } from "../quiz/parts.ts";
-import { partsOf, quizzesIn, settingsOf } from "../quiz/quizzes.ts";
+import { quizzesIn, settingsOf } from "../quiz/quizzes.ts";
 import { defaultSettings, instructionsLengthMax, QuizSettings } from "../quiz/settings-schema.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
@@ -37,7 +37,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
     const withImages = await courseImageExporter(db, courseId);
     return (await quizzesIn(db, [courseId])).map((row) => {
       const { title, instructions, ...settings } = settingsOf(row);
-      const parts = partsOf(row).map(({ partId: _, slots, ...part }) => ({
+      const parts = row.parts.map(({ partId: _, slots, ...part }) => ({
         ...part,
         slots: slots.map(({ slotId: _, ...slot }) => slot),
       }));

@@ -68,7 +68,7 @@ export async function newQuizRow(
     ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
     ...(await columnsOfParts(tx, courseId, parts)),
     quit_password: settings.requiresExamBrowser ? newQuitPassword(random) : null,
-    corrections: "{}",
+    corrections: {},
     published: false,
     released_at: null,
     version: 1,

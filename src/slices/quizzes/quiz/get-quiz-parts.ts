@@ -6,7 +6,6 @@ import { quizIdField, warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { QuizPart, QuizSlot } from "./part-schema.ts";
 import { fixedIdsOf, readinessOf } from "./parts.ts";
-import { partsOf } from "./quizzes.ts";
 import { quizWarnings } from "./warnings.ts";
 
 const ShownSlot = QuizSlot.extend({
@@ -28,7 +27,7 @@ export const getQuizParts = operation({
   }),
   policy: teachesQuiz,
   async handle({ db, now, slices, found: { row, courseId } }) {
-    const parts = partsOf(row);
+    const parts = row.parts;
     const items = await listedItems(db, courseId, fixedIdsOf(parts));
     const readiness = await readinessOf(db, row);
     const shown = (slot: QuizSlot) => {

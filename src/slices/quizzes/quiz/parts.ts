@@ -7,7 +7,6 @@ import { distinctChoices } from "../attempts/draw.ts";
 import { whyUnreachable } from "../exams/requirements.ts";
 import type { QuizzesTable } from "../tables.ts";
 import { itemsMax, type QuizPart, type QuizPartInput } from "./part-schema.ts";
-import { partsOf } from "./quizzes.ts";
 
 /** The columns for these parts. Ids are positions, which can't change once answers refer to them. */
 export async function columnsOfParts(
@@ -39,7 +38,7 @@ export async function columnsOfParts(
     }),
   );
   return {
-    parts: JSON.stringify(parts),
+    parts,
     item_count: count,
     points_max_hundredths: slots.reduce(
       (sum, { draw, points }) => sum + (draw?.count ?? 1) * toHundredths(points),
@@ -67,7 +66,7 @@ export function requireReady(quiz: QuizzesTable, { problems }: Readiness): void 
 
 /** It can read the whole bank, so call it only once in an operation. */
 export async function readinessOf(database: Database, quiz: QuizzesTable): Promise<Readiness> {
-  const parts = partsOf(quiz);
+  const parts = quiz.parts;
   const fixed = await listedItems(database, quiz.course_id, fixedIdsOf(parts));
   const draws = parts.flatMap(({ slots }) =>
     slots.flatMap(({ slotId, draw }) => (draw === null ? [] : { slotId, ...draw })),

@@ -2,7 +2,6 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Correction } from "../schema.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
-import type { QuizPart } from "./part-schema.ts";
 import type { QuizSettings } from "./settings-schema.ts";
 
 /** All settings, including the password. Only for people who teach. */
@@ -55,14 +54,9 @@ export function columnsOfSettings(settings: QuizSettings) {
   } satisfies Partial<QuizzesTable>;
 }
 
-/** The parts, in order. */
-export function partsOf(row: Pick<QuizzesTable, "parts">): QuizPart[] {
-  return JSON.parse(row.parts) as QuizPart[];
-}
-
 /** What instructors decided about flawed items, by the item's id. */
 export function correctionsOf(row: Pick<QuizzesTable, "corrections">): Map<string, Correction> {
-  return new Map(Object.entries(JSON.parse(row.corrections) as Record<string, Correction>));
+  return new Map(Object.entries(row.corrections));
 }
 
 /** All quizzes of one or more courses, including drafts, by closing date. */

@@ -8,7 +8,6 @@ import { operation, type QuizzesTable } from "../tables.ts";
 import { requireUnattempted } from "./changes.ts";
 import { partsField } from "./part-schema.ts";
 import { columnsOfParts, readinessOf, requireReady } from "./parts.ts";
-import { partsOf } from "./quizzes.ts";
 import { quizWarnings } from "./warnings.ts";
 
 /** Replaces all parts. Once students have started, only their titles, instructions and shuffling can change. */
@@ -47,5 +46,5 @@ export const setQuizParts = operation({
 });
 
 function slotsOf(quiz: QuizzesTable) {
-  return partsOf(quiz).flatMap(({ slots }) => slots);
+  return quiz.parts.flatMap(({ slots }) => slots);
 }

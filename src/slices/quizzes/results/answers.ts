@@ -4,7 +4,6 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { currentItems, type ItemContent, itemVersions, type StoredItem } from "#slices/question-bank/api.ts";
 import { contentsOf, type Pinned } from "../attempts/attempts.ts";
-import { partsOf } from "../quiz/quizzes.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 type Db = Kysely<QuizzesTables>;
@@ -36,9 +35,7 @@ export async function askedItemIds(db: Db, quiz: QuizzesTable): Promise<string[]
     .orderBy("item_id")
     .execute();
   const bySlot = Map.groupBy(rows, (row) => row.slot_id);
-  const inOrder = partsOf(quiz).flatMap(({ slots }) =>
-    slots.flatMap(({ slotId }) => bySlot.get(slotId) ?? []),
-  );
+  const inOrder = quiz.parts.flatMap(({ slots }) => slots.flatMap(({ slotId }) => bySlot.get(slotId) ?? []));
   return [...new Set(inOrder.map((row) => row.item_id))];
 }
 

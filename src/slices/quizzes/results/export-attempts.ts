@@ -4,7 +4,6 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { variantOf } from "#slices/question-bank/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
-import { responseOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
 import type { QuizzesTables } from "../tables.ts";
@@ -61,7 +60,7 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
         submitted_at: attempt.submitted_at,
         points: review?.grade ? pointsOf(gradeOfAttempt(quiz, attempt)) : null,
         answers: (byAttempt.get(attempt.id) ?? []).map((row) => {
-          const response = responseOf(row);
+          const response = row.response;
           // The texts of chosen options are part of the question.
           if (!review?.answers) return { answer: row.response };
           const item = variantOf(contentOf(row), row.seed);

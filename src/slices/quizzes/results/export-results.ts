@@ -4,9 +4,7 @@ import { TextFile } from "#kernel/files/text-file.ts";
 import { sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { variantOf } from "#slices/question-bank/api.ts";
-import { responseOf } from "../attempts/attempts.ts";
 import { teachesQuiz } from "../policy.ts";
-import { partsOf } from "../quiz/quizzes.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { askedItems, loadContents } from "./answers.ts";
@@ -40,7 +38,7 @@ export const exportResults = operation({
   async handle({ input, found: { row: quiz, courseId, access }, db, now }) {
     const titleOf = new Map((await askedItems(db, quiz)).map(({ itemId, title }) => [itemId, title]));
     // A column for each item of a pool would make thousands, nearly all empty.
-    const places = partsOf(quiz)
+    const places = quiz.parts
       .flatMap(({ slots }) => slots)
       .flatMap((slot) => Array.from({ length: slot.draw?.count ?? 1 }, (_, index) => ({ ...slot, index })));
     const itemTitles = places.flatMap(({ itemId }, at) => {
@@ -79,7 +77,7 @@ export const exportResults = operation({
               ? [null, null, null]
               : [
                   titleOf.get(row.item_id) ?? null,
-                  responseText(variantOf(contentOf(row), row.seed), responseOf(row)),
+                  responseText(variantOf(contentOf(row), row.seed), row.response),
                   pointsOf(row.points_hundredths),
                 ];
           return draw === null ? cells.slice(1) : cells;

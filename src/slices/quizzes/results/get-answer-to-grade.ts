@@ -16,7 +16,6 @@ import {
   staffKeys,
   variantOf,
 } from "#slices/question-bank/api.ts";
-import { responseOf } from "../attempts/attempts.ts";
 import { teachesQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
@@ -121,7 +120,7 @@ export const getAnswerToGrade = operation({
       solution: responseText(variant, staffKeys(inCourse)(variant).response),
       graderNotes: variant.graderNotes,
     };
-    const response = responseOf(answer);
+    const response = answer.response;
     return {
       ...question,
       answerId: id,
@@ -140,7 +139,7 @@ export const getAnswerToGrade = operation({
       grades: grades.map((row) => ({
         version: row.grade_version,
         points: pointsOf(row.manual_hundredths),
-        levels: z.array(ChosenLevel).parse(JSON.parse(row.levels ?? "[]")),
+        levels: z.array(ChosenLevel).parse(row.levels ?? []),
         comment: row.comment,
         graderName: nameOf(row.graded_by ?? ""),
         gradedAt: row.graded_at ?? 0,

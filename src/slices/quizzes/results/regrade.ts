@@ -7,7 +7,6 @@ import {
   type StoredItem,
   withCorrectedKey,
 } from "#slices/question-bank/api.ts";
-import { responseOf, triesOf } from "../attempts/attempts.ts";
 import { columnsForKey } from "../attempts/key-scores.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
@@ -23,14 +22,11 @@ export const RegradeInput = z.strictObject({
 });
 
 /** The quiz's column `corrections` after the regrade. */
-export function correctionsAfter(
-  quiz: QuizzesTable,
-  { itemId, action }: z.output<typeof RegradeInput>,
-): string {
+export function correctionsAfter(quiz: QuizzesTable, { itemId, action }: z.output<typeof RegradeInput>) {
   const corrections = correctionsOf(quiz);
   if (action === "current_key") corrections.delete(itemId);
   else corrections.set(itemId, action);
-  return JSON.stringify(Object.fromEntries(corrections));
+  return Object.fromEntries(corrections);
 }
 
 /**
@@ -39,7 +35,7 @@ export function correctionsAfter(
  */
 export function regradedColumns(answer: QuizAnswersTable, seen: ItemContent, newer: StoredItem) {
   const versions = { seen, newer: newer.content, seed: answer.seed };
-  const responses = [...triesOf(answer), responseOf(answer)].filter((response) => response !== null);
+  const responses = [...answer.tries, answer.response].filter((response) => response !== null);
   const content = fitsCorrectedKey(versions, responses) ? withCorrectedKey(versions) : null;
   return content && columnsForKey(answer, content, newer.version);
 }

@@ -128,7 +128,7 @@ function pointsFor(
     if (points !== null) throw invalidField("points", "Give either points or levels of the rubric.");
     // A question can be worth different points in each quiz, so its rubric is scaled.
     const { share, chosen } = gradeByRubric(criteria, levels);
-    return { manual_hundredths: Math.round(share * hundredthsMax), levels: JSON.stringify(chosen) };
+    return { manual_hundredths: Math.round(share * hundredthsMax), levels: chosen };
   }
   if (toHundredths(points ?? 0) > hundredthsMax)
     throw invalidField("points", `Enter ${fromHundredths(hundredthsMax)} or less.`);

@@ -20,7 +20,7 @@ function analyze(chosen: readonly string[], corrections = {}, { content, respons
       points_max_hundredths: weight,
       fraction: sheet[at] === "?" ? null : Number(sheet[at] === "a"),
       manual_hundredths: null,
-      response: sheet[at] === undefined ? null : JSON.stringify(responseTo(sheet[at])),
+      response: sheet[at] === undefined ? null : responseTo(sheet[at]),
     }));
     const points_hundredths = answers.reduce(
       (sum, each) => sum + (each.fraction ?? 0) * each.points_max_hundredths,
@@ -37,8 +37,8 @@ function analyze(chosen: readonly string[], corrections = {}, { content, respons
   });
   return analyzeQuiz(
     {
-      parts: "[]",
-      corrections: JSON.stringify(corrections),
+      parts: [],
+      corrections,
       grade_method: "first",
       points_max_hundredths: 800,
     },

@@ -2,8 +2,7 @@
 import { sum } from "simple-statistics";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import type { StoredItem } from "#slices/question-bank/api.ts";
-import { responseOf } from "../attempts/attempts.ts";
-import { correctionsOf, partsOf } from "../quiz/quizzes.ts";
+import { correctionsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, type ScoredAttempt } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizzesTable } from "../tables.ts";
 import { analyzeItem, type Observation } from "./item-analysis.ts";
@@ -56,7 +55,7 @@ export function analyzeQuiz(
     students,
     ungraded: students - known.length,
     sample: students >= studentsEnough ? "enough" : students >= studentsMin ? "small" : "too_small",
-    hasDraws: partsOf(quiz).some(({ slots }) => slots.some(({ draw }) => draw !== null)),
+    hasDraws: quiz.parts.some(({ slots }) => slots.some(({ draw }) => draw !== null)),
     ...spreadOf(grades.map(fromHundredths)),
     reliability: hasTotals ? reliabilityOf(pointsByPlace) : null,
     distribution: Array.from({ length: 10 }, (_, at) => tenths.filter((tenth) => tenth === at).length),
@@ -87,7 +86,7 @@ function sheetOf(answers: readonly Answer[], weightless: ReadonlySet<string>) {
         place: `${slotId}/${at}`,
         share: Math.max(0, share),
         weight: weightless.has(row.item_id) ? 0 : possible,
-        response: responseOf(row),
+        response: row.response,
         seen: row.seen,
       };
     }),

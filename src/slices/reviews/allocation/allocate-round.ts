@@ -103,9 +103,9 @@ async function apply(
           is_extra: isExtra,
           assigned_at: assignedAt,
           comment: "",
-          levels: "[]",
-          scores: "{}",
-          notes: "[]",
+          levels: [],
+          scores: {},
+          notes: [],
         })
         .execute();
   }

@@ -6,7 +6,7 @@ import { changedBy } from "#slices/courses/api.ts";
 import { moderatedContent } from "#slices/moderation/api.ts";
 import { checkAt } from "../allocation/checks.ts";
 import { reviewSubmitted } from "../events.ts";
-import { isReceivedBy, levelsOf, notesOf, selectReviews } from "../review/reviews.ts";
+import { isReceivedBy, selectReviews } from "../review/reviews.ts";
 import type { ReviewsTable, ReviewsTables } from "../tables.ts";
 
 export const moderatedReviews = moderatedContent({
@@ -53,8 +53,8 @@ export async function setHidden(
 
 /** The reviewer's own words, without what they quote from the work. */
 function wordsOf(row: Pick<ReviewsTable, "comment" | "levels" | "notes">): string {
-  const notes = notesOf(row).map(({ comment }) => comment);
-  return [row.comment, ...levelsOf(row).map(({ note }) => note), ...notes].filter(Boolean).join("\n\n");
+  const notes = row.notes.map(({ comment }) => comment);
+  return [row.comment, ...row.levels.map(({ note }) => note), ...notes].filter(Boolean).join("\n\n");
 }
 
 function submittedReviews(database: Database, courseId: string, ids: readonly string[]) {

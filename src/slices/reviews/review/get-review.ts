@@ -8,7 +8,7 @@ import { readerOf, seesReview } from "../policy.ts";
 import { toRound } from "../rounds/rounds.ts";
 import { ReviewState, Round, reviewIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { levelsOf, notesOf, stateOf } from "./reviews.ts";
+import { stateOf } from "./reviews.ts";
 
 /** It has no times and no number of the attempt, because classmates may know who was late. */
 export const getReview = operation({
@@ -60,8 +60,8 @@ export const getReview = operation({
       isPreparing,
       withheld,
       comment: row.comment,
-      levels: levelsOf(row),
-      annotations: notesOf(row).map((note) => ({ ...note, author })),
+      levels: row.levels,
+      annotations: row.notes.map((note) => ({ ...note, author })),
     };
   },
 });

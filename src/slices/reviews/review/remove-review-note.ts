@@ -3,7 +3,7 @@ import { annotationIdField } from "#slices/assignments/api.ts";
 import { writesReview } from "../policy.ts";
 import { reviewIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { notesOf, requireUnsubmitted } from "./reviews.ts";
+import { requireUnsubmitted } from "./reviews.ts";
 
 /** An unknown id is no error, because a page can delete a note that it never managed to save. */
 export const removeReviewNote = operation({
@@ -18,9 +18,7 @@ export const removeReviewNote = operation({
   async handle({ input, found: { row }, tx, skipAudit }) {
     skipAudit();
     requireUnsubmitted(row);
-    const notes = JSON.stringify(
-      notesOf(row).filter(({ annotationId }) => annotationId !== input.annotationId),
-    );
+    const notes = row.notes.filter(({ annotationId }) => annotationId !== input.annotationId);
     await tx.updateTable("peer_reviews").set({ notes }).where("id", "=", row.id).execute();
     return {};
   },

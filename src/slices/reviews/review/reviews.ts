@@ -4,10 +4,9 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { type ChosenLevel, loadAttempt, type Submitter } from "#slices/assignments/api.ts";
+import { loadAttempt, type Submitter } from "#slices/assignments/api.ts";
 import { dueAfter } from "../rounds/rounds.ts";
 import type { ReviewState } from "../schema.ts";
-import type { Note } from "../stored-values.ts";
 import type { ReviewsTable, ReviewsTables, RoundsTable } from "../tables.ts";
 
 const headColumns = [
@@ -25,13 +24,10 @@ const headColumns = [
 export type ReviewHead = Pick<ReviewsTable, (typeof headColumns)[number]>;
 
 /** What a submitted review becomes when the work is erased. It still earns points, but its words may quote the work. */
-export const emptiedReview = { submission_id: "", comment: "", levels: "[]", scores: "{}", notes: "[]" };
+export const emptiedReview = { submission_id: "", comment: "", levels: [], scores: {}, notes: [] };
 
 export const selectReviews = (database: Database) =>
   tablesOf<ReviewsTables>(database).selectFrom("peer_reviews").select(headColumns).orderBy("id");
-
-export const notesOf = ({ notes }: Pick<ReviewsTable, "notes">) => JSON.parse(notes) as Note[];
-export const levelsOf = ({ levels }: Pick<ReviewsTable, "levels">) => JSON.parse(levels) as ChosenLevel[];
 
 /** A review is started once it's tied to an attempt. */
 export function stateOf({ attempt, submitted_at, hidden_at }: ReviewHead): ReviewState {

@@ -13,7 +13,7 @@ import { loadWork } from "../files/files.ts";
 import { writesReview } from "../policy.ts";
 import { commentLengthMax, reviewIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { notesOf, requireUnsubmitted } from "./reviews.ts";
+import { requireUnsubmitted } from "./reviews.ts";
 
 /** Also works after the due date, because late feedback is better than none. It never changes the author's grade. */
 export const submitReview = operation({
@@ -44,15 +44,15 @@ export const submitReview = operation({
     const scores = Object.fromEntries(
       chosen.map(({ criterionId, points }) => [criterionId, toHundredths(points)]),
     );
-    const notes = notesOf(row).filter((note) => !isBlankAnnotation(note.shape, note.comment));
+    const notes = row.notes.filter((note) => !isBlankAnnotation(note.shape, note.comment));
     await tx
       .updateTable("peer_reviews")
       .set({
         submitted_at: now,
         comment,
-        levels: JSON.stringify(chosen),
-        scores: JSON.stringify(scores),
-        notes: JSON.stringify(notes),
+        levels: chosen,
+        scores,
+        notes,
       })
       .where("id", "=", row.id)
       .execute();

@@ -106,7 +106,7 @@ export const getReviewOverview = operation({
           .map((row) => ({
             reviewId: row.id,
             isHidden: stateOf(row) === "hidden",
-            scores: JSON.parse(row.scores) as Scores,
+            scores: row.scores,
           }));
         return {
           submissionId,

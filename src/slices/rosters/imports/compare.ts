@@ -115,7 +115,7 @@ export class Comparison {
       return [];
     }
     const reason = "Another session has the same name, so they share one term.";
-    return [{ ...this.#line(record, null), outcome: "change", reason, plan: JSON.stringify(plan) }];
+    return [{ ...this.#line(record, null), outcome: "change", reason, plan }];
   }
 
   /** For an external id that leads to no record of its own yet. */
@@ -168,7 +168,7 @@ export class Comparison {
       ...(outcome === "same"
         ? { outcome: "change", reason: "It has a new external id." }
         : { outcome, reason }),
-      plan: isIdle ? null : JSON.stringify(plan),
+      plan: isIdle ? null : plan,
     };
     if (id === null || file.status !== "removed") return [line];
     // Of several rows that end it, the one with the external id that we know counts.

@@ -5,7 +5,6 @@ import type { PreviewContext } from "#kernel/imports/spec.ts";
 import { displayNameOf } from "#slices/identity/api.ts";
 import { loadRecords, recordIdOf, selectExternalIds } from "../external-ids.ts";
 import type { Kind } from "../schema.ts";
-import type { Plan } from "../stored-values.ts";
 import type { ExternalIdsTable, RosterSyncLinesTable, RosterSyncsTable, RostersTables } from "../tables.ts";
 import { openRoster } from "./archive.ts";
 import { CombinedClasses } from "./combined-classes.ts";
@@ -116,7 +115,7 @@ export async function previewRoster(context: Context): Promise<readonly string[]
   return [];
 }
 
-const wasActive = (row: ExternalIdsTable) => row.synced?.includes('"status":"active"') === true;
+const wasActive = (row: ExternalIdsTable) => row.synced?.status === "active";
 
 async function* allExternalIds({ read, signal }: Context, kind: Kind): AsyncGenerator<ExternalIdsTable[]> {
   for (let after: string | undefined = ""; after !== undefined; ) {
@@ -191,7 +190,7 @@ async function withParents(
 
 /** Names the enrollments that end by what they are in Lyceum, since the file no longer says. */
 async function named(db: Db, lines: readonly Line[]): Promise<Line[]> {
-  const before = (line: Line) => (JSON.parse(line.plan ?? "null") as Plan | null)?.before;
+  const before = (line: Line) => (line.plan ?? null)?.before;
   const ended = lines.map(before).filter((fields) => fields != null);
   const people = await loadRecords(
     db,

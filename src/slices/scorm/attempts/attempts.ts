@@ -1,7 +1,6 @@
 /** Finds a student's attempt at a part. */
 import type { Kysely } from "kysely";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { partsOf } from "../package/packages.ts";
 import type { ScormPackagesTable, ScormTables } from "../tables.ts";
 
 /** The part, and the attempt if there is one. Refuses a part that the package doesn't have. */
@@ -11,7 +10,7 @@ export async function findAttempt(
   studentId: string,
   position: number,
 ) {
-  const part = partsOf(row)[position];
+  const part = row.parts[position];
   if (part === undefined) throw invalidField("part", "This package doesn't have this part.");
   const attempt = await db
     .selectFrom("scorm_attempts")

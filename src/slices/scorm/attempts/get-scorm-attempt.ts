@@ -26,7 +26,7 @@ export const getScormAttempt = operation({
   async handle({ input, found: { row }, db, actor }) {
     const { part, attempt } = await findAttempt(db, row, changedBy(actor), input.part);
     const { address, launchData, passingScore, given = [] } = part;
-    const values: ScormValue[] = JSON.parse(attempt?.data ?? "[]");
+    const values: ScormValue[] = attempt?.data ?? [];
     return { address, launchData, passingScore, values, given, status: progressOf(part, values).status };
   },
 });

@@ -1,6 +1,5 @@
 /** Loads how far students are, and what that is worth. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { partsOf } from "../package/packages.ts";
 import type { ScormPackagesTable, ScormTables } from "../tables.ts";
 import { gradeShare, notStarted, type Progress, storedProgress } from "./progress.ts";
 
@@ -25,7 +24,7 @@ export async function loadResults(
     .where("package_id", "=", row.id)
     .execute();
   const byStudent = Map.groupBy(attempts, (attempt) => attempt.student_id);
-  const listed = partsOf(row);
+  const listed = row.parts;
   return (studentId: string): Result => {
     const own = byStudent.get(studentId) ?? [];
     const parts = listed.map(

@@ -30,8 +30,8 @@ export const saveScormAttempt = operation({
   output: z.object({}),
   policy: studiesPackage,
   async handle({ input, found: { row, courseId }, tx, actor, now, newId, emit, skipAudit }) {
-    const data = JSON.stringify(input.values);
-    if (data.length > valuesLengthMax)
+    const data = input.values;
+    if (JSON.stringify(data).length > valuesLengthMax)
       throw invalidField("values", "This package wants to save more than SCORM allows.");
     const studentId = personOf(actor).personId;
     const { part, attempt } = await findAttempt(tx, row, studentId, input.part);

@@ -6,7 +6,7 @@ import { loadResults } from "../attempts/results.ts";
 import { opensPackage } from "../policy.ts";
 import { packageIdField, ScormPackage } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { isGraded, partsOf } from "./packages.ts";
+import { isGraded } from "./packages.ts";
 
 /** The gradebook has the results of all students. */
 export const getScormPackage = operation({
@@ -30,7 +30,7 @@ export const getScormPackage = operation({
       published: row.published,
       version: row.version,
       mayTeach: teaches(access),
-      parts: partsOf(row).map(({ title }, at) => {
+      parts: row.parts.map(({ title }, at) => {
         const { status = "not_started", score = null } = parts[at] ?? {};
         return { title, status, percent: score === null ? null : (100 * score) / fullScore };
       }),

@@ -2,10 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import type { Part } from "../schema.ts";
 import type { ScormPackagesTable, ScormTables } from "../tables.ts";
-
-export const partsOf = (row: ScormPackagesTable) => JSON.parse(row.parts) as Part[];
 
 /** Students can set their own score, so points only count once the instructor says so. */
 export const isGraded = (row: ScormPackagesTable) => row.is_graded && row.points_max_hundredths > 0;

@@ -60,7 +60,7 @@ export const portablePackages = portableKindFor<ScormTables>()({
       title: item.title,
       description: await importCourseImages(step, item),
       standard: settings.standard,
-      parts: JSON.stringify(settings.parts),
+      parts: settings.parts,
       points_max_hundredths: Math.round(settings.pointsMax * 100),
       is_graded: false,
       published: item.isPublished,

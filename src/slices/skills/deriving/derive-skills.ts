@@ -54,7 +54,7 @@ export const deriveSkills = job({
       if (!(await isLiveCourse(tx, courseId))) return;
       const { numInsertedOrUpdatedRows: isFirst } = await tx
         .insertInto("skill_courses")
-        .values({ course_id: courseId, counts: "{}", guide_version: 0 })
+        .values({ course_id: courseId, counts: {}, guide_version: 0 })
         .onConflict((conflict) => conflict.doNothing())
         .executeTakeFirst();
       await tx

@@ -1,9 +1,9 @@
 /** Brings the stored skills in line with what was derived, without undoing anything that an instructor did. */
-import { isDeepStrictEqual } from "node:util";
+import { isSameJson } from "#base/json.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { cycleThrough } from "../map/prerequisites.ts";
 import { skillOfPassage } from "../map/sections.ts";
-import { editedFieldsOf, prerequisitesOf, skillRows, sourcesOf } from "../map/skills.ts";
+import { skillRows } from "../map/skills.ts";
 import { skillsMax } from "../schema.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 import type { ProposedSkill } from "./propose-skills.ts";
@@ -27,18 +27,18 @@ export async function saveProposedSkills(
       module_id: moduleId,
       position,
       title,
-      sources: JSON.stringify(sources),
-      outline: JSON.stringify(outline),
+      sources,
+      outline,
     };
     const row = byOrigin.get(origin);
     if (row !== undefined) {
-      const edited = editedFieldsOf(row);
+      const edited = row.edited;
       if (edited.includes("title")) derived.title = row.title;
       if (edited.includes("sources")) derived.sources = row.sources;
-      if (isDeepStrictEqual({ ...row, ...derived }, { ...row })) continue;
+      if (isSameJson({ ...row, ...derived }, row)) continue;
       await tx.updateTable("skills").set(derived).where("id", "=", row.id).execute();
     } else if (room-- > 0) {
-      const unedited = { prerequisites: "[]", edited: "[]", removed_at: null, version: 1, updated_by: "" };
+      const unedited = { prerequisites: [], edited: [], removed_at: null, version: 1, updated_by: "" };
       await tx
         .insertInto("skills")
         .values({ ...derived, ...unedited, id: newId(), course_id: courseId, origin, updated_at: now })
@@ -62,7 +62,7 @@ async function followRenamedTopics(
   ];
   let orphans = rows
     .filter(({ origin }) => origin !== "" && !origin.startsWith("split:") && !current.has(origin))
-    .map((row) => ({ id: row.id, sources: sourcesOf(row) }));
+    .map((row) => ({ id: row.id, sources: row.sources }));
   for (const { origin, sources } of proposed) {
     if (stored.has(origin) || !origin.startsWith("heading:")) continue;
     const [former] = sources.flatMap((source) => skillOfPassage(orphans, source) ?? []);
@@ -91,10 +91,10 @@ async function obsoleteIds(
   const chosen = new Set([
     ...matches.map((row) => row.skill_id),
     ...rows.map((row) => row.merged_into),
-    ...rows.filter((row) => editedFieldsOf(row).includes("prerequisites")).flatMap(prerequisitesOf),
+    ...rows.filter((row) => row.edited.includes("prerequisites")).flatMap((row) => row.prerequisites),
   ]);
   return orphans
-    .filter((row) => row.removed_at === null && editedFieldsOf(row).length === 0 && !chosen.has(row.id))
+    .filter((row) => row.removed_at === null && row.edited.length === 0 && !chosen.has(row.id))
     .map(({ id }) => id);
 }
 
@@ -105,18 +105,14 @@ export async function saveLikelyPrerequisites(
   likely: ReadonlyMap<string, string>,
 ): Promise<void> {
   const rows = await skillRows(tx, courseId);
-  const isEdited = (row: SkillsTable) => editedFieldsOf(row).includes("prerequisites");
-  const graph = new Map(rows.filter(isEdited).map((row) => [row.id, prerequisitesOf(row)]));
+  const isEdited = (row: SkillsTable) => row.edited.includes("prerequisites");
+  const graph = new Map(rows.filter(isEdited).map((row) => [row.id, row.prerequisites]));
   for (const row of rows.filter((each) => !isEdited(each))) {
     const requiredId = likely.get(row.id);
     const ids =
       requiredId === undefined || cycleThrough(graph, row.id, requiredId) !== null ? [] : [requiredId];
     graph.set(row.id, ids);
-    if (!isDeepStrictEqual(ids, prerequisitesOf(row)))
-      await tx
-        .updateTable("skills")
-        .set({ prerequisites: JSON.stringify(ids) })
-        .where("id", "=", row.id)
-        .execute();
+    if (!isSameJson(ids, row.prerequisites))
+      await tx.updateTable("skills").set({ prerequisites: ids }).where("id", "=", row.id).execute();
   }
 }

@@ -4,12 +4,12 @@ import type { Database } from "#engines/store/port.ts";
 import type { OutlinedMaterial } from "#slices/materials/api.ts";
 import type { SkillOutline, SkillSection, SkillSource } from "../stored-values.ts";
 import type { SkillsTable } from "../tables.ts";
-import { currentSkillIds, materialEdition, type Skill, skillRows, sourcesOf } from "./skills.ts";
+import { currentSkillIds, materialEdition, type Skill, skillRows } from "./skills.ts";
 
 type Located = Pick<SkillSource, "materialId" | "heading">;
 
 export const outlineOfSkill = ({ outline }: Pick<SkillsTable, "outline">): SkillOutline =>
-  outline ? JSON.parse(outline) : { sections: [], objectives: [] };
+  outline ?? { sections: [], objectives: [] };
 
 /** The origin of a skill that an instructor has split off at this section. */
 export const splitOrigin = ({ materialId, name }: SkillSection): string =>
@@ -66,7 +66,7 @@ export async function loadTopicFinder(database: Database, courseId: string) {
   const byMaterial = Map.groupBy(
     rows
       .toSorted((one, other) => Number(current.has(other.id)) - Number(current.has(one.id)))
-      .flatMap((row) => sourcesOf(row).map((source) => ({ id: row.id, sources: [source] }))),
+      .flatMap((row) => row.sources.map((source) => ({ id: row.id, sources: [source] }))),
     ({ sources }) => sources[0]?.materialId,
   );
   return (located: Located & { readonly skillId: string }): string | null => {

@@ -6,7 +6,7 @@ import { skillsMax } from "../schema.ts";
 import type { SkillSource } from "../stored-values.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 import { cycleThrough } from "./prerequisites.ts";
-import { currentSkillIds, editedFieldsOf, prerequisitesOf, skillRows, sourcesOf } from "./skills.ts";
+import { currentSkillIds, skillRows } from "./skills.ts";
 
 interface SkillChanges {
   readonly title: string;
@@ -20,27 +20,27 @@ export async function changedColumns(
   row: SkillsTable,
   { title, prerequisiteIds, materialIds }: SkillChanges,
 ): Promise<Pick<SkillsTable, "title" | "prerequisites" | "sources" | "edited">> {
-  const edited = new Set(editedFieldsOf(row));
+  const edited = new Set(row.edited);
   let { prerequisites, sources } = row;
   if (title !== row.title) edited.add("title");
-  if (differ(prerequisiteIds, prerequisitesOf(row))) {
+  if (differ(prerequisiteIds, row.prerequisites)) {
     await requirePrerequisites(tx, row, prerequisiteIds);
-    prerequisites = JSON.stringify([...new Set(prerequisiteIds)]);
+    prerequisites = [...new Set(prerequisiteIds)];
     edited.add("prerequisites");
   }
   const rows = await skillRows(tx, row.course_id);
   const current = currentSkillIds(rows);
-  const shown = rows.filter(({ id }) => current.get(id) === row.id).flatMap(sourcesOf);
+  const shown = rows.filter(({ id }) => current.get(id) === row.id).flatMap((row) => row.sources);
   if (
     differ(
       materialIds,
       shown.map(({ materialId }) => materialId),
     )
   ) {
-    sources = JSON.stringify(await sourcesFor(tx, row, materialIds));
+    sources = await sourcesFor(tx, row, materialIds);
     edited.add("sources");
   }
-  return { title, prerequisites, sources, edited: JSON.stringify([...edited]) };
+  return { title, prerequisites, sources, edited: [...edited] };
 }
 
 /** Refuses with `too_many_skills` if the course has no room for another. */
@@ -58,7 +58,7 @@ const differ = (one: readonly string[], other: readonly string[]) =>
 async function requirePrerequisites(tx: Kysely<SkillsTables>, skill: SkillsTable, ids: readonly string[]) {
   // Removed skills count too, because they can be restored.
   const rows = await skillRows(tx, skill.course_id);
-  const graph = new Map(rows.map((row) => [row.id, prerequisitesOf(row)]));
+  const graph = new Map(rows.map((row) => [row.id, row.prerequisites]));
   const titles = new Map(rows.map(({ id, title }) => [id, `"${title}"`]));
   for (const id of ids) {
     if (!rows.some((row) => row.id === id && row.removed_at === null))
@@ -87,7 +87,7 @@ async function sourcesFor(
       place = "",
       heading = "",
       moreHeadings = [],
-    } = sourcesOf(row).find((source) => source.materialId === materialId) ?? {};
+    } = row.sources.find((source) => source.materialId === materialId) ?? {};
     return { materialId, place, heading, moreHeadings };
   });
 }

@@ -6,7 +6,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
-import type { EditableField, SkillSource } from "../stored-values.ts";
+import type { SkillSource } from "../stored-values.ts";
 import type { SkillsTable, SkillsTables } from "../tables.ts";
 
 export interface Skill {
@@ -33,11 +33,6 @@ export interface StudentQuestion {
 
 /** Changes with a material's title and its text. */
 export const materialEdition = ({ title, revision }: OutlinedMaterial): string => editionOf(title, revision);
-
-export const editedFieldsOf = (row: Pick<SkillsTable, "edited">) => JSON.parse(row.edited) as EditableField[];
-export const sourcesOf = (row: Pick<SkillsTable, "sources">) => JSON.parse(row.sources) as SkillSource[];
-export const prerequisitesOf = (row: Pick<SkillsTable, "prerequisites">) =>
-  JSON.parse(row.prerequisites) as string[];
 
 /** All rows of a course, including removed skills. */
 export const skillRows = oncePerSnapshot(async (database, courseId: string): Promise<SkillsTable[]> => {
@@ -80,15 +75,13 @@ export async function skillsOfStudent(
   if (rows.length === 0) return [];
   const reading = loadedReading ?? (await readingOfStudent(database, question));
   const open = new Set(reading.filter(({ locks }) => locks.length === 0).map(({ id }) => id));
-  const hasDrafts = rows.some((row) => sourcesOf(row).some((source) => source.draftEdition !== undefined));
+  const hasDrafts = rows.some((row) => row.sources.some((source) => source.draftEdition !== undefined));
   const materials = hasDrafts ? await listMaterialOutline(database, question.courseId) : [];
   const editions = new Map(materials.map((material) => [material.materialId, materialEdition(material)]));
   // Skills are derived a moment later, and a heading that was deleted just before publishing must not show.
   const isOpen = ({ materialId, draftEdition }: SkillSource) =>
     open.has(materialId) && (draftEdition === undefined || draftEdition === editions.get(materialId));
-  const seen = rows.filter(
-    (row) => row.merged_into || sourcesOf(row).length === 0 || sourcesOf(row).some(isOpen),
-  );
+  const seen = rows.filter((row) => row.merged_into || row.sources.length === 0 || row.sources.some(isOpen));
   const modules = await moduleTitles(database, question.courseId, { drafts: false });
   return inOutlineOrder(seen, modules).map((skill) => ({ ...skill, sources: skill.sources.filter(isOpen) }));
 }
@@ -105,8 +98,8 @@ function inOutlineOrder(rows: readonly SkillsTable[], modules: ReadonlyMap<strin
       title: row.title,
       moduleId,
       moduleTitle,
-      prerequisiteIds: prerequisitesOf(row).filter((id) => ids.has(id)),
-      sources: (parts.get(row.id) ?? []).flatMap(sourcesOf),
+      prerequisiteIds: row.prerequisites.filter((id) => ids.has(id)),
+      sources: (parts.get(row.id) ?? []).flatMap((row) => row.sources),
     })),
   );
 }

@@ -8,7 +8,6 @@ import { operation } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
 import { outlineOfSkill, spanOf, splitOrigin, splitPoints } from "./sections.ts";
 import { requireRoom } from "./skill-changes.ts";
-import { sourcesOf } from "./skills.ts";
 
 /** The new skill's origin names the section, so deriving cuts each new version of the file there too. */
 export const splitSkill = operation({
@@ -24,7 +23,7 @@ export const splitSkill = operation({
   refusals: { too_many_skills: "failed_precondition" },
   async handle({ input: { sectionId }, found: { row, courseId }, actor, tx, now, newId }) {
     const start = splitPoints(row).find((section) => splitOrigin(section) === sectionId);
-    const source = sourcesOf(row).find(({ materialId }) => materialId === start?.materialId);
+    const source = row.sources.find(({ materialId }) => materialId === start?.materialId);
     if (start === undefined || source === undefined)
       throw invalidField("sectionId", "This section is no longer part of the topic.");
     await requireRoom(tx, courseId);
@@ -34,17 +33,17 @@ export const splitSkill = operation({
     const kept = sections.filter((section) => !moved.includes(section));
     const rest = { ...source, ...spanOf(kept.filter(isInSource)) };
     await skillRow.update({ tx, actor, now }, row, {
-      sources: JSON.stringify([rest, ...sourcesOf(row).filter((each) => !isInSource(each))]),
-      outline: JSON.stringify({ sections: kept, objectives }),
+      sources: [rest, ...row.sources.filter((each) => !isInSource(each))],
+      outline: { sections: kept, objectives },
     });
     const added = {
       ...row,
       id: newId(),
       origin: sectionId,
       title: start.name,
-      sources: JSON.stringify([{ ...source, ...spanOf(moved) }]),
-      outline: JSON.stringify({ sections: moved, objectives: [] }),
-      edited: "[]",
+      sources: [{ ...source, ...spanOf(moved) }],
+      outline: { sections: moved, objectives: [] },
+      edited: [],
       version: 1,
       updated_by: changedBy(actor),
       updated_at: now,

@@ -3,7 +3,6 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { difficultiesOf } from "../model/difficulty.ts";
 import { tracingModel } from "../model/tracing-model.ts";
-import type { AnswerCounts } from "../stored-values.ts";
 import type { SkillsTables } from "../tables.ts";
 import type { MasteryModel } from "./fold.ts";
 
@@ -13,7 +12,7 @@ export async function loadCourseModel(database: Database, courseId: string): Pro
     .select("counts")
     .where("course_id", "=", courseId)
     .executeTakeFirst();
-  const counts = JSON.parse(row?.counts ?? "{}") as Record<string, AnswerCounts>;
+  const counts = row?.counts ?? {};
   const { parameters: weights } = await activeVersion(database, tracingModel);
   return { weights, difficulties: difficultiesOf(new Map(Object.entries(counts))) };
 }

@@ -1,6 +1,7 @@
 /** Calculates and stores the mastery of students: a few after their answers, or a whole class from the beginning. */
 import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
+import { isSameJson } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { courseTimeZone, isLiveCourse, rolesIn, studentIdsOf } from "#slices/courses/api.ts";
@@ -63,7 +64,7 @@ export async function saveStudents(
     if (nextAt < Infinity) await requestUpdate(tx, { courseId, kind: "student", studentId, dueAt: nextAt });
     const stored = rows.find(({ person_id }) => person_id === studentId);
     if ((stored?.calculated_at ?? 0) > calculated_at) continue;
-    if (skills === (stored?.skills ?? "{}") && days === (stored?.days ?? "[]")) continue;
+    if (isSameJson([skills, days], [stored?.skills ?? {}, stored?.days ?? []])) continue;
     await tx
       .insertInto("student_mastery")
       .values(row)
@@ -88,7 +89,7 @@ export const recomputeClass = job({
     let now = await write(async (step) => {
       await step.tx
         .updateTable("skill_courses")
-        .set({ counts: JSON.stringify(Object.fromEntries(counts)) })
+        .set({ counts: Object.fromEntries(counts) })
         .where("course_id", "=", courseId)
         .execute();
       return step.now;

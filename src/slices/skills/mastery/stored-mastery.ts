@@ -25,9 +25,9 @@ export async function classMastery(
   among?: ReadonlySet<string>,
 ): Promise<ClassMastery> {
   const students = new Map<string, Map<string, SkillMastery>>();
-  for (const [studentId, json] of await storedColumn(database, courseId, "skills")) {
+  for (const [studentId, row] of await storedColumn(database, courseId, "skills")) {
     if (among?.has(studentId) === false) continue;
-    const stored = Object.entries(JSON.parse(json ?? "{}") as Record<string, StoredSkill>);
+    const stored = Object.entries(row?.skills ?? {});
     students.set(studentId, new Map(stored.map(([skillId, skill]) => [skillId, unpacked(skill)])));
   }
   return { skills: await courseSkills(database, courseId), students };
@@ -39,9 +39,7 @@ export async function classActivity(
   courseId: string,
 ): Promise<Map<string, DayOfActivity[]>> {
   const stored = await storedColumn(database, courseId, "days");
-  return new Map(
-    [...stored].map(([studentId, json]) => [studentId, JSON.parse(json ?? "[]") as DayOfActivity[]]),
-  );
+  return new Map([...stored].map(([studentId, row]) => [studentId, row?.days ?? []]));
 }
 
 async function storedColumn(database: Database, courseId: string, column: "skills" | "days") {
@@ -50,7 +48,7 @@ async function storedColumn(database: Database, courseId: string, column: "skill
     .select(["person_id", column])
     .where("course_id", "=", courseId)
     .execute();
-  const stored = new Map(rows.map((row) => [row.person_id, row[column]]));
+  const stored = new Map(rows.map((row) => [row.person_id, row]));
   return new Map([...(await studentIdsOf(database, courseId))].map((id) => [id, stored.get(id)]));
 }
 
@@ -67,18 +65,18 @@ function unpacked([
 }
 
 /** The column `skills` for a student's folded mastery. */
-export function skillsColumn(skills: ReadonlyMap<string, SkillMastery>): string {
+export function skillsColumn(skills: ReadonlyMap<string, SkillMastery>): Record<string, StoredSkill> {
   const packed = [...skills].map(([skillId, skill]): [string, StoredSkill] => {
     const { level, chance, answers, right, rightInARow, lastAt, masteredAt } = skill;
     const rounded = chance === null ? null : Math.round(chance * 10_000) / 10_000;
     return [skillId, [level, rounded, answers, right, rightInARow, lastAt, masteredAt]];
   });
-  return JSON.stringify(Object.fromEntries(packed));
+  return Object.fromEntries(packed);
 }
 
 /** The column `days` for a student's evidence, oldest first. */
-export function daysColumn(evidence: readonly SourcedEvidence[], timeZone: string): string {
-  const days: { day: string; answers: number; right: number; readings: number }[] = [];
+export function daysColumn(evidence: readonly SourcedEvidence[], timeZone: string): DayOfActivity[] {
+  const days: DayOfActivity[] = [];
   let endsAt = -Infinity;
   for (const { at, credit } of evidence) {
     if (at >= endsAt) {
@@ -90,7 +88,7 @@ export function daysColumn(evidence: readonly SourcedEvidence[], timeZone: strin
     day[credit === null ? "readings" : "answers"]++;
     if (credit !== null && isRight(credit)) day.right++;
   }
-  return JSON.stringify(days);
+  return days;
 }
 
 /** Time zones are slow, and all students of a class are active on the same days. */

@@ -24,8 +24,8 @@ export const getDeck = operation({
   policy: teachesDeck,
   handle: async ({ found: { row }, db }) => ({
     deck: deckOf(row),
-    outline: JSON.parse(row.outline ?? "[]"),
-    repairs: JSON.parse(row.repairs),
+    outline: row.outline ?? [],
+    repairs: row.repairs,
     slides: (await slidesOf(db, row.id).select(summaryColumns).execute()).map(summaryOf),
     job: row.job_id === null ? null : await jobAbout(db, [outlineJob, slidesJob], row.id),
   }),

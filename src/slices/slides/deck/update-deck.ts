@@ -33,7 +33,7 @@ export const updateDeck = operation({
       await deckRows.update(context, row, {
         title,
         theme,
-        outline: outline ? JSON.stringify(outline) : row.outline,
+        outline: outline ? outline : row.outline,
       }),
     );
   },

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
-import type { Outline } from "../content/outline.ts";
 import { imagesOf } from "../images/images.ts";
 import { deckIdField, deckRows, teachesDeck } from "../policy.ts";
 import { newSlide } from "../slides/slides.ts";
@@ -24,7 +23,7 @@ export const writeSlides = operation({
     requireStage(row, "outline");
     await deckRows.requireVersion(tx, row, input.version);
     const images = await imagesOf(tx, row.id);
-    const outline = (JSON.parse(row.outline ?? "[]") as Outline).flatMap(({ figure, ...entry }) => {
+    const outline = (row.outline ?? []).flatMap(({ figure, ...entry }) => {
       if (figure === undefined || entry.kind !== "figure") return entry;
       return images.has(figure.imageId) ? { ...entry, figure } : [];
     });
@@ -38,6 +37,6 @@ export const writeSlides = operation({
       row,
       await enqueue(slidesJob, { deckId: row.id, courseId, personId: changedBy(actor) }),
     );
-    return deckOf(await deckRows.update(context, row, { outline: null, repairs: "[]" }));
+    return deckOf(await deckRows.update(context, row, { outline: null, repairs: [] }));
   },
 });

@@ -10,8 +10,8 @@ import { materialSubject } from "#slices/materials/api.ts";
 import { modelsForJob, type NoModelReason } from "#slices/language-models/api.ts";
 import { passagesOfSources } from "#slices/search/api.ts";
 import { deckFailed, deckWritten } from "../events.ts";
-import { slideIn, slidesOf } from "../slides/slides.ts";
-import { type DeckRow, type SlidesTables, job } from "../tables.ts";
+import { slidesOf } from "../slides/slides.ts";
+import { type DeckRow, job, type SlideRow, type SlidesTables } from "../tables.ts";
 import { slidesTrial } from "../trial.ts";
 import type { Writer } from "../writing/writer.ts";
 import { findDeck } from "./decks.ts";
@@ -29,7 +29,7 @@ async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null
   const passages = await passagesOfSources(run, {
     courseId,
     kind: materialSubject.kind,
-    sourceIds: JSON.parse(deck.material_ids),
+    sourceIds: deck.material_ids,
   });
   const models = await modelsForJob(run, {
     personId,
@@ -71,7 +71,7 @@ async function fail({
 
 export const outlineJob = job<
   Order & { slideCount: number },
-  { written: { outline: string; repairs: string } | null }
+  { written: Pick<DeckRow, "outline" | "repairs"> | null }
 >({
   name: "slides.planDeck",
   title: "Write the outline of a deck",
@@ -87,7 +87,7 @@ export const outlineJob = job<
       title: begun.deck.title,
       slideCount: run.input.slideCount,
     });
-    return { written: { outline: JSON.stringify(outline), repairs: JSON.stringify(repairs) } };
+    return { written: { outline, repairs } };
   },
   async finish({ tx, now, input, result: { written } }) {
     const deck = await findDeck(tx, input.deckId);
@@ -103,7 +103,7 @@ export const outlineJob = job<
 
 const keptFigure = { what: "Kept the slide as it was", why: "Images can't be regenerated." };
 
-type WrittenSlide = { id: string; version: number; title: string; content: string; repairs: string };
+type WrittenSlide = Pick<SlideRow, "id" | "version" | "title" | "content" | "repairs">;
 
 export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
   name: "slides.fillSlides",
@@ -120,19 +120,18 @@ export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
     );
     let done = run.chunksSaved;
     const count = done + waiting.length;
-    for (const { id, version, entry, content, wish } of waiting) {
+    for (const { id, version, entry, content: previous, wish } of waiting) {
       run.progress(done / count, `Slide ${++done} of ${count}`);
-      const previous = slideIn(content);
       const again = previous === null ? undefined : { previous, wish: wish ?? "" };
       const { slide, repairs } = previous?.figure
         ? { slide: previous, repairs: [keptFigure] }
-        : await writeSlide(begun.writer, JSON.parse(entry), again);
+        : await writeSlide(begun.writer, entry, again);
       await run.save({
         id,
         version,
         title: slide.title,
-        content: JSON.stringify(slide),
-        repairs: JSON.stringify(repairs),
+        content: slide,
+        repairs,
       });
     }
     return { count };

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { teachesExport } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { exportIdField, fileOfExport } from "./exports.ts";
+import { exportIdField } from "./exports.ts";
 
 /** The file that `exportDeck` made. */
 export const downloadDeck = operation({
@@ -16,7 +16,7 @@ export const downloadDeck = operation({
   policy: teachesExport,
   refusals: { not_ready: "failed_precondition" },
   async handle({ found }) {
-    const file = fileOfExport(found.row);
+    const file = found.row.file;
     if (file === null) throw new Refusal("not_ready", "The file isn't ready yet. Try again in a moment.");
     return file;
   },

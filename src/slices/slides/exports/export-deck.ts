@@ -42,7 +42,7 @@ export const exportDeck = operation({
         deck_id: row.id,
         job_id: jobId,
         file: null,
-        warnings: "[]",
+        warnings: [],
       })
       .execute();
     return { exportId };

@@ -54,7 +54,7 @@ export const exportJob = job({
   async finish({ tx, blobs, input: { exportId }, result: { file, warnings } }) {
     const { numUpdatedRows } = await tx
       .updateTable("slide_exports")
-      .set({ file: JSON.stringify(file), warnings: JSON.stringify(warnings) })
+      .set({ file, warnings })
       .where("id", "=", exportId)
       .executeTakeFirstOrThrow();
     if (numUpdatedRows > 0n) await blobs.hold(file, exportHolder(exportId));

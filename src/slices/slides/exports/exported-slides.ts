@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { openToAllStudents } from "#slices/materials/api.ts";
 import type { Slide } from "../content/slide.ts";
-import { slideIn, slidesOf } from "../slides/slides.ts";
+import { slidesOf } from "../slides/slides.ts";
 import type { DeckRow, SlidesTables } from "../tables.ts";
 
 export async function exportedSlides(
@@ -11,7 +11,7 @@ export async function exportedSlides(
   { isForStudents, now }: { readonly isForStudents: boolean; readonly now: number },
 ): Promise<{ slides: Slide[]; warnings: string[] }> {
   const rows = await slidesOf(db, deck.id).select("content").execute();
-  const written = rows.flatMap(({ content }) => slideIn(content) ?? []);
+  const written = rows.flatMap(({ content }) => content ?? []);
   const warnings = written.length < rows.length ? ["Slides that aren't written yet are left out."] : [];
   if (!isForStudents) return { slides: written, warnings };
   const materialIds = [

@@ -1,10 +1,9 @@
 /** The files that are made of a deck. */
 import { z } from "zod";
 import type { Step } from "#kernel/declare/step.ts";
-import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { withdrawJob } from "#kernel/jobs/job-admin.ts";
 import { idField } from "#slices/courses/api.ts";
-import type { SlidesTables, ExportRow } from "../tables.ts";
+import type { SlidesTables } from "../tables.ts";
 
 export const exportIdField = idField("the export");
 export const exportFields = {
@@ -19,7 +18,6 @@ export const exportFields = {
 };
 
 export const exportHolder = (exportId: string) => `decks:${exportId}`;
-export const fileOfExport = (row: ExportRow): FileReference | null => JSON.parse(row.file ?? "null");
 
 /** Deletes all but the newest exports of a deck. */
 export async function dropExports(
@@ -34,7 +32,7 @@ export async function dropExports(
     .orderBy("id", "desc")
     .execute();
   for (const row of rows.slice(keep)) {
-    const file = fileOfExport(row);
+    const file = row.file;
     if (file === null) await withdrawJob(tx, row.job_id, now);
     else await blobs.release(file.sha256, exportHolder(row.id));
     await tx.deleteFrom("slide_exports").where("id", "=", row.id).execute();

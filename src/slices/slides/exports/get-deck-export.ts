@@ -5,7 +5,7 @@ import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { teachesExport } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { exportJob } from "./export-job.ts";
-import { exportIdField, fileOfExport } from "./exports.ts";
+import { exportIdField } from "./exports.ts";
 
 /** Once it has a file, get that with `downloadDeck`. */
 export const getDeckExport = operation({
@@ -16,8 +16,8 @@ export const getDeckExport = operation({
   output: z.object({ file: FileReference.nullable(), warnings: z.array(serverText), job: jobField }),
   policy: teachesExport,
   handle: async ({ found: { row }, db }) => ({
-    file: fileOfExport(row),
-    warnings: JSON.parse(row.warnings),
+    file: row.file,
+    warnings: row.warnings,
     job: await jobAbout(db, [exportJob], row.id),
   }),
 });

@@ -6,9 +6,8 @@ import type { Step } from "#kernel/declare/step.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireStorage } from "#slices/courses/api.ts";
-import type { OutlineEntry } from "../content/outline.ts";
 import { deckIdField, teachesDeck } from "../policy.ts";
-import { slideIn, slidesOf } from "../slides/slides.ts";
+import { slidesOf } from "../slides/slides.ts";
 import { type SlidesTables, operation } from "../tables.ts";
 import { deckImages, imagesMax } from "./images.ts";
 
@@ -59,11 +58,7 @@ async function dropUnused(step: Step<SlidesTables>, deckId: string): Promise<voi
   const slides = await slidesOf(step.tx, deckId).select(["content", "previous", "entry"]).execute();
   const used = new Set(
     slides
-      .flatMap(({ content, previous, entry }) => [
-        slideIn(content),
-        slideIn(previous),
-        JSON.parse(entry) as OutlineEntry,
-      ])
+      .flatMap(({ content, previous, entry }) => [content, previous, entry])
       .map((each) => each?.figure?.imageId),
   );
   const images = await deckImages.list(step.tx, { deck_id: deckId });

@@ -6,7 +6,7 @@ import { imagesOf } from "../images/images.ts";
 import { Drawing } from "../layout/drawing.ts";
 import { deckIdField, slideIdField, teachesDeck } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { slideIn, slidesOf } from "./slides.ts";
+import { slidesOf } from "./slides.ts";
 
 const DrawnSlide = z.object({
   slideId: z.string(),
@@ -49,14 +49,14 @@ export const drawSlides = operation({
       import("../layout/draw.ts"),
     ]);
     const items = rows.slice(0, input.limit).flatMap(({ id, version, content, previous }) => {
-      const slide = slideIn(content);
+      const slide = content;
       if (slide === null) return [];
       const { pages, repairs, missing } = layOut(slide, images);
       return {
         slideId: id,
         version,
         slide,
-        previous: slideIn(previous),
+        previous: previous,
         pages: pages.map((page) => draw(page, themes[deck.theme])),
         repairs,
         missing,

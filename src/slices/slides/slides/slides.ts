@@ -43,17 +43,8 @@ export function summaryOf(
     isLocked: row.locked,
     isWaiting: row.wish !== null,
     isWritten: row.version > plannedVersion,
-    repairs: JSON.parse(row.repairs),
+    repairs: row.repairs,
   };
-}
-
-/** Slides from version 0.2 get the fields that were added since. */
-export function slideIn(column: string | null): Slide | null {
-  const slide: Slide | null = JSON.parse(column ?? "null");
-  if (slide?.bullets) slide.bullets.example ??= "";
-  if (slide?.code) slide.code.points ??= [];
-  if (slide?.code) slide.code.language ??= "";
-  return slide;
 }
 
 /** The slides of a deck, in order. */
@@ -78,10 +69,10 @@ export function newSlide(
     deck_id: deck.id,
     position,
     title: entry.title,
-    entry: JSON.stringify(entry),
+    entry,
     content: null,
     previous: null,
-    repairs: "[]",
+    repairs: [],
     locked: false,
     wish: "",
     version: plannedVersion,
@@ -92,13 +83,13 @@ export function newSlide(
 
 /** What changes when a person writes a slide. Its plan follows, so that regenerating keeps the new title and kind. */
 export function editOf(row: SlideRow, slide: Slide) {
-  const entry: OutlineEntry = { ...JSON.parse(row.entry), title: slide.title, kind: kindOf(slide) };
+  const entry: OutlineEntry = { ...row.entry, title: slide.title, kind: kindOf(slide) };
   return {
     title: slide.title,
-    entry: JSON.stringify(entry),
-    content: JSON.stringify(slide),
+    entry,
+    content: slide,
     previous: row.content,
-    repairs: "[]",
+    repairs: [],
     wish: null,
   };
 }

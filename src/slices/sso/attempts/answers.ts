@@ -66,9 +66,9 @@ export async function forgetTests(tx: Db, providerId: string): Promise<void> {
     .execute();
 }
 
-async function keepProfile(tx: Db, open: OpenAttempt, sent: Profile): Promise<OpenAttempt> {
+async function keepProfile(tx: Db, open: OpenAttempt, sent: SignedProfile): Promise<OpenAttempt> {
   const profile = { ...sent, email: await bestEmail(tx, open, sent) };
-  const columns = { profile: JSON.stringify(profile), email: emailOf(profile) };
+  const columns = { profile, email: emailOf(profile) };
   await tx.updateTable("sign_in_attempts").set(columns).where("id", "=", open.attempt.id).execute();
   return { ...open, attempt: { ...open.attempt, ...columns } };
 }

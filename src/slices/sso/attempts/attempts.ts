@@ -15,7 +15,6 @@ import {
   type VerifiedIdentity,
 } from "#slices/identity/api.ts";
 import { findProvider, type StoredProvider } from "../providers/providers.ts";
-import type { SignedProfile } from "../stored-values.ts";
 import { type SignInAttemptsTable, type SsoTables, schedule } from "../tables.ts";
 import { type Decision, decide, emailOf } from "./decision.ts";
 
@@ -52,7 +51,7 @@ export function vouchedFor({ attempt, provider }: OpenAttempt): {
 } {
   if (attempt.failure !== null) throw providerFailed(provider, attempt.failure);
   if (attempt.profile === null) throw attemptEnded();
-  const { signer, key, ...profile } = JSON.parse(attempt.profile) as SignedProfile;
+  const { signer, key, ...profile } = attempt.profile;
   return {
     profile,
     identity: { protocol: provider.protocol, issuer: attempt.issuer, subject: profile.subject, signer, key },

@@ -44,8 +44,8 @@ export const addProvider = operation({
         name: input.name ?? name,
         preset,
         is_enabled: false,
-        connection: JSON.stringify(Connection.parse({ userFilter })),
-        rules: JSON.stringify(Rules.parse({ roleClaim, defaultRole: "student" })),
+        connection: Connection.parse({ userFilter }),
+        rules: Rules.parse({ roleClaim, defaultRole: "student" }),
         version: 1,
         ...facts,
       })

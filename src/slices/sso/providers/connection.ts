@@ -31,9 +31,9 @@ export async function checkConnection(
     const sealed = secret === "" ? null : sealSecret(services.tokens, { ...place, secret }, random);
     return {
       issuer: idp?.entityId ?? (await issuerOf(services, provider, connection, secret)),
-      connection: JSON.stringify(connection),
+      connection,
       sealed_secret: idp === null ? sealed : provider.sealedSecret,
-      idp_metadata: idp === null ? null : JSON.stringify(idp),
+      idp_metadata: idp,
     };
   } catch (error) {
     throw new Refusal("connection_failed", `Couldn't connect. ${asProviderFailure(error).message}`);

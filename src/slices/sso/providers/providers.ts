@@ -99,10 +99,10 @@ function providerOfRow(row: IdentityProvidersTable): StoredProvider {
     isEnabled: row.is_enabled,
     issuer: row.issuer,
     testedAt: row.tested_at,
-    connection: JSON.parse(row.connection) as Connection,
+    connection: row.connection,
     sealedSecret: row.sealed_secret,
-    idp: row.idp_metadata === null ? null : (JSON.parse(row.idp_metadata) as IdpMetadata),
+    idp: row.idp_metadata,
     certificate: row.certificate,
-    rules: JSON.parse(row.rules) as Rules,
+    rules: row.rules,
   };
 }

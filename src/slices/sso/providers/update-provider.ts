@@ -72,7 +72,7 @@ export const updateProvider = operation({
       .set({
         ...connected,
         name: input.name ?? provider.name,
-        rules: JSON.stringify(rules),
+        rules,
         is_enabled: isEnabled,
         tested_at: testedAt,
         version,

@@ -38,7 +38,7 @@ export const storeTurn = operation({
     const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
     const answer = await turnTexts.encrypt(tx, turnId, {
       ...answerColumns(input.chunks),
-      sources: JSON.stringify(input.sources),
+      sources: input.sources,
     });
     const stored = await tx
       .updateTable("tutor_turns")

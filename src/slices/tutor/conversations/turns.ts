@@ -10,7 +10,7 @@ import type { Chunk } from "../pipeline/chunks.ts";
 import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
-import { Answer, type SourceVersion, type Turn } from "./schema.ts";
+import { Answer, type Turn } from "./schema.ts";
 
 /** Who reads, and on which snapshot. */
 export interface Reading {
@@ -42,7 +42,7 @@ export async function turnsOf(
 ): Promise<Turn[]> {
   const turns = (await turnTexts.decrypt(database, rows)).map((row) => ({
     row,
-    sources: JSON.parse(row.sources) as SourceVersion[],
+    sources: row.sources,
   }));
   const all = turns.flatMap(({ sources }) => sources);
   const readable = new Set(await stillReadable({ ...reader, read: (work) => work(database) }, all));

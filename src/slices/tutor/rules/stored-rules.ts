@@ -7,7 +7,7 @@ import { defaultSwitches, type StageSwitches, SwitchName } from "../pipeline/sta
 import type { TutorCourseRulesTable, TutorSchoolRulesTable, TutorTables } from "../tables.ts";
 import type { CourseRules, SchoolRules, StageSetting, StageSwitch, WorkMode } from "./schema.ts";
 
-const untouched = { enabled: true, stages: "{}", version: 1, updated_by: "system", updated_at: 0 };
+const untouched = { enabled: true, stages: {}, version: 1, updated_by: "system", updated_at: 0 };
 const schoolDefaults: TutorSchoolRulesTable = {
   ...untouched,
   id: "school",
@@ -67,25 +67,21 @@ export const closedBookDates = instructorSettings(async ({ database, now }, cour
 
 /** Lyceum's defaults, then the school's choices, then the course's if the school allows them. */
 export function switchesOf(school: TutorSchoolRulesTable, course?: TutorCourseRulesTable): StageSwitches {
-  const own = course !== undefined && school.courses_choose_stages ? choicesIn(course.stages) : {};
-  return { ...defaultSwitches, ...choicesIn(school.stages), ...own };
+  const own = course !== undefined && school.courses_choose_stages ? course.stages : {};
+  return { ...defaultSwitches, ...school.stages, ...own };
 }
 
 /** The column `stages` after these changes. It only keeps what differs, so that the rest follows new defaults. */
 export function withChanges(
-  stages: string,
+  stages: TutorSchoolRulesTable["stages"],
   changes: readonly StageSwitch[],
   defaults: StageSwitches,
-): string {
-  const choices = choicesIn(stages);
+) {
+  const choices = { ...stages };
   for (const { stage, enabled } of changes)
     if (enabled === defaults[stage]) delete choices[stage];
     else choices[stage] = enabled;
-  return JSON.stringify(choices);
-}
-
-function choicesIn(stages: string): Partial<Record<SwitchName, boolean>> {
-  return JSON.parse(stages);
+  return choices;
 }
 
 export function schoolRulesOf(school: TutorSchoolRulesTable): SchoolRules {

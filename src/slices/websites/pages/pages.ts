@@ -55,7 +55,7 @@ export function shownPage(page: PageHead): WebPageSummary {
     publishedAt: page.published_at,
     language: page.language,
     license: page.license,
-    topics: JSON.parse(page.topics),
+    topics: page.topics,
     readingLevel: readingLevelOf(page.difficulty),
     fetchedAt: page.fetched_at,
     path: pagePath({ courseId: page.course_id, id: page.id }),

@@ -155,7 +155,7 @@ function columnsOf({ kind, title, article }: ReadPage, { url, contentType, bytes
     published_at: article?.publishedAt ?? null,
     language: article?.language ?? "",
     license: article?.license ?? "",
-    topics: JSON.stringify(article?.topics ?? []),
+    topics: [...(article?.topics ?? [])],
     difficulty: article?.difficulty ?? null,
   };
 }

@@ -28,9 +28,9 @@ export async function recordVisit(
       ? await savePage(step, visiting, finding, saved)
       : { outcome: outcomeWithoutPage(finding, saved), reason: finding.reason, detail: finding.detail ?? "" };
   await tx.updateTable("website_visits").set(result).where("id", "=", visit.id).execute();
-  const counts: RunCounts = JSON.parse(run.counts);
+  const counts: RunCounts = run.counts;
   counts[result.outcome]++;
-  await changeRun(tx, run.id, { counts: JSON.stringify(counts) });
+  await changeRun(tx, run.id, { counts });
   if (finding.is !== "found" || visit.url !== website.url || run.mode !== "fetch") return;
   const { kind, content } = finding;
   await changeRun(tx, run.id, { start_url: content.final_url });

@@ -50,7 +50,7 @@ export async function startRun(
     start_url: website.url,
     addresses: 0,
     is_cut: false,
-    counts: JSON.stringify(noCounts),
+    counts: noCounts,
     problem: null,
     started_at: now,
     ended_at: null,
@@ -136,7 +136,7 @@ export function shownRun(run: WebsiteRunsTable): WebsiteRun {
     problem: run.problem,
     addresses: run.addresses,
     isCut: run.is_cut,
-    counts: JSON.parse(run.counts),
+    counts: run.counts,
     startedAt: run.started_at,
     endedAt: run.ended_at,
   };
