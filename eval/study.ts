@@ -37,8 +37,8 @@ export async function evaluateStudy(documents: readonly Document[], embedder: Em
   const cards = shown.flatMap(({ kind, prompt, content }) =>
     kind === "card" ? { term: prompt, meaning: content } : [],
   );
-  const questions = shown.flatMap(({ kind, content }) =>
-    kind === "question" ? (sampleOf(content, termIds) ?? []) : [],
+  const questions = shown.flatMap((extract) =>
+    extract.kind === "question" ? (sampleOf(extract, termIds) ?? []) : [],
   );
   const lists = {
     Topics: topics.map(({ name }) => name),

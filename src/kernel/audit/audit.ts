@@ -25,7 +25,7 @@ export const auditTables = declareTables({
       /** `person:<id>`, `system:<name>` or `anonymous`. */
       actor: text,
       operation: text,
-      /** What it was about, as JSON: `{"courseId":"…"}` (`subjectOf`). */
+      /** What it was about: `{"courseId":"…"}` (`subjectOf`). */
       subject: json(z.record(z.string(), z.string())),
       /** `done`, or the code of the refusal. */
       outcome: text,

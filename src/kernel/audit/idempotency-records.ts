@@ -43,7 +43,7 @@ export const idempotencyTables = declareTables({
        * database.
        */
       input_hash: text,
-      /** JSON of an `Outcome`, without secret fields. */
+      /** Without secret fields. */
       outcome: json(Outcome),
       /** When it was saved. Earlier for keys that a node created, so that they are deleted sooner. */
       at: integer,

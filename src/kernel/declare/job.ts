@@ -149,7 +149,7 @@ export interface Job extends JobType<JsonObject> {
   readonly attemptsMax: number;
   readonly quietMsMax: number;
   readonly everyMs?: number;
-  readonly run: (run: never) => Promise<JsonObject>;
+  readonly run: (run: never) => Promise<Serializable>;
   readonly save?: (step: never) => Promise<void>;
   readonly finish?: (step: never) => Promise<void>;
   readonly fail?: (step: never) => Promise<void>;

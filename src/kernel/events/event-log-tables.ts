@@ -9,7 +9,7 @@ export const eventLogTables = declareTables({
     columns: {
       position: integer,
       type: text,
-      /** JSON with ids, no personal data. */
+      /** Only ids, no personal data. */
       data: json(anyJsonObject),
       at: integer,
     },
@@ -29,7 +29,6 @@ export const eventLogTables = declareTables({
     columns: {
       id: text,
       name: text,
-      /** JSON. */
       input: json(anyJsonObject),
       state: text.as<"waiting" | "running" | "done" | "parked" | "cancelled">(),
       /** The number of attempts. */

@@ -14,7 +14,7 @@ export const importColumns = {
   state: text.as<(typeof importStates)[number]>(),
   /** Why the file couldn't be read, why applying stopped, or why Lyceum canceled the import. */
   problem: text.orNull,
-  /** A JSON list of the parts of the file that aren't used. */
+  /** The parts of the file that aren't used. */
   ignored_columns: textList,
   skipped: integer,
   made_by: text,

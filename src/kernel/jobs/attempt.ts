@@ -1,6 +1,6 @@
 /** One attempt at a job: runs it, renews its lease while it's alive, and reports how it ended. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { JsonObject } from "#base/json.ts";
+import type { JsonObject, Serializable } from "#base/json.ts";
 import { NoDiskSpace, Unavailable } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { bucketsFor, histogram } from "#engines/telemetry/measurements.ts";
@@ -92,7 +92,7 @@ export class Attempt {
   async #work(claim: Claim): Promise<void> {
     try {
       const result = await Promise.race([this.#run(claim), this.#aborted.promise]);
-      const delivered = this.#deliver({ kind: "finish", lease: this.lease, result });
+      const delivered = this.#deliver({ kind: "finish", lease: this.lease, result: result as JsonObject });
       this.isFinishing = true;
       this.#options.onFinishing();
       await delivered;
@@ -128,7 +128,7 @@ export class Attempt {
     });
   }
 
-  async #run({ jobId, input, attempt, chunksSaved }: Claim): Promise<JsonObject> {
+  async #run({ jobId, input, attempt, chunksSaved }: Claim): Promise<Serializable> {
     const { store, clock, services, position } = this.#options;
     const { signal } = this.#abort;
     const alive = () => {

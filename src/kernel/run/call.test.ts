@@ -243,7 +243,7 @@ eachEngine("call()", (engine) => {
       for (const { link } of [first, again])
         assert.deepEqual(await school.tokens.open("note", link, school.clock.now()), { noteId: "n1" });
       const stored = await school.kernel.store.read((database) =>
-        tablesOf<{ idempotency_records: { outcome: string } }>(database)
+        tablesOf<{ idempotency_records: { outcome: object } }>(database)
           .selectFrom("idempotency_records")
           .select("outcome")
           .execute(),

@@ -26,9 +26,8 @@ export const aiGradingTables = declareTables({
       job_id: text.orNull,
       /** Why the latest step ended early. */
       problem: text.as<StepProblem>().orNull,
-      /** JSON: `Sorting`. */
       sorting: json(Sorting),
-      /** JSON: the latest trials, newest first. */
+      /** The latest trials, newest first. */
       trials: json(z.array(StoredTrial)),
       ...versioned,
     },
@@ -48,13 +47,12 @@ export const aiGradingTables = declareTables({
       /** For group work, one of the members. */
       student_id: text,
       edition: text,
-      /** JSON: what makes it a case for a person before any model has seen it. */
+      /** What makes it a case for a person before any model has seen it. */
       concerns: json(z.array(Concern)),
-      /** JSON: `StoredProposal`. */
       proposal: json(StoredProposal).orNull,
-      /** JSON: the evidence and the reason for each criterion. */
+      /** The evidence and the reason for each criterion. */
       reasons: json(z.array(CriterionReason)).orNull,
-      /** JSON: unreadable pages, hidden text and suspected instructions. */
+      /** Unreadable pages, hidden text and suspected instructions. */
       suspected: textList,
       text: text,
     },
@@ -77,7 +75,7 @@ export const aiGradingTables = declareTables({
       task_id: text,
       kind: text.as<"mistakes" | "similarity">(),
       made_at: integer,
-      /** JSON, with quotes from many students. */
+      /** It has quotes from many students. */
       content: json(z.union([Reports.shape.mistakes, Reports.shape.similarity])),
     },
     key: ["id"],

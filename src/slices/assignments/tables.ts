@@ -38,7 +38,7 @@ export const assignmentsTables = declareTables({
       late_policy: text.as<LatePolicyKind>().withDefault("none"),
       late_percent: integer.withDefault(0),
       late_floor_percent: integer.withDefault(0),
-      /** JSON arrays. If both are empty, all file types are accepted. */
+      /** If both are empty, all file types are accepted. */
       accepted_kinds: json(z.array(SubmissionKind)).withDefault([]),
       accepted_endings: textList.withDefault([]),
       file_bytes_max: integer.withDefault(2147483648),
@@ -251,7 +251,7 @@ export const assignmentsTables = declareTables({
       late_percent: integer.withDefault(0),
       /** The student's due date, if there was a late deduction. */
       late_due_at: integer.orNull,
-      /** JSON: the chosen levels with comments. Null if graded by points. */
+      /** The chosen levels with comments. Null if graded by points. */
       levels: json(z.array(Choice).readonly()).orNull,
       rubric_version: integer.orNull,
       /** The release that showed it. */

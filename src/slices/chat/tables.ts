@@ -57,7 +57,7 @@ export const chatTables = declareTables({
       /** Null for the tutor. */
       author_id: text.orNull,
       body: text,
-      /** The tutor's citations, as JSON. */
+      /** The tutor's citations. */
       citations: json(z.array(ChatCitation)).orNull,
       reply_to_seq: integer.orNull,
       state: text.as<MessageState>(),

@@ -148,7 +148,7 @@ test("a token names the nodes and the authority, is minted again for a retry, an
   assert.equal(first.fingerprint, admission.fingerprint);
   assert.notEqual((await secretFrom(ask)).secret, first.secret);
   const { value: rows } = await store.read((database) =>
-    tablesOf<{ idempotency_records: { outcome: string } } & ClusterTables>(database)
+    tablesOf<{ idempotency_records: { outcome: object } } & ClusterTables>(database)
       .selectFrom(["idempotency_records", "cluster_join_tokens"])
       .selectAll()
       .execute(),

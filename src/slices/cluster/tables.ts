@@ -10,7 +10,6 @@ export const clusterTables = declareTables({
   cluster_nodes: table({
     columns: {
       name: text,
-      /** A `NodeReport` as JSON. */
       report: json(NodeReport),
       /** By the database's clock. */
       seen_at: integer,

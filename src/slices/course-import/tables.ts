@@ -29,7 +29,7 @@ export const courseImportTables = declareTables({
       degraded: integer,
       refused: integer,
       present: integer,
-      /** JSON: how many of each kind are new. */
+      /** How many of each kind are new. */
       kinds: json(CourseImport.shape.kinds),
       /** The course's `importHistory` when the package was uploaded. */
       history: integer,
@@ -57,11 +57,11 @@ export const courseImportTables = declareTables({
       kind: text.as<ContentKind>(),
       title: text,
       place: text,
-      /** Sentences as JSON. */
+      /** Sentences. */
       notes: textList,
       /** The id that it gets, or has already. */
       item_id: text,
-      /** A `PlannedItem` as JSON. Null if there is nothing to add, and once it's added. */
+      /** Null if there is nothing to add, and once it's added. */
       plan: json(PlannedItem).orNull,
     },
     key: ["import_id", "position"],

@@ -224,7 +224,6 @@ export const coursesTables = declareTables({
       course_id: text,
       asked_by: text,
       asked_at: integer,
-      /** A JSON array. */
       choices: textList,
       shift_days: integer,
       state: text.as<CopyState>(),
@@ -232,7 +231,6 @@ export const coursesTables = declareTables({
       total: integer.orNull,
       reason: text.orNull,
       ended_at: integer.orNull,
-      /** A JSON array of `CopyNote`. */
       notes: json(z.array(CopyNote).readonly()).withDefault([]),
     },
     key: ["id"],

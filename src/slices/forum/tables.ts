@@ -62,7 +62,6 @@ export const forumTables = declareTables({
       /** One of the `categories` in the settings, or one that was removed since. */
       category_id: text.orNull,
       pinned_at: integer.orNull,
-      /** A `PollInput` as JSON. */
       poll: json(PollInput).orNull,
       /** Set while a moderator hides it. Its `visibility` is then `staff`. */
       visibility_before_hiding: text.as<Visibility>().orNull,
@@ -163,7 +162,6 @@ export const forumTables = declareTables({
     columns: {
       course_id: text,
       allows_anonymous: flag,
-      /** A list of `Category` as JSON. */
       categories: json(z.array(Category)),
       ...versioned,
     },
@@ -194,7 +192,7 @@ export const forumTables = declareTables({
   forum_ballots: table({
     columns: {
       ...markColumns,
-      /** The positions of the chosen options as JSON, in order. */
+      /** The positions of the chosen options as In order. */
       choices: json(z.array(z.number())),
     },
     key: ["id"],

@@ -18,7 +18,7 @@ export const gamesTables = declareTables({
       course_id: text,
       title: text,
       pace: text.as<GamePace>(),
-      /** JSON: `GameSettings`. They never change. */
+      /** They never change. */
       settings: json(GameSettings),
       /** How many questions count: all, or those that were asked if a live game ended early. */
       question_count: integer,
@@ -39,9 +39,9 @@ export const gamesTables = declareTables({
       locked: flag,
       created_at: integer,
       ...versioned,
-      /** JSON: a list of `FrozenQuestion`. They never change. */
+      /** They never change. */
       questions: json(z.array(FrozenQuestion).readonly()),
-      /** The ids of the graded work that its creator agreed to reveal, as JSON. */
+      /** The ids of the graded work that its creator agreed to reveal. */
       confirmed_work: textList.orNull,
     },
     key: ["id"],
@@ -91,7 +91,6 @@ export const gamesTables = declareTables({
       /** Of the question, from 1. */
       number: integer,
       person_id: text.orNull,
-      /** JSON: a `GameAnswer`. */
       response: json(GameAnswer),
       /** The share of the credit, from 0 to 1. Null for polls and word clouds. */
       fraction: real.orNull,

@@ -16,7 +16,7 @@ export const gradesTables = declareTables({
       course_id: text,
       method: text.as<TotalMethod>(),
       missing: text.as<MissingPolicy>(),
-      /** JSON: a list of `{ letter, from }`, `from` in hundredths of a percent. */
+      /** `from` is in hundredths of a percent. */
       letters: json(z.array(z.object({ letter: z.string(), from: z.number() }))),
       shows_total: flag,
       version: integer,

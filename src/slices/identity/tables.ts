@@ -47,9 +47,9 @@ export const identityTables = declareTables({
       logo: text.orNull,
       /** Null for English. */
       language: text.as<Language>().orNull,
-      /** A JSON list of `MissingDemoCourse`. Null in a real school. */
+      /** Null in a real school. */
       missing_demo_courses: json(z.array(MissingDemoCourse)).orNull,
-      /** JSON: the IP addresses and CIDR ranges on campus. Null until an admin sets them. */
+      /** The IP addresses and CIDR ranges on campus. Null until an admin sets them. */
       networks: textList.orNull,
     },
     key: ["id"],
@@ -161,7 +161,7 @@ export const identityTables = declareTables({
       merged_into: text.orNull,
       /** Null for the school's. */
       language: text.as<Language>().orNull,
-      /** JSON (`trust/trusted-credentials.ts`). Null until a credential changes. */
+      /** See `trust/trusted-credentials.ts`. Null until a credential changes. */
       trusted_credentials: json(z.array(Credential).readonly()).orNull,
       /** The name in the school's records. Null if it has always been `name`. */
       sort_name: text.orNull,

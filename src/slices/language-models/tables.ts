@@ -4,13 +4,7 @@ import { flag, integer, json, real, text, textList } from "#kernel/declare/colum
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import {
-  type ModelKind,
-  ModelRules,
-  type ServerKind,
-  type TestState,
-  type TrialOutcome,
-} from "./schema.ts";
+import { type ModelKind, ModelRules, type ServerKind, type TestState, type TrialOutcome } from "./schema.ts";
 
 /** When a person is erased, the totals of courses and the school stay. */
 export const languageModelsTables = declareTables({
@@ -38,7 +32,6 @@ export const languageModelsTables = declareTables({
   language_model_rules: table({
     columns: {
       id: text,
-      /** `ModelRules` as JSON. */
       rules: json(ModelRules),
     },
     key: ["id"],
@@ -141,7 +134,7 @@ export const languageModelsTables = declareTables({
       outcome: text.as<TrialOutcome>(),
       /** The number of cases that were tried. */
       tried: integer,
-      /** A JSON list with a sentence for each case that went wrong. */
+      /** A sentence for each case that went wrong. */
       mistakes: textList,
       /** The model's time for all cases, without waiting in the queue. */
       duration_ms: integer,

@@ -142,7 +142,6 @@ export const liveClassesTables = declareTables({
       class_id: text,
       id: text,
       question: text,
-      /** JSON: a list of texts. */
       options: textList,
       is_open: flag,
     },
@@ -180,7 +179,7 @@ export const liveClassesTables = declareTables({
       person_id: text,
       /** The board's revision when it last changed. Later shapes cover earlier ones. */
       revision: integer,
-      /** JSON: a `BoardShape`. */
+      /** A `BoardShape` as JSON text. A whole class asks for the board together, so it's passed on unparsed. */
       shape: text,
     },
     key: ["class_id", "id"],

@@ -13,7 +13,6 @@ export const ltiTables = declareTables({
   lti_keys: table({
     columns: {
       id: text,
-      /** A JWK as JSON. */
       public_key: json(PublicKey),
       /** The same, sealed with the master key. */
       private_key: text,
@@ -32,10 +31,10 @@ export const ltiTables = declareTables({
       launch_url: text,
       /** Null if it has no content to choose from. */
       deep_link_url: text.orNull,
-      /** A JSON list. Tokens are only sent to these. */
+      /** Tokens are only sent to these. */
       redirect_urls: textList,
       jwks_url: text,
-      /** Custom parameters as a JSON object. */
+      /** Custom parameters. */
       custom: json(z.record(z.string(), z.string())),
       /** Whether it learns names and email addresses. */
       shares_identity: flag,
@@ -121,7 +120,7 @@ export const ltiTables = declareTables({
       name: text,
       issuer: text,
       client_id: text,
-      /** A JSON list. Empty for all deployments of the client. */
+      /** Empty for all deployments of the client. */
       deployment_ids: textList,
       auth_url: text,
       token_url: text,
@@ -221,7 +220,7 @@ export const ltiTables = declareTables({
       person_id: text.orNull,
       /** The address in an incoming launch, so that an erasure finds it before it has a person. */
       email: text.orNull,
-      /** The claims of the ID token, and of the deep linking response, as JSON. */
+      /** The claims of the ID token, and of the deep linking response. */
       claims: json(anyJsonObject).orNull,
       response: json(anyJsonObject).orNull,
       /** For incoming deep linking: the secret with which the platform's page gets the response. */

@@ -157,7 +157,6 @@ export const materialsTables = declareTables({
       language: text,
       /** What the instructor asked to listen for. */
       terms: text,
-      /** A JSON list of `Cue`. */
       cues: json(z.array(Cue)),
       /** How much of the recording is done. */
       done_ms: integer,

@@ -130,7 +130,7 @@ export const practiceTables = declareTables({
       /** Empty if it belongs to no skill. */
       skill_id: text,
       reason: text.as<QuestionReason>(),
-      /** JSON: an `ItemResponse`. Null if the student didn't know. */
+      /** Null if the student didn't know. */
       response: json(ItemResponse).orNull,
       /** From 0 to 1. Null until it's answered, like `answered_at`. */
       credit: real.orNull,
@@ -155,7 +155,7 @@ export const practiceTables = declareTables({
       course_id: text,
       person_id: text,
       card_id: text,
-      /** JSON: a list of `CardReview`, oldest first. The card's state is a fold over it. */
+      /** Oldest first. The card's state is a fold over it. */
       reviews: json(z.array(CardReview)),
       reviewed_at: integer,
       due_at: integer,
@@ -191,7 +191,6 @@ export const practiceTables = declareTables({
     columns: {
       person_id: text,
       goal: text.as<Goal>().orNull,
-      /** JSON: a list of texts. */
       interests: textList,
       minutes_per_week: integer.orNull,
     },

@@ -34,9 +34,8 @@ export const predictionsTables = declareTables({
       obstacle: text.as<TrainingObstacle>().orNull,
       /** The version that the next two columns are about. Null for the shipped parameters. */
       measured_version_id: text.orNull,
-      /** `ForecastQuality` as JSON, on examples that the version wasn't trained on. */
+      /** Measured on examples that the version wasn't trained on. */
       quality: json(ForecastQuality).orNull,
-      /** `ModelDrift` as JSON. */
       drift: json(ModelDrift).orNull,
     },
     key: ["model"],
@@ -53,7 +52,6 @@ export const predictionsTables = declareTables({
       /** A model has at most one version in shadow, and one that is active. */
       status: text.as<VersionStatus>(),
       format: integer,
-      /** A JSON array. */
       feature_names: json(z.array(z.string()).readonly()),
       reason: text.as<TrainingReason>(),
       /** It knows nothing that happened later. */
@@ -67,13 +65,12 @@ export const predictionsTables = declareTables({
       decided_at: integer.orNull,
       /** The MLflow server that has this run, and the status that it has there. */
       tracked_as: text.orNull,
-      /** `ModelComparison` as JSON. */
       held_out: json(ModelComparison),
-      /** `ModelComparison` as JSON. Null until enough has happened since the training. */
+      /** Null until enough has happened since the training. */
       shadow: json(ModelComparison).orNull,
-      /** A `Distribution` for each feature as JSON, to find drift. */
+      /** A `Distribution` for each feature, to find drift. */
       distributions: json(z.array(Distribution)),
-      /** JSON, in the model's own schema. */
+      /** In the model's own schema. */
       parameters: json(anyJsonObject),
     },
     key: ["id"],
@@ -116,7 +113,7 @@ export const predictionsTables = declareTables({
       created_at: integer,
       job_id: text,
       state: text.as<"working" | "ready" | "empty" | "withdrawn">(),
-      /** `FileReference` as JSON. No row holds the blob, so it's in no backup and is deleted after a day. */
+      /** No row holds the blob, so it's in no backup and is deleted after a day. */
       file: json(FileReference).orNull,
       row_count: integer,
       student_count: integer,

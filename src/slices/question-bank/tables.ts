@@ -55,7 +55,6 @@ export const questionBankTables = declareTables({
       version: integer,
       created_by: text,
       created_at: integer,
-      /** `ItemContent` as JSON. */
       content: json(ItemContent),
     },
     key: ["id"],

@@ -18,7 +18,7 @@ import { KeyScores } from "./stored-values.ts";
 const manualGradeColumns = {
   manual_hundredths: integer.orNull,
   comment: text,
-  /** JSON: the chosen levels of the rubric, or null. */
+  /** The chosen levels of the rubric, or null. */
   levels: json(z.array(ChosenLevel)).orNull,
   graded_by: text.orNull,
   graded_at: integer.orNull,
@@ -68,9 +68,8 @@ export const quizzesTables = declareTables({
       /** When an instructor released the results, or null. */
       released_at: integer.orNull,
       ...versioned,
-      /** JSON: a `Correction` for each item that has one, by the item's id. */
+      /** A `Correction` for each item that has one, by the item's id. */
       corrections: json(z.record(z.string(), Correction)),
-      /** JSON: a list of `QuizPart`. */
       parts: json(z.array(QuizPart)),
       requires_exam_browser: flag.withDefault(false),
       requires_school_network: flag.withDefault(false),
@@ -122,7 +121,7 @@ export const quizzesTables = declareTables({
       submitted_by: text.as<"student" | "deadline">().orNull,
       /** The page that may save answers. */
       holder: text.orNull,
-      /** JSON: how answers are scored, as set when it started. */
+      /** How answers are scored, as set when it started. */
       scoring: json(Scoring),
       /** The sum so far. Null while it's open. */
       points_hundredths: integer.orNull,
@@ -159,15 +158,14 @@ export const quizzesTables = declareTables({
       /** Decides the variant and the order of options. Students never see it. */
       seed: integer,
       points_max_hundredths: integer,
-      /** JSON: an `ItemResponse`, or null. */
       response: json(ItemResponse).orNull,
       certainty: integer.as<1 | 2 | 3>().orNull,
       flagged: flag,
       sequence: integer,
       saved_at: integer.orNull,
-      /** JSON: the responses that were checked. */
+      /** The responses that were checked. */
       tries: json(z.array(ItemResponse)),
-      /** JSON: `KeyScores`. Null until something is saved. */
+      /** Null until something is saved. */
       key_scores: json(KeyScores).orNull,
       /** From 0 to 1, by the key. Null while the attempt is open, or if it needs a person. */
       fraction: real.orNull,

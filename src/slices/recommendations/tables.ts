@@ -16,7 +16,7 @@ export const recommendationsTables = declareTables({
       course_id: text,
       item_id: text,
       people: integer,
-      /** JSON: `ItemUse.neighbors`. */
+      /** See `ItemUse.neighbors`. */
       neighbors: json(z.array(z.tuple([z.string(), z.number()]).readonly()).readonly()),
     },
     key: ["course_id", "item_id"],

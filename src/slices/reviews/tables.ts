@@ -58,11 +58,11 @@ export const reviewsTables = declareTables({
       submitted_at: integer.orNull,
       hidden_at: integer.orNull,
       comment: text,
-      /** JSON: the chosen levels, as the rubric was then. */
+      /** The chosen levels, as the rubric was then. */
       levels: json(z.array(ChosenLevel)),
-      /** JSON: only their points by criterion, so that a whole class is cheap to compare. */
+      /** Only their points by criterion, so that a whole class is cheap to compare. */
       scores: json(Scores),
-      /** JSON: the annotations. */
+      /** The annotations. */
       notes: json(z.array(Note)),
     },
     key: ["id"],

@@ -20,7 +20,7 @@ export const rostersTables = declareTables({
       person_id: text.orNull,
       /** Of a course or an enrollment. */
       course_id: text.orNull,
-      /** Its fields in the last roster that had it, as JSON. Null if none had, and then no roster removes it. */
+      /** Its fields in the last roster that had it. Null if none had, and then no roster removes it. */
       synced: json(Fields).orNull,
     },
     key: ["id"],
@@ -74,7 +74,7 @@ export const rostersTables = declareTables({
       person_id: text.orNull,
       /** What changes, or why nothing does. */
       reason: text.orNull,
-      /** A `Plan` as JSON. Null if there is nothing to apply. */
+      /** Null if there is nothing to apply. */
       plan: json(Plan).orNull,
     },
     key: ["import_id", "position"],

@@ -16,7 +16,6 @@ export const scormTables = declareTables({
       title: text,
       description: text,
       standard: text.as<Standard>(),
-      /** JSON: a list of `Part`. */
       parts: json(z.array(Part)),
       points_max_hundredths: integer,
       published: flag,
@@ -42,7 +41,7 @@ export const scormTables = declareTables({
       package_id: text,
       student_id: text,
       part: integer,
-      /** JSON: the `ScormValue`s that the part has set, so that it can resume. */
+      /** The `ScormValue`s that the part has set, so that it can resume. */
       data: json(z.array(ScormValue)),
       /** The best so far. Starting over doesn't lower it. */
       status: text.as<Status>(),

@@ -28,18 +28,17 @@ export const skillsTables = declareTables({
       /** Ascending within the module. */
       position: integer,
       title: text,
-      /** JSON: a list of `SkillSource`. */
       sources: json(z.array(SkillSource).readonly()),
-      /** JSON: the ids of the skills that come first. */
+      /** The ids of the skills that come first. */
       prerequisites: textList,
-      /** JSON: the `EditableField`s that an instructor has set. Deriving leaves them alone. */
+      /** The `EditableField`s that an instructor has set. Deriving leaves them alone. */
       edited: json(z.array(EditableField)),
       /** The row stays, so that the skill isn't derived again. */
       removed_at: integer.orNull,
       ...versioned,
       /** For a removed skill, the one that has taken over its sections and answers. */
       merged_into: text.orNull,
-      /** JSON: a `SkillOutline`. Null if an instructor added the skill. */
+      /** Null if an instructor added the skill. */
       outline: json(SkillOutline).orNull,
     },
     key: ["id"],
@@ -69,7 +68,7 @@ export const skillsTables = declareTables({
   skill_courses: table({
     columns: {
       course_id: text,
-      /** JSON: the class's `AnswerCounts` at the last recomputation, by the skill's id. */
+      /** The class's `AnswerCounts` at the last recomputation, by the skill's id. */
       counts: json(z.record(z.string(), AnswerCounts)),
       /** The `guideVersion` that its skills were derived with. */
       guide_version: integer.withDefault(0),
@@ -83,7 +82,7 @@ export const skillsTables = declareTables({
     columns: {
       course_id: text,
       person_id: text,
-      /** JSON: see `mastery/stored-mastery.ts`. */
+      /** See `mastery/stored-mastery.ts`. */
       skills: json(z.record(z.string(), StoredSkill)),
       days: json(z.array(DayOfActivity)),
       calculated_at: integer,

@@ -22,11 +22,11 @@ export const slidesTables = declareTables({
       title: text,
       theme: text.as<ThemeName>(),
       prompt: text,
-      /** JSON: the materials that it's written from. */
+      /** The materials that it's written from. */
       material_ids: textList,
-      /** JSON. Null once the entries have become slides. */
+      /** Null once the entries have become slides. */
       outline: json(Outline).orNull,
-      /** JSON: what was repaired in the outline. */
+      /** What was repaired in the outline. */
       repairs: json(z.array(SlideRepair)),
       /** The job that writes the outline or slides, until it's done or stopped. */
       job_id: text.orNull,
@@ -47,13 +47,13 @@ export const slidesTables = declareTables({
       /** From 0, without gaps. */
       position: integer,
       title: text,
-      /** JSON: the entry of the outline that it's written from. */
+      /** The entry of the outline that it's written from. */
       entry: json(OutlineEntry),
-      /** JSON. Null until it's written. */
+      /** Null until it's written. */
       content: json(Slide).orNull,
-      /** JSON: the content before the last change, to undo it. */
+      /** The content before the last change, to undo it. */
       previous: json(Slide).orNull,
-      /** JSON: what was repaired when it was written. */
+      /** What was repaired when it was written. */
       repairs: json(z.array(SlideRepair)),
       locked: flag,
       /** What the instructor wants changed, which can be empty. Null unless the slide waits to be written. */
@@ -85,9 +85,9 @@ export const slidesTables = declareTables({
     columns: {
       ...ofDeckColumns,
       job_id: text,
-      /** JSON: a `FileReference`. Null until it's ready. */
+      /** Null until it's ready. */
       file: json(FileReference).orNull,
-      /** JSON: sentences about what the file leaves out. */
+      /** Sentences about what the file leaves out. */
       warnings: textList,
     },
     key: ["id"],

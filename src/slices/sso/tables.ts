@@ -19,15 +19,13 @@ export const ssoTables = declareTables({
       is_enabled: flag,
       /** What people's links are bound to. Null until the connection is saved. */
       issuer: text.orNull,
-      /** JSON: `Connection`. */
       connection: json(Connection),
       /** The client secret, the bind password, or our SAML key (`providers/providers.ts`). */
       sealed_secret: text.orNull,
-      /** SAML only. JSON: `IdpMetadata`. */
+      /** SAML only. */
       idp_metadata: json(IdpMetadata).orNull,
       /** SAML only. Ours, in PEM. */
       certificate: text.orNull,
-      /** JSON: `Rules`. */
       rules: json(Rules),
       tested_at: integer.orNull,
       version: integer,
@@ -47,7 +45,7 @@ export const ssoTables = declareTables({
       purpose: text.as<"sign_in" | "link" | "test">(),
       /** Who links or tests. */
       person_id: text.orNull,
-      /** JSON: `SignedProfile`. Null until the provider has vouched for someone. */
+      /** Null until the provider has vouched for someone. */
       profile: json(SignedProfile).orNull,
       /** The profile's, so that an erasure finds the row. */
       email: text.orNull,

@@ -14,7 +14,6 @@ export const surveysTables = declareTables({
       course_id: text,
       title: text,
       description: text,
-      /** JSON: a list of `SurveyQuestion`. */
       questions: json(z.array(SurveyQuestion)),
       /** Never changes. */
       anonymous: flag,
@@ -33,7 +32,7 @@ export const surveysTables = declareTables({
     person: { authored: ["updated_by"] },
   }),
 
-  /** Who has taken part. `answers` is JSON, with the values for each question. It's null in an anonymous survey. */
+  /** Who has taken part. `answers` has the values for each question. It's null in an anonymous survey. */
   survey_participants: table({
     columns: { survey_id: text, student_id: text, answers: json(z.array(z.array(z.string()))).orNull },
     key: ["survey_id", "student_id"],

@@ -15,7 +15,7 @@ export const tutorTables = declareTables({
     columns: {
       id: text,
       enabled: flag,
-      /** The stages that differ from the defaults, as JSON: `{"hyde":false}`. */
+      /** The stages that differ from the defaults: `{"hyde":false}`. */
       stages: json(z.record(z.string(), z.boolean())),
       courses_choose_stages: flag,
       /** Instructors see who asked the questions after this time. Null for no names at all. */
@@ -33,7 +33,7 @@ export const tutorTables = declareTables({
     columns: {
       course_id: text,
       enabled: flag,
-      /** The stages that differ from the school's, as JSON. */
+      /** The stages that differ from the school's. */
       stages: json(z.record(z.string(), z.boolean())),
       ...versioned,
     },
@@ -105,9 +105,9 @@ export const tutorTables = declareTables({
       question: text,
       /** The text that the question was about, or empty. */
       selection: text,
-      /** The chunks of the answer, as JSON. Can contain material that has since been withdrawn. */
+      /** The chunks of the answer, as JSON text because they are encrypted. Can contain material that has since been withdrawn. */
       chunks: text,
-      /** The sources that were looked at, with their versions, as JSON. */
+      /** The sources that were looked at, with their versions. */
       sources: json(z.array(SourceVersion)),
       /** The kind of the verdict, or `stopped` if the answer has none. */
       verdict: text,

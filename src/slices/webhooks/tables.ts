@@ -13,7 +13,6 @@ export const webhooksTables = declareTables({
     columns: {
       id: text,
       url: text,
-      /** A JSON list. */
       event_types: textList,
       /** Decides what it may be told. */
       access_token_id: text,
@@ -42,7 +41,7 @@ export const webhooksTables = declareTables({
       id: text,
       webhook_id: text,
       type: text,
-      /** The ids that are sent, as JSON. */
+      /** The ids that are sent. */
       data: json(anyJsonObject),
       /** Those among them by which it's deleted. */
       course_id: text.orNull,

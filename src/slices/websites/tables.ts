@@ -32,7 +32,6 @@ const pageContentColumns = {
   published_at: integer.orNull,
   language: text,
   license: text,
-  /** A JSON list. */
   topics: textList,
   /** LIX. */
   difficulty: integer.orNull,
@@ -97,7 +96,6 @@ export const websitesTables = declareTables({
       start_url: text,
       addresses: integer,
       is_cut: flag,
-      /** `RunCounts` as JSON. */
       counts: json(RunCounts),
       problem: text.as<VisitReason>().orNull,
       started_at: integer,

@@ -48,7 +48,7 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
   const copies = new Map(
     rows.map((row) => {
       const proposal: StoredProposal | null = row.proposal ?? null;
-      const concerns: Concern[] = row.concerns;
+      const { concerns } = row;
       return [`${row.answer_id} ${row.edition}`, { id: row.id, proposal, concerns }];
     }),
   );

@@ -87,7 +87,7 @@ async function requireRoom(db: Db, row: AnnotationsTable): Promise<void> {
     .where("submission_id", "=", row.submission_id)
     .where("id", "!=", row.id)
     .executeTakeFirstOrThrow();
-  const length = Number(others.length) + JSON.stringify(shape).length + row.comment.length;
+  const length = Number(others.length) + JSON.stringify(row.shape).length + row.comment.length;
   if (Number(others.count) >= annotationsMax || length > annotationsLengthMax)
     throw new Refusal("annotations_full", "This submission has no room for more notes. Delete some first.", {
       kind: "failed_precondition",

@@ -171,7 +171,7 @@ async function answersOf(
 function givenIn(grade: GradesTable): GivenGrade {
   return {
     points: fromHundredths(grade.raw_hundredths),
-    levels: choicesOf(grade),
+    levels: [...choicesOf(grade)],
     feedback: grade.feedback,
   };
 }

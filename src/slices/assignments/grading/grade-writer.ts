@@ -27,7 +27,7 @@ type Db = Kysely<AssignmentsTables>;
 /** The grade as the grader gives it. */
 export interface GivenGrade {
   readonly hundredths: number;
-  readonly levels: string | null;
+  readonly levels: readonly Choice[] | null;
   readonly rubricVersion: number | null;
   readonly feedback: string;
 }
@@ -68,7 +68,7 @@ export async function givenGrade(
     throw invalidField("levels", "This assignment has no rubric. Send points.");
   return {
     hundredths: pointsOfChoices(current.criteria, levels),
-    levels: levels,
+    levels,
     rubricVersion: current.row.version,
     feedback,
   };

@@ -19,7 +19,7 @@ export const gradingTables = declareTables({
       course_id: text,
       /** Of the file, or of the text in UTF-8. */
       sha256: text,
-      /** JSON: an `AnnotationShape`, which can quote the student. */
+      /** It can quote the student. */
       shape: json(AnnotationShape),
       comment: text,
       author_id: text,
@@ -40,7 +40,7 @@ export const gradingTables = declareTables({
       assignment_id: text,
       version: integer,
       course_id: text,
-      /** JSON: criteria with their levels. Empty if there is no rubric. */
+      /** Criteria with their levels. Empty if there is no rubric. */
       criteria: json(z.array(Criterion).readonly()),
       /** The sum of the best levels. */
       points_max_hundredths: integer,
@@ -100,7 +100,7 @@ export const gradingTables = declareTables({
       grader_id: text,
       attempt: integer,
       points_hundredths: integer,
-      /** JSON: the chosen levels with comments. Null if graded by points. */
+      /** The chosen levels with comments. Null if graded by points. */
       levels: json(z.array(Choice).readonly()).orNull,
       rubric_version: integer.orNull,
       feedback: text,
@@ -163,7 +163,7 @@ export const gradingTables = declareTables({
       kind: text.as<"release" | "hide">(),
       /** The release that a `hide` undoes. Null if it hides chosen grades. */
       undoes: text.orNull,
-      /** JSON: the ids of the chosen submissions. Null for all. */
+      /** The ids of the chosen submissions. Null for all. */
       chosen: textList.orNull,
       reason: text,
       total: integer,

@@ -58,7 +58,7 @@ export const assignTables = declareTables({
       id: text,
       course_id: text,
       student_id: text,
-      /** A JSON list of `KeptActivity`. One row has them all, so that moving a whole section fits in a command. */
+      /** One row has them all, so that moving a whole section fits in a command. */
       activities: json(z.array(KeptActivity).readonly()),
     },
     key: ["id"],

@@ -13,7 +13,7 @@ export async function settingsRow(db: Db, courseId: string): Promise<ForumSettin
 export async function loadSettings(db: Db, courseId: string): Promise<ForumSettings> {
   const row = await settingsRow(db, courseId);
   if (row === undefined) return { allowsAnonymous: true, categories: [], version: 1 };
-  const categories = row.categories;
+  const { categories } = row;
   return { allowsAnonymous: row.allows_anonymous, categories, version: row.version };
 }
 

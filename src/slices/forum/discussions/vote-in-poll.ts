@@ -31,7 +31,7 @@ export const voteInPoll = operation({
   policy: seesThread,
   refusals: { no_poll: "failed_precondition", thread_closed: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, newId }) {
-    const poll = row.poll;
+    const { poll } = row;
     if (poll === null) throw new Refusal("no_poll", "This thread has no poll.");
     if (row.state === "closed") throw new Refusal("thread_closed", "This poll is closed.");
     const choices = [...new Set(input.choices)].sort((one, other) => one - other);

@@ -38,7 +38,7 @@ export const gameEvidence = learningEvidence({
       .execute();
     const byGame = Map.groupBy(rows, (row) => row.game_id);
     return games.flatMap((game) => {
-      const questions = game.questions;
+      const { questions } = game;
       return (byGame.get(game.id) ?? []).flatMap((row): CourseEvidence | [] => {
         const question = questions[row.number - 1];
         if (question === undefined || !isItem(question) || row.fraction === null) return [];

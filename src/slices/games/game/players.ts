@@ -79,7 +79,7 @@ export function newAnswerRow(
 /** A stored answer with its feedback. Its points are never calculated again. */
 export function storedAnswer(row: GameAnswersTable, { variant }: Question): ScoredAnswer {
   const { fraction, points, bonus, streak, elapsed_ms: elapsedMs } = row;
-  const response = row.response;
+  const { response } = row;
   const feedback = variant === null ? "" : checkAnswer(variant, response).feedback;
   return { response, fraction, points, bonus, streak, elapsedMs, feedback };
 }
@@ -101,7 +101,7 @@ export async function addSimulatedPlayers(
   { tx, now, newId, found }: Step<GamesTables> & { readonly found: InCourse },
   game: GamesTable,
 ): Promise<void> {
-  const settings = game.settings;
+  const { settings } = game;
   const isHomework = game.pace === "homework";
   const fitting = isHomework ? Math.floor(rowsAtOnce / (game.question_count + 1)) : Infinity;
   const players = Array.from({ length: Math.min(settings.simulatedPlayers, fitting) }, (_, index) =>

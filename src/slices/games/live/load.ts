@@ -37,7 +37,7 @@ export async function loadGame(db: Db, id: string): Promise<LiveGame | null> {
 
 /** A game without its players. */
 export function emptyGame(row: GameHead, questions: readonly Question[]): LiveGame {
-  const settings = row.settings;
+  const { settings } = row;
   return {
     row,
     settings,

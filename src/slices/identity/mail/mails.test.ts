@@ -28,7 +28,7 @@ async function write(test: TestSchool, key: string, text = "Your essay was grade
           await tablesOf<{ jobs: Record<string, unknown> }>(database)
             .insertInto("jobs")
             .values({
-              ...{ id, name: type.name, input: JSON.stringify(input), state: "waiting", attempt: 0 },
+              ...{ id, name: type.name, input, state: "waiting", attempt: 0 },
               ...{ due_at: now, fence: 0, created_at: now },
             })
             .execute();

@@ -122,7 +122,7 @@ async function note({ write }: Run, erasureId: string, share: ErasedShare): Prom
       .where("id", "=", erasureId)
       .executeTakeFirst();
     if (row === undefined) return;
-    const shares = row.shares;
+    const { shares } = row;
     const before = shares.find(({ slice }) => slice === share.slice);
     const sum = {
       slice: share.slice,

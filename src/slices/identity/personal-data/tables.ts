@@ -18,7 +18,7 @@ export const personalDataTables = {
       state: text.as<"running" | "done">(),
       slices_done: integer,
       slices_total: integer,
-      /** JSON: what was moved, by slice. */
+      /** What was moved, by slice. */
       shares: json(z.array(MergedShare)),
       asked_by: text,
       asked_at: integer,
@@ -64,7 +64,7 @@ export const personalDataTables = {
       name: text.orNull,
       email: text.orNull,
       state: text.as<ErasureState>(),
-      /** JSON: the results for each slice, first expected, then actual. */
+      /** The results for each slice, first expected, then actual. */
       shares: json(z.array(ErasureShare)),
       /** Why it couldn't be finished. */
       reason: text.orNull,
@@ -74,9 +74,9 @@ export const personalDataTables = {
       ended_at: integer.orNull,
       /** When name and address were removed from this row. Everything else was gone by then. */
       forgotten_at: integer.orNull,
-      /** JSON (`KnownAs`): their accounts, and what else identifies them. Null before the start and once forgotten. */
+      /** Their accounts, and what else identifies them. Null before the start and once forgotten. */
       known_as: json(KnownAs).orNull,
-      /** JSON: what remains of the person, and until when. Empty until it is done. */
+      /** What remains of the person, and until when. Empty until it is done. */
       remains: json(z.array(ErasureRemains)).withDefault([]),
     },
     key: ["id"],

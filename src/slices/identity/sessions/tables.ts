@@ -34,7 +34,7 @@ export const signInTables = {
       view_person_id: text.orNull,
       view_course_id: text.orNull,
       view_until: integer.orNull,
-      /** JSON: the credentials that opened it, if they keep private data locked. */
+      /** The credentials that opened it, if they keep private data locked. */
       untrusted_credential: json(z.array(Credential).readonly()).orNull,
     },
     key: ["id"],
@@ -61,7 +61,7 @@ export const signInTables = {
       revoked_at: integer.orNull,
       /** As in sessions. */
       seen_at: integer.orNull,
-      /** JSON: the token's limits (`TokenLimits`), or null. */
+      /** Null if it has none. */
       limits: json(TokenLimits).orNull,
     },
     key: ["id"],
@@ -162,7 +162,7 @@ export const signInTables = {
       public_key: text,
       /** How often it has signed. Passkeys that don't count stay at 0. */
       counter: integer,
-      /** JSON: how the browser reaches it. */
+      /** How the browser reaches it. */
       transports: textList,
       name: text,
       /** True if it is copied to the person's other devices. */

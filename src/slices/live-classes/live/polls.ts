@@ -7,7 +7,7 @@ import type { Attendee, ClassContext, ClassState, Poll } from "./state.ts";
 
 /** A poll without votes. */
 export function newPoll(row: PollRow): Poll {
-  const options: string[] = row.options;
+  const { options } = row;
   return { row, options, choices: new Map(), votes: options.map(() => 0) };
 }
 

@@ -68,7 +68,7 @@ export const acceptLaunch = operation({
         const key = `lti failure ${row.id}`;
         if (!(error instanceof Refusal) || limiter.wait(key, failuresKept, now) !== null) throw error;
         limiter.count(key, now);
-        return { signedBy: undefined, problem: error.message };
+        return { signedBy: null, problem: error.message };
       },
     );
     const frame = typeof begun.frame === "string" ? begun.frame : null;
@@ -96,7 +96,7 @@ export const acceptLaunch = operation({
       state: problem === null ? "verified" : "failed",
       problem,
       email: email === undefined ? null : foldEmail(email),
-      claims: claims && { ...claims, signedBy: signedBy ?? null },
+      claims: claims && { ...claims, signedBy },
       return_key: frame,
     });
     // `completeLaunch` is in the audit trail, with the person.

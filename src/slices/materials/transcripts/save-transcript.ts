@@ -45,7 +45,7 @@ export const saveTranscript = operation({
   },
   async prepare({ input, found, read, services }) {
     const transcript = await read((db) => completeTranscript(db, found.row, input.version));
-    const cues = transcript.cues;
+    const { cues } = transcript;
     for (const { cue, text } of input.corrections) {
       const before = cues[cue];
       if (before === undefined) throw invalidField("corrections", `There is no cue ${cue}.`);

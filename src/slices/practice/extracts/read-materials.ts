@@ -1,9 +1,9 @@
 /** Keeps the extracts of a course in step with its materials. */
 
-import { isDeepStrictEqual } from "node:util";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
+import { isSameJson } from "#base/json.ts";
 import { keyTermsOf } from "#engines/guide/key-terms.ts";
 import { guideVersion } from "#engines/guide/topics.ts";
 import type { Database } from "#engines/store/port.ts";
@@ -111,12 +111,12 @@ async function saveSource(
       .where((row) => row.and({ course_id, material_id }))
       .execute(),
   );
-  const stored = new Map(rows.map((row) => [row.id, { ...row }]));
+  const stored = new Map(rows.map((row) => [row.id, row]));
   const wanted = new Map(
     extracts.map((extract, position) => [extract.id, { ...extract, course_id, position }]),
   );
   const changed = [...new Set([...stored.keys(), ...wanted.keys()])].filter(
-    (id) => !isDeepStrictEqual(stored.get(id), wanted.get(id)),
+    (id) => !isSameJson(stored.get(id), wanted.get(id)),
   );
   const steps = changed.length === 0 ? [[]] : [...batchesOf(changed, rowsPerStep)];
   for (const ids of steps) {

@@ -6,7 +6,9 @@ import type { OpenExtract } from "./extracts.ts";
 
 const blank = "\\_\\_\\_";
 
-function worded(extract: OpenExtract, termIds: ReadonlySet<string>) {
+type Asking = Pick<OpenExtract, "question">;
+
+function worded(extract: Asking, termIds: ReadonlySet<string>) {
   const question = present(extract.question, "only questions are worded");
   const rivals = question.rivals.filter(({ term }) => termIds.has(term));
   return { rivals, wording: withOptions({ ...question, rivals }) };
@@ -15,7 +17,7 @@ function worded(extract: OpenExtract, termIds: ReadonlySet<string>) {
 /** Returns a function that words the questions of one round, with no wrong option twice. It gives null if too few are left. */
 export function roundWriter(
   termIds: readonly string[],
-): (extract: OpenExtract, seed: number) => ItemContent | null {
+): (extract: Asking, seed: number) => ItemContent | null {
   const unused = new Set(termIds);
   return (extract, seed) => {
     const { rivals, wording } = worded(extract, unused);
@@ -32,7 +34,7 @@ export function roundWriter(
 }
 
 /** A question as it would start a round, for someone who reviews it. */
-export function sampleOf(extract: OpenExtract, termIds: ReadonlySet<string>) {
+export function sampleOf(extract: Asking, termIds: ReadonlySet<string>) {
   const { wording } = worded(extract, termIds);
   return (
     wording && {

@@ -111,7 +111,7 @@ export async function resultOf(
   { variant, solution }: { readonly variant: Variant; readonly solution: ItemSolution },
   row: PracticeAnswersTable,
 ): Promise<AnswerResult> {
-  const response = row.response;
+  const { response } = row;
   const feedback = { score: score(variant, response), solution };
   return { response, ...feedback, images: await imagesFor(db, row.course_id, feedback) };
 }

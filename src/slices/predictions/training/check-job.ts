@@ -56,7 +56,7 @@ async function registryState(db: Kysely<PredictionsTables>, model: TrainableMode
     const row = await versions.selectAll().where("status", "=", status).executeTakeFirst();
     const parameters = row === undefined ? null : usableParameters(model, row);
     if (row === undefined || parameters === null) return null;
-    const distributions = row.distributions;
+    const { distributions } = row;
     return { id: row.id, number: row.number, parameters, trainedAt: row.trained_at, distributions };
   }
   const latest = await versions

@@ -22,7 +22,7 @@ const withContent = (database: Database) =>
     .select(["content", "item_versions.version as shown"]);
 
 function storedItemOf(row: ItemsTable & { content: ItemContent; shown: number }): StoredItem {
-  const content = row.content;
+  const { content } = row;
   return {
     ...listedItemOf(row),
     version: row.shown,

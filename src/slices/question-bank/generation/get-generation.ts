@@ -25,7 +25,7 @@ export const getGeneration = operation({
       model: draft.model,
       itemId: draft.state === "accepted" ? draft.item_id : null,
     }));
-    const dropped = row.dropped;
+    const { dropped } = row;
     return {
       generationId: row.id,
       courseId: row.course_id,

@@ -15,12 +15,11 @@ export const generationTables = declareTables({
       id: text,
       course_id: text,
       title: text,
-      /** JSON. */
       material_ids: textList,
       topic: text,
       uses_model: flag,
       wanted: integer,
-      /** A count for each `Flaw`, as JSON. */
+      /** A count for each `Flaw`. */
       dropped: json(z.record(z.string(), z.number())),
       no_model_reason: text.as<NoModelReason>().orNull,
       /** Null unless drafts are being written. */
@@ -43,11 +42,9 @@ export const generationTables = declareTables({
       model: text.orNull,
       /** Stays if accepting is undone, so that accepting again adds no copy. */
       item_id: text.orNull,
-      /** `Asked` as JSON. Edits don't change it. */
+      /** Edits don't change it. */
       asked: json(Asked),
-      /** `NewItem` as JSON. */
       item: json(NewItem),
-      /** `DraftSource` as JSON. */
       source: json(DraftSource),
     },
     key: ["id"],

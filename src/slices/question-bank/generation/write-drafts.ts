@@ -81,7 +81,7 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     if (row === undefined) return;
     if ("reason" in chunk) return updateGeneration(step, row.id, { no_model_reason: chunk.reason });
     if ("flaw" in chunk) {
-      const dropped = row.dropped;
+      const { dropped } = row;
       dropped[chunk.flaw] = (dropped[chunk.flaw] ?? 0) + 1;
       return updateGeneration(step, row.id, { dropped });
     }

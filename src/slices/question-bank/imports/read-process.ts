@@ -30,13 +30,7 @@ await serveReader(async function* (file): AsyncGenerator<Chunk> {
     const lines: Line[] = [];
     let length = 0;
     for (const { fidelity, place, title, notes, item } of items) {
-      const line = {
-        outcome: fidelity,
-        place,
-        title,
-        notes,
-        item,
-      };
+      const line = { outcome: fidelity, place, title, notes: [...notes], item };
       lines.push({ ...line, fingerprint: item && fingerprintOf(item.content) });
       length += JSON.stringify(line).length;
       if (length < chunkLengthMax) continue;

@@ -20,7 +20,7 @@ export const itemImportTables = declareTables({
       refused: integer,
       duplicates: integer,
       adds_duplicates: flag,
-      /** For questions without a category: a path as JSON. */
+      /** For questions without a category: a path. */
       category: textList,
       /** The position of the last line that was applied. */
       applied_to: integer,
@@ -39,12 +39,12 @@ export const itemImportTables = declareTables({
       outcome: text.as<ItemFidelity>(),
       place: text,
       title: text,
-      /** Sentences as JSON. */
+      /** Sentences. */
       notes: textList,
       is_duplicate: flag,
       /** Set once it's in the bank. */
       item_id: text.orNull,
-      /** `NewItem` as JSON. Null if it's refused, and once it's in the bank. */
+      /** Null if it's refused, and once it's in the bank. */
       item: json(NewItem).orNull,
     },
     key: ["import_id", "position"],

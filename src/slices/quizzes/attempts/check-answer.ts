@@ -39,7 +39,7 @@ export const checkAnswer = operation({
     await requireHeld(tx, context);
     const answer = await answerAt(tx, input);
     const content = await contentOf(tx, answer);
-    const scoring = found.row.scoring;
+    const { scoring } = found.row;
     if (scoring.feedback === "deferred" || isGradedByHand(content.type))
       throw new Refusal("no_feedback_yet", "This question is graded after you submit the quiz.");
     if (answer.response === null) throw new Refusal("nothing_to_check", "Answer the question first.");

@@ -26,7 +26,7 @@ export const getAttempt = operation({
   async handle(context) {
     const { found, db, now } = context;
     await requireHeld(db, context);
-    const scoring = found.row.scoring;
+    const { scoring } = found.row;
     const { solutions } = await loadReview(db, found.parent, now);
     const keys =
       scoring.feedback === "deferred"

@@ -13,7 +13,7 @@ export function keyScoresOf({ key_scores }: QuizAnswersTable): KeyScores {
 
 /** The column `key_scores` for an answer with a new response. */
 export function scoresAfterSaving(answer: QuizAnswersTable, content: ItemContent): KeyScores {
-  const response = answer.response;
+  const { response } = answer;
   return {
     ...keyScoresOf(answer),
     saved: response && score(variantOf(content, answer.seed), response),
@@ -32,7 +32,7 @@ export function columnsAfterTry(answer: QuizAnswersTable) {
 /** The columns that change when a regrade scores an answer by a newer key. `content` has that key. */
 export function columnsForKey(answer: QuizAnswersTable, content: ItemContent, version: number) {
   const variant = variantOf(content, answer.seed);
-  const response = answer.response;
+  const { response } = answer;
   const tries = answer.tries.map((each) => score(variant, each));
   return {
     key_version: version,

@@ -69,7 +69,7 @@ export const saveAnswer = operation({
     } = context;
     const answer = await answerAt(tx, input);
     if (auditPeriodOf(answer.saved_at ?? 0) === auditPeriodOf(now)) context.skipAudit();
-    const scoring = attempt.scoring;
+    const { scoring } = attempt;
     const { response } = input;
     const next: Saved = {
       position: answer.position,

@@ -37,7 +37,7 @@ export function scoredAttempt(
   given: readonly QuizAnswersTable[],
 ): { readonly answers: QuizAnswersTable[]; readonly total: Total } {
   const corrections = correctionsOf(quiz);
-  const scoring = attempt.scoring;
+  const { scoring } = attempt;
   const answers = given.map((answer) => {
     const { saved, tries } = keyScoresOf(answer);
     // What is left unchecked is one more try. If it repeats the last one, it can't be better.

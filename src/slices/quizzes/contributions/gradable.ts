@@ -90,7 +90,7 @@ export async function gradableQuestion(
 
     async contentOf(id) {
       const answer = await answerOf(id).executeTakeFirstOrThrow();
-      const response = answer.response;
+      const { response } = answer;
       const files = await answerFiles.list(db, { attempt_id: answer.attempt_id });
       return {
         text: response?.text ?? "",

@@ -36,7 +36,7 @@ export const itemsInQuizzes: Required<GradeSource>["questions"] = async (databas
           .execute();
   const takenIds = new Set(taken.map(({ id }) => id));
   return quizzes.map((quiz) => {
-    const parts = quiz.parts;
+    const { parts } = quiz;
     return {
       id: quiz.id,
       title: quiz.title,

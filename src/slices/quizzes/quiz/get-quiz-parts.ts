@@ -27,7 +27,7 @@ export const getQuizParts = operation({
   }),
   policy: teachesQuiz,
   async handle({ db, now, slices, found: { row, courseId } }) {
-    const parts = row.parts;
+    const { parts } = row;
     const items = await listedItems(db, courseId, fixedIdsOf(parts));
     const readiness = await readinessOf(db, row);
     const shown = (slot: QuizSlot) => {

@@ -66,7 +66,7 @@ export function requireReady(quiz: QuizzesTable, { problems }: Readiness): void 
 
 /** It can read the whole bank, so call it only once in an operation. */
 export async function readinessOf(database: Database, quiz: QuizzesTable): Promise<Readiness> {
-  const parts = quiz.parts;
+  const { parts } = quiz;
   const fixed = await listedItems(database, quiz.course_id, fixedIdsOf(parts));
   const draws = parts.flatMap(({ slots }) =>
     slots.flatMap(({ slotId, draw }) => (draw === null ? [] : { slotId, ...draw })),

@@ -22,7 +22,7 @@ export async function quizWarnings(
   quiz: QuizzesTable,
   { pools }: Readiness,
 ): Promise<string[]> {
-  const parts = quiz.parts;
+  const { parts } = quiz;
   const drawn = [...pools.values()].flatMap((pool) => pool.slice(0, itemsMax));
   const ids = [...new Set([...fixedIdsOf(parts), ...drawn.map(({ itemId }) => itemId)])].slice(0, itemsMax);
   const uses = await usesOfItems(looking, quiz.course_id, ids);
@@ -45,7 +45,7 @@ export async function quizWarnings(
 
 /** A sentence for each question that has a warning, with its title. Draws can reach the whole bank, so it looks at no more than a quiz can have. */
 async function itemWarnings(database: Database, quiz: QuizzesTable): Promise<string[]> {
-  const parts = quiz.parts;
+  const { parts } = quiz;
   const pools = parts
     .flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? []))
     .filter(({ type = "multiple_choice" }) => type === "multiple_choice");

@@ -60,7 +60,7 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
         submitted_at: attempt.submitted_at,
         points: review?.grade ? pointsOf(gradeOfAttempt(quiz, attempt)) : null,
         answers: (byAttempt.get(attempt.id) ?? []).map((row) => {
-          const response = row.response;
+          const { response } = row;
           // The texts of chosen options are part of the question.
           if (!review?.answers) return { answer: row.response };
           const item = variantOf(contentOf(row), row.seed);

@@ -120,7 +120,7 @@ export const getAnswerToGrade = operation({
       solution: responseText(variant, staffKeys(inCourse)(variant).response),
       graderNotes: variant.graderNotes,
     };
-    const response = answer.response;
+    const { response } = answer;
     return {
       ...question,
       answerId: id,

@@ -1,7 +1,7 @@
 /** The statistics of a class of 12. The expected numbers were calculated separately, with Python's `statistics`. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ItemContent } from "#slices/question-bank/api.ts";
+import { ItemContent, ItemResponse } from "#slices/question-bank/api.ts";
 import { analyzeQuiz } from "./quiz-analysis.ts";
 
 /** What each student chose. The key is always "a", but in the last question it should be "b". */
@@ -20,7 +20,7 @@ function analyze(chosen: readonly string[], corrections = {}, { content, respons
       points_max_hundredths: weight,
       fraction: sheet[at] === "?" ? null : Number(sheet[at] === "a"),
       manual_hundredths: null,
-      response: sheet[at] === undefined ? null : responseTo(sheet[at]),
+      response: sheet[at] === undefined ? null : ItemResponse.parse(responseTo(sheet[at])),
     }));
     const points_hundredths = answers.reduce(
       (sum, each) => sum + (each.fraction ?? 0) * each.points_max_hundredths,

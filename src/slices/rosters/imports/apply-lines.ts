@@ -52,7 +52,7 @@ async function applyLine(
 ): Promise<Partial<Line>> {
   if (line.plan === null) return {};
   const { kind, external_id: externalId } = line;
-  const plan = line.plan;
+  const { plan } = line;
   const syncStep = { ...step, by: row.applied_by ?? row.made_by };
   const fields = plan.id === null ? { ...plan.after, ...(await parentIds(step, plan)) } : plan.after;
   if (plan.id !== null) {

@@ -32,7 +32,7 @@ export async function saveProposedSkills(
     };
     const row = byOrigin.get(origin);
     if (row !== undefined) {
-      const edited = row.edited;
+      const { edited } = row;
       if (edited.includes("title")) derived.title = row.title;
       if (edited.includes("sources")) derived.sources = row.sources;
       if (isSameJson({ ...row, ...derived }, row)) continue;

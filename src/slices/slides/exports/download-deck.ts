@@ -16,7 +16,7 @@ export const downloadDeck = operation({
   policy: teachesExport,
   refusals: { not_ready: "failed_precondition" },
   async handle({ found }) {
-    const file = found.row.file;
+    const { file } = found.row;
     if (file === null) throw new Refusal("not_ready", "The file isn't ready yet. Try again in a moment.");
     return file;
   },

@@ -32,7 +32,7 @@ export async function dropExports(
     .orderBy("id", "desc")
     .execute();
   for (const row of rows.slice(keep)) {
-    const file = row.file;
+    const { file } = row;
     if (file === null) await withdrawJob(tx, row.job_id, now);
     else await blobs.release(file.sha256, exportHolder(row.id));
     await tx.deleteFrom("slide_exports").where("id", "=", row.id).execute();

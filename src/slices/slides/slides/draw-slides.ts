@@ -48,8 +48,7 @@ export const drawSlides = operation({
       import("../layout/lay-out.ts"),
       import("../layout/draw.ts"),
     ]);
-    const items = rows.slice(0, input.limit).flatMap(({ id, version, content, previous }) => {
-      const slide = content;
+    const items = rows.slice(0, input.limit).flatMap(({ id, version, content: slide, previous }) => {
       if (slide === null) return [];
       const { pages, repairs, missing } = layOut(slide, images);
       return {

@@ -1,6 +1,7 @@
 /** Stores what a provider has answered, and whether its last test would let someone in. */
 
 import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
 import { cleanLine } from "#base/folding.ts";
 import type { Profile, ProviderFailure } from "#engines/sign-in/port.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -51,7 +52,7 @@ export async function replayTests(tx: Db, provider: StoredProvider, now: number)
     .execute();
   let admits = false;
   for (const attempt of tests) {
-    const open = await keepProfile(tx, { attempt, provider }, vouchedFor({ attempt, provider }).profile);
+    const open = await keepProfile(tx, { attempt, provider }, present(attempt.profile, "it was asked for"));
     admits ||= passesTest(provider.rules, await decisionFor(tx, open));
   }
   return admits;

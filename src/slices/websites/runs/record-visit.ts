@@ -2,7 +2,7 @@
 import type { Step } from "#kernel/declare/step.ts";
 import { pageAdded, pageChanged, pageRemoved } from "../events.ts";
 import { dropPage, type PageHead, pageFacts, pageHeads, rawCopies } from "../pages/pages.ts";
-import type { RunCounts, VisitOutcome } from "../schema.ts";
+import type { VisitOutcome } from "../schema.ts";
 import { inLibrary, type WebPagesTable, type WebsitesTables, type WebsiteVisitsTable } from "../tables.ts";
 import { changeWebsite, type Db } from "../website/websites.ts";
 import type { Finding, Visit } from "./finding.ts";
@@ -28,7 +28,7 @@ export async function recordVisit(
       ? await savePage(step, visiting, finding, saved)
       : { outcome: outcomeWithoutPage(finding, saved), reason: finding.reason, detail: finding.detail ?? "" };
   await tx.updateTable("website_visits").set(result).where("id", "=", visit.id).execute();
-  const counts: RunCounts = run.counts;
+  const counts = { ...run.counts };
   counts[result.outcome]++;
   await changeRun(tx, run.id, { counts });
   if (finding.is !== "found" || visit.url !== website.url || run.mode !== "fetch") return;
