@@ -753,7 +753,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       ...["getThread", "replyToThread", "closeThread", "followUpThread", "askSameQuestion"].map((name) => ({
         operation: `forum.${name}`,
         about: "the class sees it",
-        input: { threadId: classThreadId, ...(/answer|follow/.test(name) ? { body: "So." } : {}) },
+        input: { threadId: classThreadId, ...(/reply|follow/.test(name) ? { body: "So." } : {}) },
       })),
       ...["getAnnouncement", "updateAnnouncement", "removeAnnouncement", "listAnnouncementReaders"].map(
         (name) => ({
