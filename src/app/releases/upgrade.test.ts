@@ -1,6 +1,6 @@
 /** This version opens the school of every release, and finishes its waiting work as that release would have. */
 import assert from "node:assert/strict";
-import { globSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -8,7 +8,7 @@ import { test } from "node:test";
 import type { JsonValue } from "#base/json.ts";
 import { keptFolder, openSchool, storedNames, unpack } from "./kept-school.ts";
 
-for (const file of globSync("*.zip", { cwd: keptFolder }))
+for (const file of readdirSync(keptFolder))
   test(`a school of ${basename(file, ".zip")} loses no job, event or setting`, async (t) => {
     const folder = await mkdtemp(join(tmpdir(), "lyceum-upgrade-"));
     t.after(() => rm(folder, { recursive: true, force: true }));

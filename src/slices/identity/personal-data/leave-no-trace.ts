@@ -37,7 +37,7 @@ export const leaveNoTrace: NodeSchedule = {
     );
     for (const { forgottenAt, ...row } of rows)
       if (forgottenAt === null) {
-        // If it was confirmed before an update of the server, there is only a name and an email address.
+        // Until `known_as` is gathered, there is only a name and an email address.
         const knownAs = row.known_as;
         await services.mailer.forget(
           knownAs === null ? [row.name ?? "", row.email ?? ""] : wordsWithin(knownAs),

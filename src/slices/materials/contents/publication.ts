@@ -22,7 +22,7 @@ export function publicationOf(row: PublicationColumns, dates: Dates, now: number
   const published = stateAt(dates, now) === "published";
   const settled = { ...dates, published, publishAt: published ? null : dates.publishAt };
   const released = isReleasedAt(settled, now);
-  // Rows older than dates were released when they were published, and need nothing else.
+  // A row that is open and has no release waiting needs none.
   const wasReleased =
     row.released_at !== null || (row.release_due_at === null && isReleasedAt(datesOf(row), now));
   return {
