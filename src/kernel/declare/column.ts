@@ -63,12 +63,14 @@ const typesOnly: z.core.ParseContextInternal<z.core.$ZodIssue> = { skipChecks: t
  * a newer node may have written them.
  */
 export function json<Value extends object>(schema: z.ZodType<Value>): Column<Value> {
+  const issueOf = (value: unknown) => schema.safeParse(value, typesOnly).error?.issues.find(isWrongType);
   return new Column({
     type: "text",
     conversion: {
       fromStored: (stored) => JSON.parse(stored as string),
       problemWith(value) {
-        const issue = schema.safeParse(value, typesOnly).error?.issues.find(isWrongType);
+        // What counts is what a read will get: undefined fields are left out, and NaN becomes null.
+        const issue = issueOf(value) && issueOf(JSON.parse(JSON.stringify(value)));
         return issue === undefined ? null : `${issue.code} at [${issue.path.join(", ")}]`;
       },
     },

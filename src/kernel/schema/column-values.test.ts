@@ -12,7 +12,9 @@ import { flag, integer, json, text } from "../declare/column.ts";
 import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
 
-const Bulbs = z.array(z.union([z.strictObject({ watts: z.int().max(100) }), z.literal("missing")])).max(2);
+const Bulbs = z
+  .array(z.union([z.strictObject({ watts: z.int().max(100).nullable() }), z.literal("missing")]))
+  .max(2);
 const tables = declareTables({
   lights: table({ columns: { id: text, lit: flag, bulbs: json(Bulbs).orNull }, key: ["id"], personal: [] }),
   halls: table({ columns: { id: text, lit: integer, bulbs: text }, key: ["id"], personal: [] }),
@@ -156,6 +158,12 @@ eachEngine("column values", (engine) => {
     const bulb = { color: "red", watts: 500 };
     const row = { id: "c", lit: true, bulbs: [bulb, bulb, bulb] };
     assert.deepEqual(await run((db) => addLight(db, row)), [row]);
+  });
+
+  test("a value is checked as it will be read", async (t) => {
+    const { run } = await open(t);
+    const [row] = await run((db) => addLight(db, { ...on, id: "c", bulbs: [{ watts: Number.NaN }] }));
+    assert.deepEqual(row?.bulbs, [{ watts: null }]);
   });
 
   test("raw SQL and a move see what is stored", async (t) => {
