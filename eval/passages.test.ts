@@ -1,8 +1,8 @@
 /** What a student reads without a chat model, in a text that is written like a textbook. */
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
-import { noEmbedder } from "#engines/embedder/port.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
+import { noEmbedder } from "#engines/embedder/port.ts";
 import type { AnswerOptions } from "#slices/tutor/pipeline/tools.ts";
 import { wordCount } from "./answers.ts";
 import { openCourse } from "./course.ts";

@@ -1,9 +1,9 @@
 /** Quotations on a reading test in the format of SQuAD (Rajpurkar and others, 2016). Each article is a course. */
 import { basename } from "node:path";
 import { z } from "zod";
-import type { Embedder } from "#engines/embedder/port.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
+import type { Embedder } from "#engines/embedder/port.ts";
 import type { WholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import { citationsValid, containsAny, meanWords, substanceOf } from "./answers.ts";
 import { openCourse } from "./course.ts";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
 import { ManualClock } from "#base/clock.ts";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import type { Retrieved } from "#slices/search/api.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import { checkedCitations } from "#slices/tutor/pipeline/citations.ts";

@@ -41,11 +41,11 @@ import { answerMove, untilSchoolIsHere, watchForDeparture } from "./move/node-si
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
 import { openDestinations, openMediaServer } from "./open-destinations.ts";
-import { openTransports } from "./open-transports.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
 import { modelFilesIn, modelsOn, openModelHost } from "./open-models.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
+import { openTransports } from "./open-transports.ts";
 import { type Helpers, startHelpers } from "./processes/supervisor.ts";
 import { daysLeft, openServedCertificate, type ServedCertificate } from "./served-certificate.ts";
 import type { Config } from "./settings/config.ts";

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readPage } from "#engines/crawler/read-page.ts";
-import { examples, tidied } from "#engines/html/testing.ts";
 import { readDocumentBytes } from "#engines/documents/documents/read-document.ts";
 import { blocksOfHtml } from "#engines/documents/passages/html.ts";
 import { passagesOfBlocks } from "#engines/documents/passages/passages.ts";
+import { examples, tidied } from "#engines/html/testing.ts";
 import { FoundCourse, newItem } from "#slices/course-import/formats/found-course.ts";
 import { addHtml } from "#slices/course-import/formats/page-text.ts";
 

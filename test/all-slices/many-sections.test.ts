@@ -6,10 +6,10 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { openTestKernel } from "#kernel/testing.ts";
-import { selectClasses } from "#slices/live-classes/class/classes.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import type { CoursesTables } from "#slices/courses/tables.ts";
+import { selectClasses } from "#slices/live-classes/class/classes.ts";
 
 type Output = Record<"sectionId" | "assignmentId", string> & { items: JsonObject[] };
 

@@ -6,7 +6,8 @@ import { seededRandom } from "#base/random.ts";
 import { type Actor, anonymous } from "#kernel/declare/actor.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import { chatInputs } from "#slices/chat/fixtures.ts";
-import { sampleImage } from "#slices/slides/fixtures.ts";
+import { courseImportInputs, scormInputs } from "#slices/course-import/testing/matrix-inputs.ts";
+import { forumInputs } from "#slices/forum/discussions/fixtures.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import {
   type BuiltPerson,
@@ -15,25 +16,24 @@ import {
   fixturePassword,
   matrixInputs as identityInputs,
 } from "#slices/identity/fixtures.ts";
-import { forumInputs } from "#slices/forum/discussions/fixtures.ts";
+import { sampleImage } from "#slices/slides/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
-import { scormInputs, courseImportInputs } from "#slices/course-import/testing/matrix-inputs.ts";
+import { proposalsInputs } from "./matrix/ai-grading.ts";
 import { bankInputs } from "./matrix/bank.ts";
-import { classInputs } from "./matrix/live-classes.ts";
 import { consentInputs } from "./matrix/consent.ts";
-import { deckInputs } from "./matrix/slides.ts";
 import { gameInputs } from "./matrix/games.ts";
 import { generationInputs } from "./matrix/generation.ts";
 import { interventionInputs, recommendationInputs } from "./matrix/help.ts";
 import { itemFileInputs } from "./matrix/item-files.ts";
+import { classInputs } from "./matrix/live-classes.ts";
 import { ltiInputs } from "./matrix/lti.ts";
 import { practiceInputs } from "./matrix/practice.ts";
 import { predictionInputs } from "./matrix/predictions.ts";
-import { proposalsInputs } from "./matrix/ai-grading.ts";
 import { quizInputs } from "./matrix/quizzes.ts";
 import { reviewInputs } from "./matrix/reviews.ts";
 import { rosterInputs, webhookInputs } from "./matrix/rosters.ts";
 import { skillInputs } from "./matrix/skills.ts";
+import { deckInputs } from "./matrix/slides.ts";
 import { surveyInputs } from "./matrix/surveys.ts";
 import { websiteInputs } from "./matrix/websites.ts";
 

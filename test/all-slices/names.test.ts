@@ -6,9 +6,9 @@ import type { OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { codeOf } from "#kernel/testing.ts";
-import { buildClass } from "#slices/live-classes/fixtures.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
+import { buildClass } from "#slices/live-classes/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 const others = slices.filter(({ name }) => !["identity", "courses"].includes(name));

@@ -12,9 +12,9 @@ import type { AnyTables } from "#kernel/attachments/attachments.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { codeOf, openTestKernel, type TestKernel } from "#kernel/testing.ts";
-import type { ClassView, PersonalView } from "#slices/live-classes/live/views.ts";
 import { createAuthenticator, syncedPeople } from "#slices/identity/api.ts";
 import { type BuiltPerson, buildPerson, fixturePassword } from "#slices/identity/fixtures.ts";
+import type { ClassView, PersonalView } from "#slices/live-classes/live/views.ts";
 import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
 
 let school: TestKernel;

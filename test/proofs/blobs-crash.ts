@@ -16,7 +16,7 @@ import { seededRandom, systemRandom } from "#base/random.ts";
 import { hourMs } from "#base/time-units.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
-import { contentOf, demandWhole, chunksOf, shaOf } from "./blobs/contents.ts";
+import { chunksOf, contentOf, demandWhole, shaOf } from "./blobs/contents.ts";
 import type { ProofOptions } from "./run.ts";
 
 /** Kills before we start with a new folder, so that checking it stays fast. */

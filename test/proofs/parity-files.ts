@@ -9,9 +9,9 @@ import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { cleaned, createNamer, isSame } from "./parity/alike.ts";
-import type { Outcome, Sending, Taken } from "./parity/transport.ts";
 import { handsOf, makeThings, preferencesOfPeople, type Things, wrongFiles } from "./parity/files-to-send.ts";
 import { type Asker, askers, openSchools, type SchoolBehindTransport } from "./parity/schools.ts";
+import type { Outcome, Sending, Taken } from "./parity/transport.ts";
 import type { ProofOptions } from "./run.ts";
 
 const noSuchId = "01890a5d-ac96-7000-8000-000000000000";

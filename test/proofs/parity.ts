@@ -8,8 +8,8 @@ import type { JsonValue } from "#base/json.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { cleaned, isSame } from "./parity/alike.ts";
-import type { Outcome } from "./parity/transport.ts";
 import { type Asker, askers, openSchools } from "./parity/schools.ts";
+import type { Outcome } from "./parity/transport.ts";
 import type { ProofOptions } from "./run.ts";
 
 export async function prove({ count, print }: ProofOptions): Promise<void> {

@@ -14,13 +14,14 @@ import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
+import { identitySlice } from "#slices/identity/slice.ts";
 import { type Slide, slidesMax } from "#slices/slides/content/slide.ts";
 import { assertSoundPackage, hardSlides, sampleImage } from "#slices/slides/fixtures.ts";
 import { measureImage } from "#slices/slides/images/measure-image.ts";
 import { layOut } from "#slices/slides/layout/lay-out.ts";
 import { inset, numberBox, type Page } from "#slices/slides/layout/page.ts";
 import { instructorOf, slicesForSlides } from "#slices/slides/testing.ts";
-import { identitySlice } from "#slices/identity/slice.ts";
+import type { ProofOptions } from "./run.ts";
 import {
   fetchSchemas,
   openInLibreOffice,
@@ -29,7 +30,6 @@ import {
   validate,
   wordsOnPages,
 } from "./slides/office.ts";
-import type { ProofOptions } from "./run.ts";
 
 type Instructor = ReturnType<typeof instructorOf>;
 const kept = join(import.meta.dirname, "../../tmp/decks");

@@ -14,10 +14,10 @@ import { systemClock } from "#base/clock.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { openTestKernel, personToken, type TestKernel } from "#kernel/testing.ts";
 import { buildContract, generatedFiles } from "./contract.ts";
-import { createGrpcTransport, type GrpcTransport } from "./transport.ts";
 import { withPlainMessage } from "./status-message.ts";
 import { type Answer, connect, type GrpcClient } from "./test-client.ts";
 import { everyShape, notesSlice } from "./test-slice.ts";
+import { createGrpcTransport, type GrpcTransport } from "./transport.ts";
 
 const ada = personToken("ada", "student");
 let folder: string;

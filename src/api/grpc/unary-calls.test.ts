@@ -10,9 +10,9 @@ import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { present } from "#base/assert.ts";
 import { openTestKernel, personToken, type TestKernel } from "#kernel/testing.ts";
 import { buildContract, type GrpcContract } from "./contract.ts";
-import { createGrpcTransport, type GrpcTransport } from "./transport.ts";
 import { lookEveryMs, slowCallsMax, waitMsMax } from "./slow-calls.ts";
 import { notesSlice } from "./test-slice.ts";
+import { createGrpcTransport, type GrpcTransport } from "./transport.ts";
 
 const makeNote = "/lyceum.v1.NotesService/MakeNote";
 const ada = personToken("ada", "student");

@@ -8,8 +8,8 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { ManualClock, systemClock } from "#base/clock.ts";
 import { fileUrl } from "./files/files.ts";
 import { bodyMsMax } from "./server.ts";
-import { openTestTransport, type TestTransport } from "./test-transport.ts";
 import { openRead, partsOfLinks } from "./test-slice.ts";
+import { openTestTransport, type TestTransport } from "./test-transport.ts";
 
 describe("the HTTP transport", () => {
   let transport: TestTransport;

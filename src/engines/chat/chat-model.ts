@@ -2,9 +2,9 @@
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import {
+  type ChatChunk,
   type ChatMessage,
   type ChatModel,
-  type ChatChunk,
   type ChatRequest,
   type Complete,
   type Completion,

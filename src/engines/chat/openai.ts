@@ -7,8 +7,8 @@ import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { boundedFetch, failureKindOf } from "./http.ts";
 import {
-  type ChatMessage,
   type ChatChunk,
+  type ChatMessage,
   type Complete,
   type Completion,
   ModelFailure,

@@ -11,8 +11,8 @@ import { CopyProtected, TooMuchInside } from "./documents/parts.ts";
 import { endInTime, type Read, sendPassages } from "./far-side.ts";
 import { decodeFile } from "./passages/decode.ts";
 import { type ReadDocument, textBytesMax } from "./port.ts";
-import type { Seen } from "./visible/seen.ts";
 import { isWorthMentioning } from "./visible/legibility.ts";
+import type { Seen } from "./visible/seen.ts";
 
 export type DocumentFinding =
   | Read

@@ -8,9 +8,9 @@ import { decodeFile } from "./passages/decode.ts";
 import { deliverPassages } from "./passages/passages.ts";
 import { blocksOfText } from "./passages/texts.ts";
 import {
+  type DocumentReader,
   documentBytesMax,
   documentFormatOf,
-  type DocumentReader,
   mediaTypeOfDocument,
   notebookBytesMax,
   readableKindOf,

@@ -9,8 +9,8 @@ import type { Clock } from "#base/clock.ts";
 import { type StartedProcess, startProcess } from "#base/workers/process.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { DocumentFinding } from "./document-process.ts";
-import type { OneChunk, SomePassages } from "./far-side.ts";
 import type { ReaderLimits } from "./document-reader.ts";
+import type { OneChunk, SomePassages } from "./far-side.ts";
 import type { Finding as PdfFinding } from "./pdf-process.ts";
 import type { OwnReader, ReadOptions } from "./port.ts";
 

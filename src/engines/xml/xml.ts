@@ -3,8 +3,8 @@
  * attribute that no one thought of appears in the report.
  */
 import { DOMParser, Element, ParseError, Text } from "@xmldom/xmldom";
-import { excerpt, Unconvertible } from "./unconvertible.ts";
 import { depthMax, escaped, tag } from "./tags.ts";
+import { excerpt, Unconvertible } from "./unconvertible.ts";
 
 /** Whether an element or `@attribute` with this value changes nothing for students or instructors. */
 export type IsHarmless = (name: string, value: string) => boolean;

@@ -3,8 +3,8 @@
  * bug. One table maps them to each transport.
  */
 import { BlobError } from "#engines/blobs/port.ts";
-import { Unavailable } from "#engines/errors.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
+import { Unavailable } from "#engines/errors.ts";
 
 export { Unavailable } from "#engines/errors.ts";
 

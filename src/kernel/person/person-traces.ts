@@ -85,8 +85,7 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
   const jobs = await forEach(dependencies, {
     table: "jobs",
     key: ["id"],
-    wanted: (row) =>
-      [JSON.stringify(row.input), row.reason].some((text) => names(text as string | null)),
+    wanted: (row) => [JSON.stringify(row.input), row.reason].some((text) => names(text as string | null)),
     change: async (database, row, [id]) => {
       await tablesOf<Tables>(database)
         .updateTable("jobs")

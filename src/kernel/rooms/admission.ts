@@ -13,7 +13,7 @@ import { refuseIfUpdating } from "../run/during-update.ts";
 import { Codes } from "./codes.ts";
 import { Guesses } from "./guesses.ts";
 import type { RoomRequest } from "./protocol.ts";
-import { Rights, type RightsListener, type RightsDependencies } from "./rights.ts";
+import { Rights, type RightsDependencies, type RightsListener } from "./rights.ts";
 
 /** No other part of Lyceum opens tokens with this purpose. */
 const guestPurpose = "room-guest";

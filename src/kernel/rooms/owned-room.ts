@@ -20,10 +20,10 @@ import type { Gateway, Seat } from "./audience.ts";
 import {
   addIdempotencyRecord,
   claimLease,
+  idempotencyRecordsSince,
+  idempotencyRetentionMs,
   isLeaseValid,
   type Lease,
-  idempotencyRetentionMs,
-  idempotencyRecordsSince,
   releaseLease,
 } from "./leases.ts";
 import type { ToGateway, ToOwner } from "./link.ts";

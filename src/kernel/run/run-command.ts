@@ -29,7 +29,7 @@ import { refusalOfDecision } from "../declare/policy.ts";
 import { stepIn } from "../declare/step.ts";
 import { appendEvents, type NewEvent } from "../events/event-log.ts";
 import type { UploadedBlob } from "../files/held-blobs.ts";
-import { foundBlob, type UploadFacts, type UploadDependencies, uploadedBlob } from "../files/upload-facts.ts";
+import { foundBlob, type UploadDependencies, type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel } from "../kernel.ts";
 import type { Call, CallAnswer, CallDependencies } from "./call.ts";
 import { admit, authorize, identify } from "./read.ts";

@@ -6,11 +6,11 @@ import { z } from "zod";
 import { insertRows, rowsInRange } from "#engines/store/move/tables.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
-import { Tracer } from "../reads/dependency-tracer.ts";
-import { withoutHistory } from "./difference.ts";
 import { flag, integer, json, text } from "../declare/column.ts";
 import { type Parameter, prepared, preparedForRow } from "../declare/prepared.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
+import { Tracer } from "../reads/dependency-tracer.ts";
+import { withoutHistory } from "./difference.ts";
 
 const Bulbs = z
   .array(z.union([z.strictObject({ watts: z.int().max(100).nullable() }), z.literal("missing")]))

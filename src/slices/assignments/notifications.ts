@@ -7,13 +7,13 @@ import { peopleOfAttempt, peopleOfExtension } from "./assignment/whom-it-concern
 import { datesDueBetween, studentsOwing } from "./deadlines/due.ts";
 import { dueFor } from "./deadlines/due-for.ts";
 import {
-  regradeRequestAnswered,
-  regradeRequestOpened,
   assignmentAssigned,
   assignmentPublished,
   extensionGranted,
   gradeChanged,
   gradeReleased,
+  regradeRequestAnswered,
+  regradeRequestOpened,
   submissionReceived,
 } from "./events.ts";
 import { assignmentSubject, submissionSubject } from "./subjects.ts";

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
 import { manages, teaches } from "../courses/api.ts";
 import { matrixOf } from "../courses/testing.ts";
-import { decideChange, decideGrade, decideSubmit, decideSee, decideSeeWork } from "./policy.ts";
+import { decideChange, decideGrade, decideSee, decideSeeWork, decideSubmit } from "./policy.ts";
 
 test("what each role lets people do with assignments and work", () => {
   runTranscript(join(import.meta.dirname, "testdata", "policy.txt"), ({ verb, optional }) => {

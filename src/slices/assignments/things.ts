@@ -1,12 +1,12 @@
 /** What assignments and submissions are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
 import { updateAssignment } from "./assignment/update-assignment.ts";
 import { submitDraft } from "./drafts/submit-draft.ts";
 import { gradeSubmission } from "./grading/grade-submission.ts";
 import { pseudonymKeyOf } from "./grading/pseudonyms.ts";
+import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
 import { releaseGrades } from "./release/release-grades.ts";
 import { downloadSubmission } from "./submissions/download-submission.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";

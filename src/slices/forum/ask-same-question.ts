@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { asksTheSame } from "./policy.ts";
-import { ThreadDetail, threadIdField, sameQuestionsMax } from "./schema.ts";
+import { sameQuestionsMax, ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadDetailOf } from "./thread-detail.ts";
 

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import { threadClosed } from "./events.ts";
 import { settlesThread } from "./policy.ts";
-import { lifeOf, moveThread } from "./threads.ts";
-import { close } from "./thread.ts";
 import { ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
+import { close } from "./thread.ts";
 import { threadDetailOf } from "./thread-detail.ts";
+import { lifeOf, moveThread } from "./threads.ts";
 
 /** Closes a question, answered or not. The student who asked and instructors can do it. It's safe to repeat. */
 export const closeThread = operation({

@@ -1,8 +1,8 @@
 /** Edits questions and answers, and keeps earlier versions. */
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { Db } from "./threads.ts";
 import { editsMax } from "./schema.ts";
 import type { ThreadRevisionsTable } from "./tables.ts";
+import type { Db } from "./threads.ts";
 
 /** Refuses with `edited_meanwhile` if the text has changed since the author saw it, and after too many edits. */
 export function requireEditable(version: number, seen: number): void {

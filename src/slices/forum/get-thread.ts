@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { seesThread } from "./policy.ts";
-import { replyIdField, repliesMax, ThreadDetail, threadIdField } from "./schema.ts";
+import { repliesMax, replyIdField, ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadDetailOf } from "./thread-detail.ts";
 

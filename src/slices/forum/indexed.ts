@@ -15,12 +15,12 @@ import {
 } from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse, audienceOfPerson, audienceOfStaff } from "#slices/courses/api.ts";
 import { discussionStarted, threadAnswered, threadChanged, threadCreated, threadReplied } from "./events.ts";
-import type { Db } from "./threads.ts";
 import { repliesPerPage } from "./schema.ts";
 import { threadsSeenBy } from "./seen-threads.ts";
 import { threadSubject } from "./subjects.ts";
-import type { RepliesTable, ThreadsTable, ForumTables } from "./tables.ts";
-import { replyRows, pageOfReply } from "./thread-detail.ts";
+import type { ForumTables, RepliesTable, ThreadsTable } from "./tables.ts";
+import { pageOfReply, replyRows } from "./thread-detail.ts";
+import type { Db } from "./threads.ts";
 
 const kind = "thread";
 const threadIdsAfter = idsOf<ForumTables>()("threads");

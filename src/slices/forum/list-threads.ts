@@ -6,9 +6,9 @@ import { assignmentIdField, hiddenTaskIds } from "#slices/assignments/api.ts";
 import { closedAmong, courseIdField, coursesOf, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";
 import { listsThreads } from "./policy.ts";
+import { categoryIdField, Thread, ThreadKind, ThreadState } from "./schema.ts";
+import { type ForumTables, operation, type ThreadsTable } from "./tables.ts";
 import { threadsOf, viewerIn } from "./threads.ts";
-import { categoryIdField, Thread, ThreadState, ThreadKind } from "./schema.ts";
-import { operation, type ThreadsTable, type ForumTables } from "./tables.ts";
 
 /**
  * Lists questions, longest waiting first. Instructors get all questions of their courses, students their own and those

@@ -2,11 +2,11 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { threadMerged } from "./events.ts";
 import { teachesThread } from "./policy.ts";
-import { askerFacts, lifeOf, moveThread } from "./threads.ts";
-import { merge } from "./thread.ts";
 import { mergedMax, ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
+import { merge } from "./thread.ts";
 import { threadDetailOf } from "./thread-detail.ts";
+import { askerFacts, lifeOf, moveThread } from "./threads.ts";
 
 /**
  * Merges duplicate questions into one. Its answers by instructors count for all of them, but each keeps its own text

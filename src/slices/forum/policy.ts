@@ -18,7 +18,7 @@ import {
   teaches,
 } from "#slices/courses/api.ts";
 import type { Visibility } from "./schema.ts";
-import type { ThreadsTable, ForumTables } from "./tables.ts";
+import type { ForumTables, ThreadsTable } from "./tables.ts";
 
 /** What the decisions depend on. */
 export interface ThreadFacts {

@@ -5,9 +5,9 @@ import { rolesIn } from "#slices/courses/api.ts";
 import { threadFiles } from "./attachments/attachments.ts";
 import { peopleMentioned, threadReplied } from "./events.ts";
 import { decideSee } from "./policy.ts";
+import { mentionsMax, repliesMax } from "./schema.ts";
+import type { ForumTables, RepliesTable, ThreadsTable } from "./tables.ts";
 import type { Db } from "./threads.ts";
-import { repliesMax, mentionsMax } from "./schema.ts";
-import type { RepliesTable, ThreadsTable, ForumTables } from "./tables.ts";
 
 /** A mention is a Markdown link, so it survives drafts, edits and every editor: `[@Ada](#person=ID)`. */
 const mention = /\]\(#person=([\da-f-]{36})\)/g;

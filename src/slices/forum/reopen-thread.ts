@@ -2,11 +2,11 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { threadReopened } from "./events.ts";
 import { settlesThread } from "./policy.ts";
-import { lifeOf, moveThread } from "./threads.ts";
-import { discuss, reopen } from "./thread.ts";
 import { ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
+import { discuss, reopen } from "./thread.ts";
 import { threadDetailOf } from "./thread-detail.ts";
+import { lifeOf, moveThread } from "./threads.ts";
 
 /** Reopens a question at the end of the queue. It's safe to repeat. */
 export const reopenThread = operation({

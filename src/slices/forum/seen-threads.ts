@@ -5,8 +5,8 @@ import { tablesOf } from "#engines/store/port.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { hiddenTaskIds } from "#slices/assignments/api.ts";
 import { gradedAs } from "./policy.ts";
-import { viewerIn } from "./threads.ts";
 import type { ForumTables } from "./tables.ts";
+import { viewerIn } from "./threads.ts";
 
 export interface SeenThread {
   readonly courseId: string;

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { requireAllowed } from "./discussions/settings.ts";
 import { requireNotHidden } from "./edits.ts";
 import { threadChanged } from "./events.ts";
-import { requireAllowed } from "./discussions/settings.ts";
 import { sharesThread } from "./policy.ts";
 import { anonymousField, ThreadDetail, threadIdField, Visibility } from "./schema.ts";
 import { operation } from "./tables.ts";

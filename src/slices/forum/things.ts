@@ -1,9 +1,9 @@
 /** What questions are called, and what can be done with them. */
 import { tablesOf } from "#engines/store/port.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import { replyToThread } from "./replies/reply-to-thread.ts";
 import { closeThread } from "./close-thread.ts";
 import { getThread } from "./get-thread.ts";
+import { replyToThread } from "./replies/reply-to-thread.ts";
 import type { ForumTables } from "./tables.ts";
 
 const ofThread = ({ id }: { readonly id: string }) => ({ threadId: id });

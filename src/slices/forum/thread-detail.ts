@@ -2,13 +2,13 @@
 import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { namesOf } from "#slices/identity/api.ts";
-import { describeReplies } from "./replies/describe-replies.ts";
 import { attachmentOf, threadFiles } from "./attachments/attachments.ts";
 import { isFollowing } from "./discussions/marks.ts";
 import { loadPoll } from "./discussions/polls.ts";
-import { type Db, threadsOf, type Viewer, viewerIn } from "./threads.ts";
-import { answeringMsMax, repliesPerPage, endorsedMax, type ThreadDetail } from "./schema.ts";
+import { describeReplies } from "./replies/describe-replies.ts";
+import { answeringMsMax, endorsedMax, repliesPerPage, type ThreadDetail } from "./schema.ts";
 import type { RepliesTable, ThreadsTable } from "./tables.ts";
+import { type Db, threadsOf, type Viewer, viewerIn } from "./threads.ts";
 
 /** Which replies to show: a page from 1, or the page with a reply. By default, the first page. */
 export interface PageChoice {

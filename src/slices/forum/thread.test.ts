@@ -13,8 +13,8 @@ import {
   followUp,
   merge,
   orderOf,
-  type ThreadLife,
   reopen,
+  type ThreadLife,
 } from "./thread.ts";
 
 test("the life of a thread", () => {

@@ -2,10 +2,10 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { threadUnmerged } from "./events.ts";
 import { teachesThread } from "./policy.ts";
-import { moveThread } from "./threads.ts";
 import { ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadDetailOf } from "./thread-detail.ts";
+import { moveThread } from "./threads.ts";
 
 /** Undoes a merge. The question gets its earlier state back and loses the answers of the other question. */
 export const unmergeThread = operation({

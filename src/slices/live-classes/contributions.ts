@@ -16,7 +16,7 @@ import { getClass } from "./class/get-class.ts";
 import { updateClass } from "./class/update-class.ts";
 import { classCreated, classDeleted, classStarted, classUpdated } from "./events.ts";
 import { classDurationMsMax } from "./schema.ts";
-import type { LiveClassesTables, ClassRow } from "./tables.ts";
+import type { ClassRow, LiveClassesTables } from "./tables.ts";
 
 const kind = "live_class";
 

@@ -10,7 +10,7 @@ import {
   takesPart,
   teaches,
 } from "#slices/courses/api.ts";
-import type { LiveClassesTables, ClassRow } from "./tables.ts";
+import type { ClassRow, LiveClassesTables } from "./tables.ts";
 
 /** The classes of a course. */
 export const classRows = courseRow<LiveClassesTables>()({

@@ -9,12 +9,12 @@ import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fix
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, type Persona, personas } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { forumSlice } from "../forum/slice.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "../progress/slice.ts";
-import { forumSlice } from "../forum/slice.ts";
 import type { ObserverLink, Observers } from "./schema.ts";
 import { observersSlice } from "./slice.ts";
 

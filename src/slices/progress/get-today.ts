@@ -5,7 +5,7 @@ import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
-import { type Courses, dueItems, courseLabelOf, newsItemOf } from "./due-items.ts";
+import { type Courses, courseLabelOf, dueItems, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
 import {
   liveThings,

@@ -9,13 +9,13 @@ import { assignmentsSlice } from "../assignments/slice.ts";
 import type { MySubmission } from "../assignments/submissions/submission-schema.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { forumSlice } from "../forum/slice.ts";
 import type { GradeCell } from "../grades/schema.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { forumSlice } from "../forum/slice.ts";
 import type { StudentProgress } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 

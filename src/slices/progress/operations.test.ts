@@ -9,12 +9,12 @@ import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "..
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona, personas } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { forumSlice } from "../forum/slice.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { forumSlice } from "../forum/slice.ts";
 import type { CourseProgress, StudentProgress, Today } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 

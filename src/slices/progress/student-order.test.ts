@@ -6,13 +6,13 @@ import { seededRandom } from "#base/random.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { forumSlice } from "../forum/slice.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { buildMaterial } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { forumSlice } from "../forum/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 const slices = [

@@ -18,13 +18,13 @@ import type { AssignmentsTables } from "../assignments/tables.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import type { CoursesTables } from "../courses/tables.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { forumSlice } from "../forum/slice.ts";
 import type { GradeCell } from "../grades/schema.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import { predictionsSlice } from "../predictions/slice.ts";
-import { forumSlice } from "../forum/slice.ts";
 import type { CourseProgress as CourseProgressSchema } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 

@@ -26,7 +26,7 @@ export type { CourseTerm } from "./generation/writing/facts.ts";
 export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";
-export { termAsker, TermQuestion, withOptions } from "./generation/writing/term-questions.ts";
+export { TermQuestion, termAsker, withOptions } from "./generation/writing/term-questions.ts";
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, json, real, type RowOf, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, type RowOf, real, text, versioned } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";

@@ -5,8 +5,8 @@
 
 import { hourMs } from "#base/time-units.ts";
 import { BlobError } from "#engines/blobs/port.ts";
-import { Unavailable } from "#engines/errors.ts";
 import { readableKindOf, UnreadableFile } from "#engines/documents/port.ts";
+import { Unavailable } from "#engines/errors.ts";
 import type { FileOutcome, FileQueue, IndexEntry, QueuedFile } from "#engines/text-index/port.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
 

@@ -9,10 +9,10 @@ import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
-import { buildMaterial } from "../materials/fixtures.ts";
-import { materialsSlice } from "../materials/slice.ts";
 import { buildThread } from "../forum/fixtures.ts";
 import { forumSlice } from "../forum/slice.ts";
+import { buildMaterial } from "../materials/fixtures.ts";
+import { materialsSlice } from "../materials/slice.ts";
 import type { SearchResult } from "./schema.ts";
 import { searchSlice } from "./slice.ts";
 

@@ -18,7 +18,7 @@ export {
   rightInARowToMoveOn,
   type SkillMastery,
 } from "./mastery/fold.ts";
-export { classActivity, type ClassMastery, classMastery } from "./mastery/stored-mastery.ts";
+export { type ClassMastery, classActivity, classMastery } from "./mastery/stored-mastery.ts";
 export {
   type MasteryFacts,
   masteryOfStudent,

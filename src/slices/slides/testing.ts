@@ -6,8 +6,8 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import type { BuiltCourse } from "../courses/fixtures.ts";
-import { materialsSlice } from "../materials/slice.ts";
 import { languageModelsSlice } from "../language-models/slice.ts";
+import { materialsSlice } from "../materials/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { slidesSlice } from "./slice.ts";
 

@@ -13,7 +13,7 @@ import { courseName } from "#slices/courses/api.ts";
 import { modelsForJob } from "#slices/language-models/api.ts";
 import { answer } from "./answer.ts";
 import { bindTools, readAs, type ToolContext } from "./conversations/bind-tools.ts";
-import type { Citation, Chunk } from "./pipeline/chunks.ts";
+import type { Chunk, Citation } from "./pipeline/chunks.ts";
 import type { AnswerOptions, SchoolTopic, Tools } from "./pipeline/tools.ts";
 import { wholeAnswer } from "./pipeline/whole-answer.ts";
 import { withTaskFiles } from "./rules/task-files.ts";

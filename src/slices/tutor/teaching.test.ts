@@ -10,8 +10,8 @@ import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fix
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
-import { materialsSlice } from "../materials/slice.ts";
 import { languageModelsSlice } from "../language-models/slice.ts";
+import { materialsSlice } from "../materials/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { turnsMax } from "./conversations/schema.ts";
 import type { Outcome } from "./pipeline/chunks.ts";

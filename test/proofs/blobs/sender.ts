@@ -3,7 +3,7 @@ import { writeSync } from "node:fs";
 import { systemClock } from "#base/clock.ts";
 import { seededRandom, systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
-import { contentOf, chunksOf } from "./contents.ts";
+import { chunksOf, contentOf } from "./contents.ts";
 
 const [folder = "", seedText = "", firstText = ""] = process.argv.slice(2);
 const random = seededRandom(Number(seedText));

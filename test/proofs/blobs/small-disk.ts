@@ -7,7 +7,7 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom, systemRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { contentOf, demandWhole, chunksOf, shaOf } from "./contents.ts";
+import { chunksOf, contentOf, demandWhole, shaOf } from "./contents.ts";
 
 const [disk = "", countText = "", seedText = ""] = process.argv.slice(2);
 const random = seededRandom(Number(seedText));

@@ -9,8 +9,8 @@ import { systemClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { TestKernel } from "#kernel/testing.ts";
-import { inOrder, type OpenTransport, type Outcome, plain, type Sending, takenFile } from "./transport.ts";
 import { openHttpServer, sendFile } from "./http-transport.ts";
+import { inOrder, type OpenTransport, type Outcome, plain, type Sending, takenFile } from "./transport.ts";
 
 export async function openCommandLine(kernel: TestKernel): Promise<OpenTransport> {
   const { url, close } = await openHttpServer(kernel);

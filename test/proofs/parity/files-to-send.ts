@@ -4,8 +4,8 @@ import { join } from "node:path";
 import type { JsonObject } from "#base/json.ts";
 import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
-import type { SentFile } from "./transport.ts";
 import type { Asker, SchoolBehindTransport } from "./schools.ts";
+import type { SentFile } from "./transport.ts";
 
 const content = join(import.meta.dirname, "../../../src/app/demo/content/sky");
 const fromDemo = (name: string): SentFile => ({ fileName: name, content: readFileSync(join(content, name)) });

@@ -8,9 +8,9 @@ import { createAuthenticator } from "#slices/identity/api.ts";
 import { fixturePassword } from "#slices/identity/fixtures.ts";
 import { buildMatrixSchool } from "../../all-slices/matrix-school.ts";
 import { openCommandLine } from "./cli-transport.ts";
-import type { OpenTransport, Outcome, Sending, Taken, TakenFile } from "./transport.ts";
 import { openGrpc } from "./grpc-transport.ts";
 import { openHttp } from "./http-transport.ts";
+import type { OpenTransport, Outcome, Sending, Taken, TakenFile } from "./transport.ts";
 
 /** The first four get the most different answers. The others have a role around the course. */
 export const askers = [

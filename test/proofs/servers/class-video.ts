@@ -17,8 +17,8 @@ import { withoutModel } from "#app/testing/environment.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { createLiveKit } from "#engines/media-server/livekit.ts";
 import { say } from "../../../web/test/app-text.ts";
-import * as steps from "../../../web/test/live-classes/class-journey.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";
+import * as steps from "../../../web/test/live-classes/class-journey.ts";
 import type { ProofOptions } from "../run.ts";
 
 export const hasSample = false;

@@ -1,7 +1,7 @@
 /** Streamed operations. They aren't in `client.ts`, so that the sign-in page doesn't load them. */
 import { eventsOf } from "../../../src/base/stream-events.ts";
 import { CallError, pathOf, patiently, post, problemIn, readFrom, responseTo } from "./client.ts";
-import type { StreamInput, StreamName, StreamChunk } from "./contract.ts";
+import type { StreamChunk, StreamInput, StreamName } from "./contract.ts";
 
 /** The chunks of a streamed answer. It's retried until it starts. After that, losing the node is an error. */
 export async function* stream<Name extends StreamName>(

@@ -1,6 +1,6 @@
 /** Streamed answers for pages. */
 import { useEffect, useRef, useState } from "react";
-import type { StreamInput, StreamName, StreamChunk } from "./contract.ts";
+import type { StreamChunk, StreamInput, StreamName } from "./contract.ts";
 import { askIfSignedOut } from "./session.ts";
 import { stream } from "./stream-call.ts";
 

@@ -5,8 +5,9 @@
  * The label `tokens.area.<slice>` offers the slice as a limit for access tokens, and `data.area.<slice>` names
  * its data when a person is erased.
  */
-import type { IconName } from "../ui/icon.tsx";
+
 import type { Tone } from "../ui/elements.tsx";
+import type { IconName } from "../ui/icon.tsx";
 
 type ByName<Value> = Readonly<Record<string, Value>>;
 

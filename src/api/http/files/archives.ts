@@ -6,7 +6,7 @@ import type { FastifyInstance } from "fastify";
 import { zipStream } from "#engines/blobs/zip-stream.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { sealTicket, type TicketedRead, type TicketDependencies } from "#kernel/run/read-tickets.ts";
+import { sealTicket, type TicketDependencies, type TicketedRead } from "#kernel/run/read-tickets.ts";
 import { originOf } from "../origin.ts";
 import { contentDisposition } from "./content-disposition.ts";
 import { countReply } from "./count-reply.ts";

@@ -19,8 +19,8 @@ import {
   openedRead,
   type StillGiven,
   sealedRead,
-  type TicketedRead,
   type TicketDependencies,
+  type TicketedRead,
 } from "#kernel/run/read-tickets.ts";
 import { originOf } from "../origin.ts";
 import { HttpRefusal } from "../problem.ts";

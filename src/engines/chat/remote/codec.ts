@@ -7,7 +7,7 @@ import type {
   CompleteResponseSchema,
 } from "../../peer/generated/tutor.ts";
 import type { ChatTarget } from "../host.ts";
-import { type ChatMessage, type ChatChunk, type Completion, failureKinds, ModelFailure } from "../port.ts";
+import { type ChatChunk, type ChatMessage, type Completion, failureKinds, ModelFailure } from "../port.ts";
 import type { Relayed } from "../relay.ts";
 
 /** Enough for a few photos. */

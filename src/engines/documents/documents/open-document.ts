@@ -1,8 +1,8 @@
 /** OpenDocument files. Texts, presentations and sheets use the same elements in `content.xml`. */
 
 import { escaped } from "../../html/tree.ts";
-import { type Box, overlaps } from "../visible/pdf-paths.ts";
 import { white } from "../visible/legibility.ts";
+import { type Box, overlaps } from "../visible/pdf-paths.ts";
 import { cleaned } from "./html.ts";
 import { type OpenStyles, pointsOf, stylesOf } from "./open-styles.ts";
 import { countOf, OpenWriter, spansOf, tableParts } from "./open-writer.ts";

@@ -1,6 +1,7 @@
 /** The shapes of a PowerPoint slide, with what they inherit from its layout and master (ECMA-376, part 1, 19.3). */
-import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";
+
 import { white } from "../visible/legibility.ts";
+import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";
 import { allIn, attributeOf, childOf, childrenOf, descend, nameOf, type Xml } from "./xml.ts";
 
 /** A slide, its layout and its master, as far as they exist, and the theme. */

@@ -1,5 +1,5 @@
 /** Makes a copy of a file that doesn't say who made it. What a person wrote on the page stays as it is. */
-import { documentFormatOf, type DocumentReader } from "../port.ts";
+import { type DocumentReader, documentFormatOf } from "../port.ts";
 
 const program = new URL("./metadata-process.ts", import.meta.url);
 const officeFormats = ["docx", "pptx", "xlsx", "odt", "odp", "ods"];

@@ -1,5 +1,5 @@
 /** Finds the title that a document gives itself. */
-import { documentFormatOf, type DocumentReader, readingTypeOf, UnreadableFile } from "../port.ts";
+import { type DocumentReader, documentFormatOf, readingTypeOf, UnreadableFile } from "../port.ts";
 
 /**
  * The heading that a document starts with, or the first one on page 1 of a PDF. Null if there is none, or the file can't

@@ -2,8 +2,8 @@
 import type { DocumentFormat } from "../documents/formats.ts";
 import { readDocumentBytes } from "../documents/read-document.ts";
 import { blocksOfHtml } from "../passages/html.ts";
-import { type Seen, seen, textOfBlocks } from "./seen.ts";
 import { legibleToGraders } from "./legibility.ts";
+import { type Seen, seen, textOfBlocks } from "./seen.ts";
 
 /** With less text for each picture, the work is probably in the pictures. */
 const charactersPerPictureMin = 300;

@@ -2,6 +2,7 @@
 import { OPS, type PDFPageProxy, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { withActualText } from "../pages/actual-text.ts";
 import type { PlacedText } from "../pages/glyphs.ts";
+import { white } from "./legibility.ts";
 import { type DrawnGlyph, placedText } from "./pdf-glyphs.ts";
 import {
   type Box,
@@ -15,7 +16,6 @@ import {
   type Shape,
   segmentsOf,
 } from "./pdf-paths.ts";
-import { white } from "./legibility.ts";
 
 /** A color is null for a picture or a pattern. */
 interface Paint {

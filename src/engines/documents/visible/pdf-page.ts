@@ -1,7 +1,8 @@
 /** Tells which glyphs of a page can be seen: not white, tiny, covered, invisible or off the page. */
+
+import { type Legibility, white } from "./legibility.ts";
 import type { Area, Drawing, Glyph } from "./pdf-drawing.ts";
 import { contains } from "./pdf-paths.ts";
-import { type Legibility, white } from "./legibility.ts";
 
 /** In points. A map has many thousands of shapes, so each glyph is only compared with those at its height. */
 const bandHeight = 16;

@@ -9,11 +9,11 @@ import { scanCharactersMax } from "../pages/page-reader.ts";
 import { scansOf } from "../pages/pdf-scans.ts";
 import { linesOf } from "../pages/pdf-text.ts";
 import { charactersIn } from "../pages/read-pdf.ts";
+import { legibleToGraders, white } from "./legibility.ts";
 import { type Area, drawingOf, type Glyph } from "./pdf-drawing.ts";
 import { sortedGlyphs } from "./pdf-page.ts";
 import { contains } from "./pdf-paths.ts";
 import { charactersMax, type Seen, seen, textOfBlocks, uncheckedCharactersMin } from "./seen.ts";
-import { legibleToGraders, white } from "./legibility.ts";
 
 /** A page with hardly any text and more lines than this is a sketch, or was written with a pen. */
 const framePathLengthMax = 500;

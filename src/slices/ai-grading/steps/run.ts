@@ -8,7 +8,7 @@ import { gradingTrial } from "../grader/model-trial.ts";
 import type { Answer } from "../grader/task.ts";
 import { StepName, type StepProblem } from "../schema.ts";
 import type { Sorting, StoredTrial } from "../stored-values.ts";
-import type { ProposalCopiesTable, ProposalReportsTable, AiGradingTables } from "../tables.ts";
+import type { AiGradingTables, ProposalCopiesTable, ProposalReportsTable } from "../tables.ts";
 import type { Entry } from "../task/entries.ts";
 import type { Task } from "../task/task.ts";
 

@@ -10,7 +10,7 @@ import type { AiGradingTables } from "../tables.ts";
 import { changeTask, taskRow } from "../task/task.ts";
 import { calibrate, proposeRest, sortAnswers } from "./propose.ts";
 import { readAnswers } from "./read-answers.ts";
-import { type Outcome, type Chunk, type Run, StepInput, StepStopped, type Work } from "./run.ts";
+import { type Chunk, type Outcome, type Run, StepInput, StepStopped, type Work } from "./run.ts";
 
 const attemptsMax = 4;
 const trialsKept = 10;

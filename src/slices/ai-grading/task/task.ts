@@ -13,8 +13,8 @@ import type { JobProgress } from "#kernel/jobs/progress.ts";
 import { trialVerdict } from "../grader/agreement.ts";
 import type { GradingTask } from "../grader/task.ts";
 import type { Trial } from "../schema.ts";
-import type { AiGradingTables, ProposalTasksTable } from "../tables.ts";
 import type { Sorting, StoredTrial } from "../stored-values.ts";
+import type { AiGradingTables, ProposalTasksTable } from "../tables.ts";
 
 export type Db = Kysely<AiGradingTables>;
 

@@ -12,7 +12,7 @@ import { assignmentRows, submitsAssignment } from "../policy.ts";
 import type { Sign } from "../receipts/receipt.ts";
 import { submissionOf } from "../submissions/owners.ts";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
-import { submitRefusals, loadSubmissionContext, takeAttempt, type Work } from "../submissions/submitting.ts";
+import { loadSubmissionContext, submitRefusals, takeAttempt, type Work } from "../submissions/submitting.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { insertAssignment } from "./create-assignment.ts";
 import { instructionsLengthMax, newSettingsFields } from "./settings-schema.ts";

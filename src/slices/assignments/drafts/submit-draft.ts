@@ -13,9 +13,9 @@ import {
   seenLatePercentField,
 } from "../submissions/submission-schema.ts";
 import {
-  submitRefusals,
   loadSubmissionContext,
   requireOpen,
+  submitRefusals,
   takeAttempt,
 } from "../submissions/submitting.ts";
 import { type AssignmentsTable, operation, type SubmissionDraftFilesTable } from "../tables.ts";

@@ -3,15 +3,15 @@ import { changedBy, manages } from "#slices/courses/api.ts";
 import { gradesSubmission } from "../policy.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
-import { givenGrade } from "./grade-writer.ts";
 import {
-  gradeWork,
   GradeInput,
-  workAfterGrading,
   gradeRefusals,
   gradesGiven,
+  gradeWork,
+  workAfterGrading,
   workToGrade,
 } from "./grade-work.ts";
+import { givenGrade } from "./grade-writer.ts";
 import { requireBothGrades } from "./two-graders.ts";
 
 /** Turns two different grades into one, or changes the final grade. Either grader or an instructor can do it. */

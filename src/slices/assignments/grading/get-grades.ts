@@ -4,7 +4,7 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, idField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
-import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
+import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { workThatCounts } from "../submissions/belonging.ts";

@@ -13,14 +13,14 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { isVisibleToStudents } from "#slices/materials/api.ts";
-import { submitsAssignment, mayGradeSubmission } from "../policy.ts";
+import { mayGradeSubmission, submitsAssignment } from "../policy.ts";
 import { choicesOf, currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";
 import { filesOfAttempts } from "../submissions/attempts.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
+import { gradeWork, markAsChanged, workToGrade } from "./grade-work.ts";
 import { givenGrade, gradesOf, putFeedback } from "./grade-writer.ts";
 import { gradingRow } from "./grading-settings.ts";
-import { gradeWork, markAsChanged, workToGrade } from "./grade-work.ts";
 import { fromHundredths } from "./points.ts";
 import { nameView } from "./pseudonyms.ts";
 

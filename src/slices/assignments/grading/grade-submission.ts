@@ -5,16 +5,16 @@ import { gradesSubmission } from "../policy.ts";
 import { alreadyAgreed } from "../submissions/submission.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
-import { type GivenGrade, givenGrade } from "./grade-writer.ts";
-import { gradersOf } from "./grading-settings.ts";
 import {
-  gradeWork,
   GradeInput,
-  workAfterGrading,
   gradeRefusals,
   gradesGiven,
+  gradeWork,
+  workAfterGrading,
   workToGrade,
 } from "./grade-work.ts";
+import { type GivenGrade, givenGrade } from "./grade-writer.ts";
+import { gradersOf } from "./grading-settings.ts";
 import { placeFor } from "./two-graders.ts";
 
 /**

@@ -15,10 +15,10 @@ import { assignmentsSlice } from "../slice.ts";
 import type { SubmissionListLine } from "../submissions/submission-list-schema.ts";
 import type { MySubmission, SubmissionReceipt, SubmittedWork } from "../submissions/submission-schema.ts";
 import type {
-  RegradeRequest,
   GradeChange,
   GradingSettings,
   ProvisionalGrade,
+  RegradeRequest,
   Rubric,
 } from "./grading-schema.ts";
 

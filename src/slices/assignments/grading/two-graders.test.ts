@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { mayRequestRegrade } from "../regrade-requests/regrade-request.ts";
-import { type TakenPlace, placeFor, placesSeenBy } from "./two-graders.ts";
+import { placeFor, placesSeenBy, type TakenPlace } from "./two-graders.ts";
 
 const anyone = { first: [], second: [] };
 const named = { first: ["ann"], second: ["bob"] };

@@ -4,7 +4,7 @@ import { changedBy, courseStaff, idField, nextVersion, requireVersion } from "#s
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { regradeRequestDaysMax, GradingSettings, GradingWorkflow, gradersMax } from "./grading-schema.ts";
+import { GradingSettings, GradingWorkflow, gradersMax, regradeRequestDaysMax } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf, putGradingRow } from "./grading-settings.ts";
 
 const gradersField = (what: string) =>

@@ -6,9 +6,9 @@ import { changedBy, versionField } from "#slices/courses/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import {
+  gradesRegradeRequest,
   regradeRequestIdField,
   regradeRequestRows,
-  gradesRegradeRequest,
 } from "../grading/grading-policy.ts";
 import { RegradeRequest, RegradeRequestOutcome, reasonField } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";

@@ -10,10 +10,10 @@ import { gradingRow } from "../grading/grading-settings.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
 import {
-  regradeRequestRefused,
-  regradeRequestsForStudent,
   latestRegradeRequest,
   mayRequestRegrade,
+  regradeRequestRefused,
+  regradeRequestsForStudent,
 } from "./regrade-request.ts";
 
 /** Opens a regrade request for your own released grade: once per release, within the allowed days. */

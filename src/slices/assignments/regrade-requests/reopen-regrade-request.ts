@@ -3,9 +3,9 @@ import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
 import {
+  gradesRegradeRequest,
   regradeRequestIdField,
   regradeRequestRows,
-  gradesRegradeRequest,
 } from "../grading/grading-policy.ts";
 import { RegradeRequest } from "../grading/grading-schema.ts";
 import { operation } from "../tables.ts";

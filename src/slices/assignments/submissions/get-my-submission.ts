@@ -5,14 +5,14 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
-import { regradeRequestsForStudent, mayRequestRegrade } from "../regrade-requests/regrade-request.ts";
-import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
+import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { isLate, windowAt, windowStarts } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
 import { latePercentAt } from "../deadlines/late-now.ts";
 import { draftOf } from "../drafts/drafts.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { submitsAssignment } from "../policy.ts";
+import { mayRequestRegrade, regradeRequestsForStudent } from "../regrade-requests/regrade-request.ts";
 import { assignmentIdField } from "../schema.ts";
 import {
   type AssignmentsTable,
@@ -25,7 +25,7 @@ import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
 import { ownAttempts } from "./own-attempts.ts";
 import { submissionOf } from "./owners.ts";
-import { submit, refusalOf } from "./submission.ts";
+import { refusalOf, submit } from "./submission.ts";
 import { Draft, MySubmission, MyTerms } from "./submission-schema.ts";
 import {
   allowanceOf,

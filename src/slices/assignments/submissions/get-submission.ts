@@ -2,22 +2,22 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
 import { latenessOf, membersOf } from "../grading/grade-writer.ts";
 import {
-  RegradeRequest,
   FeedbackFile,
   GradingSettings,
   ProvisionalGrade,
+  RegradeRequest,
   Rubric,
 } from "../grading/grading-schema.ts";
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
-import { placesSeenBy } from "../grading/two-graders.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
+import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
+import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
 import { currentRubric, levelReader, rubricOf } from "../rubrics/rubrics.ts";
 import { Assignment } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -5,7 +5,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, idField, loadAssigned, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { hiddenActivities } from "#slices/materials/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
-import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
+import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { hiddenAssignments } from "../grading/pseudonyms.ts";
 import { type AssignmentsTables, type GradesTable, operation } from "../tables.ts";

@@ -6,7 +6,7 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
-import { RegradeRequest, ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
+import { ChosenLevel, FeedbackFile, RegradeRequest } from "../grading/grading-schema.ts";
 import { hasTwoDecimals } from "../grading/points.ts";
 import { Assignment } from "../schema.ts";
 

@@ -7,7 +7,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Withdrawal } from "../assignment/settings-schema.ts";
 import { isLate } from "../deadlines/dates.ts";
 import { fromHundredths, toHundredths } from "../grading/points.ts";
-import { grade, submit, release, type SubmissionState, withdraw } from "./submission.ts";
+import { grade, release, type SubmissionState, submit, withdraw } from "./submission.ts";
 
 test("the life of a submission", () => {
   let state: SubmissionState | null = null;
@@ -55,7 +55,7 @@ test("the life of a submission", () => {
   });
 });
 
-function show({ attempt: number, version, withdrawn, grade: grade }: SubmissionState): string {
+function show({ attempt: number, version, withdrawn, grade }: SubmissionState): string {
   const attempt = withdrawn ? `${number} taken back` : number;
   if (grade === null) return `attempt ${attempt}, version ${version}, no grade`;
   const known = grade.releasedAt === null ? "private" : `released at ${grade.releasedAt}`;

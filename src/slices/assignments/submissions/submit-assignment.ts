@@ -10,7 +10,7 @@ import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { SubmissionReceipt } from "./submission-schema.ts";
-import { submitRefusals, loadSubmissionContext, takeAttempt } from "./submitting.ts";
+import { loadSubmissionContext, submitRefusals, takeAttempt } from "./submitting.ts";
 
 /**
  * Submits one file as the student's next attempt, without a draft, and returns a receipt. For programs and single

@@ -1,6 +1,6 @@
 /** Whether a submission can be withdrawn. The page that offers it and the command both ask here. */
 import { isLate } from "../deadlines/dates.ts";
-import { type Allowance, submit, refusalOf, type SubmissionState, withdraw } from "./submission.ts";
+import { type Allowance, refusalOf, type SubmissionState, submit, withdraw } from "./submission.ts";
 import { requireOpen, type SubmissionContext } from "./submitting.ts";
 
 /** Returns the next state, or throws the refusal that the person sees. */

@@ -1,7 +1,7 @@
 /** Submissions as graders see them, with their latest files and grades, in a fixed number of queries. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { gradeOf, gradeLookups } from "../assignment/assignments.ts";
+import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { isLate } from "../deadlines/dates.ts";
 import { loadDeadlines } from "../deadlines/extensions.ts";
 import { nameView } from "../grading/pseudonyms.ts";

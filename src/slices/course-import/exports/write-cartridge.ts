@@ -1,9 +1,9 @@
 /** Writes Common Cartridge 1.3: https://www.imsglobal.org/cc/ccv1p3/imscc_Implementation-v1p3.html */
 
 import type { PortableItem, PortableKindName } from "#contributions/portable.ts";
+import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { type ArchiveEntry, textEntry } from "#kernel/files/archive.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { htmlWriter, imageIdOf } from "#slices/question-bank/formats/api.ts";
 import { type OwnItem, ownItemsPath, ownPrefix } from "../formats/cartridge/own-format.ts";
 import { keyOfId, linkPattern, linkTo } from "../formats/found-item.ts";

@@ -2,8 +2,8 @@
 import { z } from "zod";
 import type { PortableItem } from "#contributions/portable.ts";
 import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
-import { NewItem, writers } from "#slices/question-bank/formats/api.ts";
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import { NewItem, writers } from "#slices/question-bank/formats/api.ts";
 import { fileBase, type Writing } from "./writing.ts";
 
 const Pool = z.object({

@@ -8,9 +8,9 @@ import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { extract } from "tar-stream";
 import yauzl from "yauzl";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { namedEntries } from "#engines/zip-entries.ts";
 import { imageBytesMax, sizeOfImage } from "#slices/question-bank/formats/api.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 
 export interface ArchiveEntry {
   readonly path: string;

@@ -1,5 +1,8 @@
 /** Collects what a reader finds in a package, and gives the files and pages outside the outline a place. */
 import { hash } from "node:crypto";
+import { decode } from "#engines/xml/decode.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import {
   categoryLengthMax,
   fingerprintOf,
@@ -8,9 +11,6 @@ import {
   imageIdsIn,
   type ReadItem,
 } from "#slices/question-bank/formats/api.ts";
-import { decode } from "#engines/xml/decode.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
-import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import { itemImagesMax, packageItemsMax } from "../schema.ts";
 import { describeFile, type PackedFile } from "./archive.ts";
 import { type FoundItem, linkPattern } from "./found-item.ts";

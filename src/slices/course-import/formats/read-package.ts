@@ -4,7 +4,7 @@ import type { CourseFormat } from "../schema.ts";
 import { entriesOf, type PackedFile, scanArchive } from "./archive.ts";
 import { readCartridge } from "./cartridge/read-cartridge.ts";
 import { documentText, documentXml, FoundCourse, keyFrom, newItem } from "./found-course.ts";
-import type { FoundItem, Chunk } from "./found-item.ts";
+import type { Chunk, FoundItem } from "./found-item.ts";
 import { readBackup } from "./moodle/read-backup.ts";
 
 const notesMax = 12;

@@ -13,8 +13,8 @@ import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
 import { teachesImport } from "../policy.ts";
-import type { CourseImportsTable, CourseImportLinesTable as Line, CourseImportTables } from "../tables.ts";
 import type { PlannedItem } from "../stored-values.ts";
+import type { CourseImportsTable, CourseImportTables, CourseImportLinesTable as Line } from "../tables.ts";
 
 const stepLinesMax = 8;
 const stepImagesMax = 20;

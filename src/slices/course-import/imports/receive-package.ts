@@ -8,7 +8,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { storeInChunks } from "#kernel/files/store-bytes.ts";
 import { type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
 import { requireStorage } from "#slices/courses/api.ts";
-import { type FoundItem, keyOfId, type Chunk } from "../formats/found-item.ts";
+import { type Chunk, type FoundItem, keyOfId } from "../formats/found-item.ts";
 import type { CourseImportLinesTable, CourseImportsTable, CourseImportTables } from "../tables.ts";
 
 export type Context = PreviewContext<CourseImportTables, CourseImportsTable, CourseImportLinesTable>;

@@ -8,7 +8,7 @@ import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
 import { teachesImport } from "../policy.ts";
-import { type CourseImportLinesTable, job, type CourseImportTables } from "../tables.ts";
+import { type CourseImportLinesTable, type CourseImportTables, job } from "../tables.ts";
 import { importStep, refusalOf } from "./apply-lines.ts";
 
 /** A page can release many images. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
+import { reportChunk, reportLinesMax } from "#kernel/imports/csv.ts";
 import { managesCourseOfImport } from "../members/member-policy.ts";
 import { operation } from "../tables.ts";
 import { memberImporter } from "./importer.ts";

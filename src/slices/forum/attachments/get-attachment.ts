@@ -6,7 +6,7 @@ import { allow, type Decision, denyNotFound, isPerson, type Question } from "#ke
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { belongs, courseRow, idField, teaches } from "#slices/courses/api.ts";
 import { seesThread } from "../policy.ts";
-import { operation, type ForumTables } from "../tables.ts";
+import { type ForumTables, operation } from "../tables.ts";
 
 const attachmentRows = courseRow<ForumTables>()({
   table: "thread_attachments",

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { requireNotHidden } from "../edits.ts";
 import { wroteReply } from "../policy.ts";
-import { type Db, lifeOf, moveThread } from "../threads.ts";
-import { answer, reopen } from "../thread.ts";
 import { replyIdField } from "../schema.ts";
-import { type RepliesTable, operation, type ThreadsTable } from "../tables.ts";
+import { operation, type RepliesTable, type ThreadsTable } from "../tables.ts";
+import { answer, reopen } from "../thread.ts";
+import { type Db, lifeOf, moveThread } from "../threads.ts";
 import { dropReply, requireUngraded } from "./drop-posts.ts";
 
 /**

@@ -3,10 +3,10 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { requireNotHidden } from "../edits.ts";
 import { threadChanged } from "../events.ts";
 import { asksOn } from "../policy.ts";
-import { type Db, lifeOf, separatedFrom } from "../threads.ts";
-import { close, orderOf } from "../thread.ts";
 import { deletedRepliesMax, threadIdField } from "../schema.ts";
 import { operation, type ThreadsTable } from "../tables.ts";
+import { close, orderOf } from "../thread.ts";
+import { type Db, lifeOf, separatedFrom } from "../threads.ts";
 import { emptiedColumns } from "./deleted-threads.ts";
 import { dropExtras, dropReply, requireUngraded } from "./drop-posts.ts";
 

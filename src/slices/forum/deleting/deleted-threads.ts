@@ -1,7 +1,7 @@
 /** What stays of a thread that its author deleted, if others have replied: no text, and no author. */
 import type { ExpressionBuilder } from "kysely";
 import { erasedPersonId } from "#kernel/declare/person-life.ts";
-import type { ThreadsTable, ForumTables } from "../tables.ts";
+import type { ForumTables, ThreadsTable } from "../tables.ts";
 
 /** The columns that deleting a thread, or erasing its author, clears. */
 export function emptiedColumns(row: ThreadsTable, title: string) {

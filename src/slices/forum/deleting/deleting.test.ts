@@ -11,8 +11,8 @@ import { materialsSlice } from "../../materials/slice.ts";
 import { moderationSlice } from "../../moderation/slice.ts";
 import { notificationsSlice } from "../../notifications/slice.ts";
 import { searchSlice } from "../../search/slice.ts";
-import { indexedEndorsedAnswers } from "../replies/endorsed.ts";
 import { buildThread } from "../fixtures.ts";
+import { indexedEndorsedAnswers } from "../replies/endorsed.ts";
 import { forumSlice } from "../slice.ts";
 
 const slices = [

@@ -5,10 +5,10 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { assignmentsSeenBy } from "#slices/assignments/api.ts";
 import { threadFiles } from "../attachments/attachments.ts";
-import { threadChanged } from "../events.ts";
 import { dropMarks } from "../discussions/marks.ts";
+import { threadChanged } from "../events.ts";
+import type { ForumTables, ThreadsTable } from "../tables.ts";
 import type { Db } from "../threads.ts";
-import type { ThreadsTable, ForumTables } from "../tables.ts";
 
 type Deleting = Pick<Step<ForumTables>, "tx" | "blobs" | "emit">;
 

@@ -4,9 +4,9 @@ import { copyChoice } from "#contributions/course-setup.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { threadFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
-import { type Db, newThreadRow } from "../threads.ts";
-import { discuss } from "../thread.ts";
 import type { ForumTables } from "../tables.ts";
+import { discuss } from "../thread.ts";
+import { type Db, newThreadRow } from "../threads.ts";
 import { settingsRow } from "./settings.ts";
 
 const choice = "discussions";

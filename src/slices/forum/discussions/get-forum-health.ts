@@ -2,8 +2,8 @@ import { Temporal } from "temporal-polyfill";
 import { z } from "zod";
 import { courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
 import { frustratedContentIds } from "#slices/moderation/api.ts";
-import type { Db } from "../threads.ts";
 import { operation } from "../tables.ts";
+import type { Db } from "../threads.ts";
 import { loadSettings } from "./settings.ts";
 
 const weeksMax = 16;

@@ -6,9 +6,9 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { submitText, type TextSubmitting } from "#slices/assignments/api.ts";
 import { changedBy, type InCourse, studies } from "#slices/courses/api.ts";
 import { gradedAs } from "../policy.ts";
-import type { Db } from "../threads.ts";
 import { threadSubject } from "../subjects.ts";
-import type { ThreadsTable, ForumTables } from "../tables.ts";
+import type { ForumTables, ThreadsTable } from "../tables.ts";
+import type { Db } from "../threads.ts";
 
 /** Submits a student's replies again, with their files, after they have added or edited one. Does nothing in other threads. */
 export async function submitReplies(

@@ -1,7 +1,7 @@
 /** Votes and follows: at most one row for each person and post. They are counted when read, so no total can drift. */
 import type { Step } from "#kernel/declare/step.ts";
+import type { ForumTables, MarksTable } from "../tables.ts";
 import type { Db } from "../threads.ts";
-import type { MarksTable, ForumTables } from "../tables.ts";
 
 export type Mark = Omit<MarksTable, "id">;
 

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { teachesThread } from "../policy.ts";
-import type { Db } from "../threads.ts";
 import { categoryIdField, pinsMax, ThreadDetail, threadIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { threadDetailOf } from "../thread-detail.ts";
+import type { Db } from "../threads.ts";
 import { requireAllowed } from "./settings.ts";
 
 /** Pins a thread or moves it to another category. What the input leaves out stays as it is. */

@@ -1,8 +1,8 @@
 /** The poll of a discussion. Ballots are secret: no read says who chose what. */
 import { evenInView } from "#kernel/access/private-tables.ts";
-import type { Db, Viewer } from "../threads.ts";
 import type { Poll } from "../schema.ts";
 import type { ThreadsTable } from "../tables.ts";
+import type { Db, Viewer } from "../threads.ts";
 
 /** Students see results once they have voted or the thread is closed, so that others don't sway them. */
 export async function loadPoll(db: Db, row: ThreadsTable, viewer: Viewer): Promise<Poll | null> {

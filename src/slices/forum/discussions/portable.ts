@@ -7,11 +7,11 @@ import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts"
 import { threadFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { discussionStarted, threadChanged } from "../events.ts";
-import { type Db, newThreadRow } from "../threads.ts";
-import { discuss } from "../thread.ts";
 import { bodyLengthMax } from "../schema.ts";
 import { threadSubject } from "../subjects.ts";
 import type { ForumTables } from "../tables.ts";
+import { discuss } from "../thread.ts";
+import { type Db, newThreadRow } from "../threads.ts";
 
 const byStaff = (db: Db, courseId: string) =>
   db

@@ -1,8 +1,8 @@
 /** What instructors have chosen for the forum of a course. */
 import { invalidField } from "#kernel/declare/errors.ts";
-import type { Db } from "../threads.ts";
 import type { ForumSettings } from "../schema.ts";
 import type { ForumSettingsTable } from "../tables.ts";
+import type { Db } from "../threads.ts";
 
 /** Undefined until someone changes a setting. */
 export async function settingsRow(db: Db, courseId: string): Promise<ForumSettingsTable | undefined> {

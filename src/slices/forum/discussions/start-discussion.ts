@@ -7,8 +7,6 @@ import { threadFiles } from "../attachments/attachments.ts";
 import { discussionStarted } from "../events.ts";
 import { writesInCourse } from "../policy.ts";
 import { notifyMentioned } from "../posting.ts";
-import { newThreadRow, threadOf } from "../threads.ts";
-import { discuss } from "../thread.ts";
 import {
   anonymousField,
   attachmentIdsField,
@@ -20,6 +18,8 @@ import {
 } from "../schema.ts";
 import { threadSubject } from "../subjects.ts";
 import { operation, type ThreadsTable } from "../tables.ts";
+import { discuss } from "../thread.ts";
+import { newThreadRow, threadOf } from "../threads.ts";
 import { setMark } from "./marks.ts";
 import { requireAllowed } from "./settings.ts";
 

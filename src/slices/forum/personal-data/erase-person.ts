@@ -5,9 +5,9 @@
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { threadFiles } from "../attachments/attachments.ts";
 import { emptiedColumns } from "../deleting/deleted-threads.ts";
-import { threadChanged } from "../events.ts";
 import { dropMarks } from "../discussions/marks.ts";
-import type { RepliesTable, ForumTables } from "../tables.ts";
+import { threadChanged } from "../events.ts";
+import type { ForumTables, RepliesTable } from "../tables.ts";
 
 /** The title of a question whose author was erased. */
 const erasedTitle = "Erased";

@@ -3,9 +3,9 @@ import { plainText } from "#base/plain-text.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { attachmentOf, threadFiles } from "../attachments/attachments.ts";
 import { loadVotes } from "../discussions/marks.ts";
-import type { Db, Viewer } from "../threads.ts";
 import type { Reply } from "../schema.ts";
 import type { RepliesTable, ThreadsTable } from "../tables.ts";
+import type { Db, Viewer } from "../threads.ts";
 
 const excerptLengthMax = 140;
 

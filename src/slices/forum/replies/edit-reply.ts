@@ -2,12 +2,12 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { signerOf, textRefusals } from "#slices/assignments/api.ts";
 import { versionField } from "#slices/courses/api.ts";
+import { submitReplies } from "../discussions/graded-replies.ts";
 import { editRefusals, keepRevision, requireEditable, requireNotHidden } from "../edits.ts";
 import { threadChanged } from "../events.ts";
-import { submitReplies } from "../discussions/graded-replies.ts";
 import { wroteReply } from "../policy.ts";
 import { notifyMentioned } from "../posting.ts";
-import { replyIdField, bodyField, ThreadDetail } from "../schema.ts";
+import { bodyField, replyIdField, ThreadDetail } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { threadDetailOf } from "../thread-detail.ts";
 

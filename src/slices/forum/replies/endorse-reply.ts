@@ -4,11 +4,11 @@ import { changedBy } from "#slices/courses/api.ts";
 import { requireNotHidden } from "../edits.ts";
 import { threadAnswered, threadChanged } from "../events.ts";
 import { teachesReply } from "../policy.ts";
-import { askersOf, lifeOf, moveThread } from "../threads.ts";
-import { endorse } from "../thread.ts";
-import { replyIdField, endorsedMax, ThreadDetail } from "../schema.ts";
+import { endorsedMax, replyIdField, ThreadDetail } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { endorse } from "../thread.ts";
 import { endorsedRows, threadDetailOf } from "../thread-detail.ts";
+import { askersOf, lifeOf, moveThread } from "../threads.ts";
 
 /**
  * Endorses an answer, which marks the question as answered and lets the tutor cite it. Removing the endorsement doesn't

@@ -6,7 +6,7 @@ import { dueWork, lastActive, type WorkState } from "#contributions/work.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { joinedAt } from "#slices/courses/api.ts";
 import { gameFinished, gameUpdated, homeworkAnswered } from "../events.ts";
-import { gameById, type GameHead, isOver, selectGames } from "../game/games.ts";
+import { type GameHead, gameById, isOver, selectGames } from "../game/games.ts";
 import { loadResults, showsResults } from "../results/results.ts";
 import { isItem, loadQuestions } from "../rules/questions.ts";
 import { gameSubject } from "../subjects.ts";

@@ -2,7 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { staffKeys } from "#slices/question-bank/api.ts";
-import { gameById, type GameHead } from "../game/games.ts";
+import { type GameHead, gameById } from "../game/games.ts";
 import { loadTotals, storedAnswer } from "../game/players.ts";
 import { loadQuestions, type Question } from "../rules/questions.ts";
 import type { GamesTables } from "../tables.ts";

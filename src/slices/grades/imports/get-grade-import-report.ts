@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { type ReportColumns, reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
+import { type ReportColumns, reportChunk, reportLinesMax } from "#kernel/imports/csv.ts";
 import { idField } from "#slices/courses/api.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import { operation } from "../tables.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { hasRole } from "#kernel/declare/policy.ts";
-import { reportLinesMax, reportChunk } from "#kernel/imports/csv.ts";
+import { reportChunk, reportLinesMax } from "#kernel/imports/csv.ts";
 import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { peopleImporter } from "./importer.ts";

@@ -8,7 +8,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";
 import { lanes } from "#kernel/declare/job.ts";
-import { type MergedShare, type MergeDependencies, mergePerson } from "#kernel/person/person-merge.ts";
+import { type MergeDependencies, type MergedShare, mergePerson } from "#kernel/person/person-merge.ts";
 import { personMerged } from "../events.ts";
 import { type IdentityTables, job } from "../tables.ts";
 import { mergePeopleType, type Share } from "./merges.ts";

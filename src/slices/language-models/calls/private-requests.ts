@@ -6,7 +6,7 @@ import type { Kysely } from "kysely";
 import { uuidv7 } from "#base/ids.ts";
 import type { Random } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
-import type { ModelRequestsTable, LanguageModelsTables } from "../tables.ts";
+import type { LanguageModelsTables, ModelRequestsTable } from "../tables.ts";
 
 /** The requests of other features come from instructors' jobs, which admins can see anyway. */
 const privatePurpose = "tutor";

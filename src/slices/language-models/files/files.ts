@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { minuteMs } from "#base/time-units.ts";
 import type { Step, Steps } from "#kernel/declare/step.ts";
 import type { ModelKind } from "../schema.ts";
-import type { ModelFilesTable, LanguageModelsTables } from "../tables.ts";
+import type { LanguageModelsTables, ModelFilesTable } from "../tables.ts";
 
 /** Chat models run on the tutoring server if there is one. Embedding models run on every node. */
 export function placeFor<Place>(kind: ModelFilesTable["kind"], places: { node: Place; chat: Place }): Place {

@@ -5,7 +5,7 @@
 import { type FileState, ModelFileError, type ModelFiles } from "#engines/model-files/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
-import type { ModelFilesTable, LanguageModelsTables } from "../tables.ts";
+import type { LanguageModelsTables, ModelFilesTable } from "../tables.ts";
 import { allFiles, placeFor } from "./files.ts";
 import { problemLengthMax, reportDownload } from "./report-download.ts";
 

@@ -24,7 +24,7 @@ import {
   type ServerKind,
   waitSecondsMax,
 } from "../schema.ts";
-import type { ModelServersTable, LanguageModelsTables } from "../tables.ts";
+import type { LanguageModelsTables, ModelServersTable } from "../tables.ts";
 import { openKey } from "./sealed-key.ts";
 
 /** A server with its key. `url` is empty for a downloaded model, and for the default model from the node's settings. */

@@ -18,7 +18,7 @@ import { requireNotLive } from "../class/classes.ts";
 import { classFiles } from "../class/files.ts";
 import { hostsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
-import { type LiveClassesTables, type ClassRow, operation } from "../tables.ts";
+import { type ClassRow, type LiveClassesTables, operation } from "../tables.ts";
 import { type ChatLine, withoutMentions, writeNotes } from "./notes.ts";
 import { loadResults } from "./results.ts";
 

@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { classDurationMsMax, type LiveClass } from "../schema.ts";
-import type { LiveClassesTables, ClassRow } from "../tables.ts";
+import type { ClassRow, LiveClassesTables } from "../tables.ts";
 
 export function selectClasses(database: Database) {
   return tablesOf<LiveClassesTables>(database).selectFrom("live_classes").selectAll();

@@ -11,7 +11,7 @@ import { syncMediaJob } from "../media/sync-media.ts";
 import { hostsClass } from "../policy.ts";
 import { type Ending, recordAbsencesJob } from "../roll-call/record-absences.ts";
 import { classDurationMsMax, classIdField, LiveClass } from "../schema.ts";
-import { type LiveClassesTables, type ClassRow, operation } from "../tables.ts";
+import { type ClassRow, type LiveClassesTables, operation } from "../tables.ts";
 import { selectClasses, shownClass } from "./classes.ts";
 
 /** Long enough for a break, or for a host to find another computer. */

@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { type FoundRow, teaches } from "#slices/courses/api.ts";
-import type { LiveClassesTables, ClassFileRow, ClassRow } from "../tables.ts";
+import type { ClassFileRow, ClassRow, LiveClassesTables } from "../tables.ts";
 
 export const classFiles = attachments<LiveClassesTables, ClassFileRow>({
   table: "live_class_files",

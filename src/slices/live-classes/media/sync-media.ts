@@ -9,7 +9,7 @@ import { type MediaParticipant, type MediaServer, MediaServerFailure } from "#en
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Steps } from "#kernel/declare/step.ts";
 import { stageOfClass } from "../class/classes.ts";
-import { type LiveClassesTables, job } from "../tables.ts";
+import { job, type LiveClassesTables } from "../tables.ts";
 import { classOfMediaRoom, type MediaRights, mediaRights, mediaRoomName } from "./rights.ts";
 
 const roomsAtOnce = 10;

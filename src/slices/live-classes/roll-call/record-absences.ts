@@ -6,7 +6,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { sectionIdsByPerson } from "#slices/courses/api.ts";
 import { classesByIds } from "../class/classes.ts";
 import { marksMax } from "../schema.ts";
-import { type LiveClassesTables, job } from "../tables.ts";
+import { job, type LiveClassesTables } from "../tables.ts";
 import { hasAttended, loadRoll, saveMarks } from "./records.ts";
 
 const Ending = z.object({

@@ -4,7 +4,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
 import { loadAssigned, studentIdsOf, visibleStudents } from "#slices/courses/api.ts";
 import type { AttendanceStatus } from "../schema.ts";
-import type { LiveClassesTables, ClassRow, MarkRow } from "../tables.ts";
+import type { ClassRow, LiveClassesTables, MarkRow } from "../tables.ts";
 
 type Db = Kysely<LiveClassesTables>;
 

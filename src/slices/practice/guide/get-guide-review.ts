@@ -1,8 +1,8 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { teachesCourse } from "#slices/courses/api.ts";
-import { listedItems } from "#slices/question-bank/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
+import { listedItems } from "#slices/question-bank/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract, openExtract, openExtracts } from "../extracts/extracts.ts";
 import { sampleOf } from "../extracts/wording.ts";

@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import type { OwnReading } from "#contributions/reading.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
 import {
   excerptsInBank,
   ItemPool,
@@ -10,7 +11,6 @@ import {
   listedItems,
   loadItemUses,
 } from "#slices/question-bank/api.ts";
-import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
 import { type Skill, skillByQuestion } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";
 import { type PracticeRules, practiceRulesOf } from "../rules/rules.ts";

@@ -8,8 +8,8 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { InCourse } from "#slices/courses/api.ts";
 import {
-  imagesFor,
   type ItemSolution,
+  imagesFor,
   itemVersions,
   keysReserved,
   loadKeys,

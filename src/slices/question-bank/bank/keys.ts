@@ -1,7 +1,7 @@
 /** Which work asks the questions of the bank, and whether a student may have their keys. */
 
 import { assert } from "#base/assert.ts";
-import { gradedWork, type ItemUse, gradeKey } from "#contributions/grades.ts";
+import { gradedWork, gradeKey, type ItemUse } from "#contributions/grades.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";

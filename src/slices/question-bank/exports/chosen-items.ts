@@ -1,12 +1,12 @@
 /** Which questions an export has, and what all exports do with them. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseIdField, courseName } from "#slices/courses/api.ts";
 import { itemsInPool, itemVersions } from "../bank/look-ups.ts";
 import { fileItemsMax } from "../formats/format.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { ItemPool, type StoredItem } from "../schema.ts";
 import type { QuestionBankTables } from "../tables.ts";
 

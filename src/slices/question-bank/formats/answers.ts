@@ -1,8 +1,8 @@
 /** Typed answers as GIFT, Moodle XML, cloze and our CSV write them. */
 
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { tidyNumber } from "../item/formula.ts";
 import type { AcceptedNumber, AcceptedText } from "../item/parts.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { hasTooManyDigits, numberOf } from "./reading.ts";
 
 type TextRule = Pick<AcceptedText, "text" | "match">;

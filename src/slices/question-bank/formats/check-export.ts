@@ -3,6 +3,8 @@
  * appears in the report until a writer and a reader both know it.
  */
 
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import { parseXml } from "#engines/xml/xml.ts";
 import { fieldsOfType, type ItemContent, tidied } from "../item/content.ts";
 import { imageIdsIn } from "../item/image-ids.ts";
 import type { AcceptedNumber } from "../item/parts.ts";
@@ -10,10 +12,8 @@ import { itemWarnings } from "../item/warnings.ts";
 import type { NewItem } from "../schema.ts";
 import { boundsOf } from "./answers.ts";
 import type { ItemFidelity, ItemFormat } from "./format.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { withMarkdownOptions } from "./markup/short-texts.ts";
 import { htmlWriter } from "./markup/to-html.ts";
-import { parseXml } from "#engines/xml/xml.ts";
 import { readMetadata, writeMetadata } from "./qti/metadata.ts";
 import { readText } from "./read-file.ts";
 import { type Images, sumOf } from "./reading.ts";

@@ -1,10 +1,11 @@
 /** Questions in a table, one in each row. docs/teach/question-files.md explains the columns. */
+
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { foldTitle, readCsvText } from "#kernel/csv/csv-file.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { type ItemContent, ItemType } from "../item/content.ts";
 import { NewItem } from "../schema.ts";
 import { boundsOf, centered, numberRuleOf, textRuleOf, typedAnswers } from "./answers.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { imagePattern, outsideCode } from "./markup/markdown.ts";
 import { readCloze, writeCloze } from "./moodle/cloze.ts";
 import { categoryOf, pathOf } from "./moodle/text.ts";

@@ -3,10 +3,10 @@ import { hash } from "node:crypto";
 import { posix } from "node:path";
 import { unescape as percentDecoded } from "node:querystring";
 import { openParts, TooMuchInside } from "#engines/documents/documents/parts.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { imageIdOf } from "../item/image-ids.ts";
 import { imageBytesMax } from "../schema.ts";
 import { sizeOfImage } from "./image-size.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Images } from "./reading.ts";
 
 const unpackedBytesMax = 200 * 1024 ** 2;

@@ -2,8 +2,8 @@
 
 import { decode } from "#engines/xml/decode.ts";
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
-import { fileItemsMax, type ItemFormat } from "./format.ts";
 import { parseXml, type Xml } from "#engines/xml/xml.ts";
+import { fileItemsMax, type ItemFormat } from "./format.ts";
 import { readMoodleXml } from "./moodle/read-xml.ts";
 import { isManifest, packageOf, unzip } from "./package.ts";
 import { type Filing, readMetadata } from "./qti/metadata.ts";

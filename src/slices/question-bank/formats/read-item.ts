@@ -1,11 +1,11 @@
 /** The last step of every reader: makes a valid item of what it found, and its line of the report. */
 import { plainText } from "#base/plain-text.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Problem } from "#kernel/declare/errors.ts";
 import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
 import { problemsOf } from "../item/problems.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import { itemTitleLengthMax, NewItem, type NewItemInput } from "../schema.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { ItemFidelity } from "./format.ts";
 import { withShortOptions } from "./markup/short-texts.ts";
 import { type Images, Reading, sumOf } from "./reading.ts";

@@ -1,7 +1,7 @@
 /** What a reader has at hand while it reads one question: the notes for the report, and the file's images. */
 import { formulaMarkdown } from "#engines/html/formulas.ts";
-import { tidyNumber } from "../item/formula.ts";
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import { tidyNumber } from "../item/formula.ts";
 import type { Tex } from "./markup/markdown.ts";
 
 export interface FoundImage {

@@ -1,9 +1,10 @@
 /** Finds the format of a text by parsing it. */
+
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
 import { hasCsvTitles, readCsv } from "./csv.ts";
 import type { ItemFormat } from "./format.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
-import { parseXml, type Xml } from "#engines/xml/xml.ts";
 import { hasAikenSigns, readAiken } from "./moodle/aiken.ts";
 import { hasGiftSigns, readGift } from "./moodle/read-gift.ts";
 import type { ReadItem, Source } from "./read-item.ts";

@@ -1,12 +1,12 @@
 /** Writes questions in each format. */
 
 import { hash } from "node:crypto";
+import { fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { imageIdsIn } from "../item/image-ids.ts";
 import type { NewItem } from "../schema.ts";
 import { csvFile, writeCsv } from "./csv.ts";
 import type { ItemFormat } from "./format.ts";
 import { withMarkdownOptions } from "./markup/short-texts.ts";
-import { fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { writeAiken } from "./moodle/aiken.ts";
 import { writeGift } from "./moodle/write-gift.ts";
 import { moodleXmlFile, writeMoodleXml } from "./moodle/write-xml.ts";

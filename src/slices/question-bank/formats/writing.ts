@@ -1,10 +1,11 @@
 /** What writers share. They write what their format can hold and report nothing: `check-export.ts` finds what is lost. */
+
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { ItemContent } from "../item/content.ts";
 import { calculate } from "../item/formula.ts";
 import type { ItemOption } from "../item/parts.ts";
 import { variantOf } from "../item/variant.ts";
 import { numberText } from "../item/whole-numbers.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 
 /** An image in an export. Without `base64`, it's only named. */
 export type ExportedImages = (imageId: string) => { readonly fileName: string; readonly base64?: string };

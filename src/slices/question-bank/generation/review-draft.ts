@@ -4,7 +4,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
 import { addItems, addingRefusals } from "../bank/add-items.ts";
 import { NewItem } from "../schema.ts";
-import { type QuestionBankTables, operation } from "../tables.ts";
+import { operation, type QuestionBankTables } from "../tables.ts";
 import { countDrafts, updateGeneration } from "./generations.ts";
 import { reviewsDraft } from "./policy.ts";
 import { draftsMax, ItemDraft } from "./schema.ts";

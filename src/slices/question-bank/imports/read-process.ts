@@ -1,8 +1,8 @@
 /** The program that reads a file of questions. The document reader runs it in a process of its own, with limits. */
 import { serveReader } from "#engines/documents/far-side.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
 import type { ItemFormat } from "../formats/format.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { readFile } from "../formats/read-file.ts";
 import { imageIdsIn } from "../item/image-ids.ts";
 import { fingerprintOf } from "../item/part-ids.ts";

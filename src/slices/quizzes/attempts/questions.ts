@@ -18,7 +18,7 @@ import { answersOf, contentsOf } from "./attempts.ts";
 import type { DrawnItem } from "./draw.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import type { FoundAttempt } from "./policy.ts";
-import type { AnsweredQuestion, AnswerResult, AttemptSummary, Scoring, Question } from "./schema.ts";
+import type { AnsweredQuestion, AnswerResult, AttemptSummary, Question, Scoring } from "./schema.ts";
 import { scoreAnswer } from "./scoring.ts";
 
 /** The question for each drawn item, next to its row and its content with the key. */

@@ -14,7 +14,7 @@ import { finishAttempt } from "./finish.ts";
 import { holderOf, isRunning } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
 import { startsAttempt } from "./policy.ts";
-import { attemptIdField, Scoring, passwordField, tabField } from "./schema.ts";
+import { attemptIdField, passwordField, Scoring, tabField } from "./schema.ts";
 
 export const Obstacle = z
   .enum(["quiz_not_open", "quiz_closed", "no_attempts_left"])

@@ -2,8 +2,8 @@
 import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
-import { variantOf } from "#slices/question-bank/api.ts";
 import { loadVisibility } from "#slices/materials/api.ts";
+import { variantOf } from "#slices/question-bank/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
 import type { QuizzesTables } from "../tables.ts";

@@ -5,10 +5,10 @@ import { buffer } from "node:stream/consumers";
 import yauzl from "yauzl";
 import { givenFileDescriptor } from "#base/workers/process.ts";
 import { serveChunks } from "#engines/documents/far-side.ts";
-import { namedEntries } from "#engines/zip-entries.ts";
-import type { PackageIndex } from "#kernel/files/served-package.ts";
 import { decode } from "#engines/xml/decode.ts";
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import { namedEntries } from "#engines/zip-entries.ts";
+import type { PackageIndex } from "#kernel/files/served-package.ts";
 import { type Manifest, readManifest } from "./read-manifest.ts";
 
 export type Chunk = { readonly reason: string } | (Manifest & { readonly index: string });

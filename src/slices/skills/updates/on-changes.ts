@@ -13,9 +13,9 @@ import {
   outlineChanged,
 } from "#slices/courses/api.ts";
 import { personMerged } from "#slices/identity/api.ts";
-import { itemsChanged } from "#slices/question-bank/api.ts";
 import { materialChanges } from "#slices/materials/api.ts";
 import { modelActivated } from "#slices/predictions/api.ts";
+import { itemsChanged } from "#slices/question-bank/api.ts";
 import { tracingModel } from "../model/tracing-model.ts";
 import type { SkillsTables } from "../tables.ts";
 import { requestUpdate, settlingMs } from "./requests.ts";

@@ -4,7 +4,7 @@ import { dropExports } from "../exports/exports.ts";
 import { deckImages } from "../images/images.ts";
 import { deckIdField, deckRows, teachesDeck } from "../policy.ts";
 import { slidesOf } from "../slides/slides.ts";
-import { type SlidesTables, job, operation } from "../tables.ts";
+import { job, operation, type SlidesTables } from "../tables.ts";
 import { replaceJob } from "./decks.ts";
 
 /** A PDF that was added to the materials stays there. */

@@ -8,7 +8,7 @@ import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import { deckIdField, teachesDeck } from "../policy.ts";
 import { slidesOf } from "../slides/slides.ts";
-import { type SlidesTables, operation } from "../tables.ts";
+import { operation, type SlidesTables } from "../tables.ts";
 import { deckImages, imagesMax } from "./images.ts";
 
 const rule = {

@@ -3,7 +3,7 @@ import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Slide } from "../content/slide.ts";
-import type { SlidesTables, ImageRow } from "../tables.ts";
+import type { ImageRow, SlidesTables } from "../tables.ts";
 
 export const imagesMax = 100;
 

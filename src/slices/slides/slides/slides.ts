@@ -6,7 +6,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import { kindOf, type Slide, SlideRepair, slidesMax } from "../content/slide.ts";
-import type { DeckRow, SlidesTables, SlideRow } from "../tables.ts";
+import type { DeckRow, SlideRow, SlidesTables } from "../tables.ts";
 
 type Db = Kysely<SlidesTables>;
 

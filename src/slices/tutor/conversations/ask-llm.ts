@@ -16,7 +16,7 @@ import { type AskContext, bindTools } from "./bind-tools.ts";
 import { asksTutor } from "./policy.ts";
 import { readAttachment } from "./read-attachment.ts";
 import { AskInput } from "./schema.ts";
-import { conversationRefusals, chunksToKeep, storeTurn } from "./store-turn.ts";
+import { chunksToKeep, conversationRefusals, storeTurn } from "./store-turn.ts";
 
 /** Faster than anyone types. Each process counts for itself. */
 export const questionLimit = { attemptsMax: 30, windowMs: 60_000 };

@@ -1,10 +1,10 @@
 /** Few of these messages are among the examples word for word. */
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { openEmbedder } from "#engines/embedder/open.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
-import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { openCourse } from "../../../../eval/course.ts";
 import { type Intent, readMessage, recognizeIntent } from "./intent.ts";
 

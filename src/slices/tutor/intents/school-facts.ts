@@ -4,7 +4,7 @@ import { dueText } from "#base/due-text.ts";
 import { translatable } from "#base/languages.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { searchTerms } from "#slices/search/api.ts";
-import type { Link, Chunks, Verdict } from "../pipeline/chunks.ts";
+import type { Chunks, Link, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, SchoolFacts, SchoolTopic, Tools, WorkFact } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { gate } from "../quotation/gate.ts";

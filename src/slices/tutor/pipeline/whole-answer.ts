@@ -1,5 +1,5 @@
 /** Puts the chunks of an answer together. */
-import type { Choice, Citation, Flag, Link, OutsideSource, Chunk, Stage, Verdict } from "./chunks.ts";
+import type { Choice, Chunk, Citation, Flag, Link, OutsideSource, Stage, Verdict } from "./chunks.ts";
 
 export interface WholeAnswer {
   readonly trace: readonly Stage[];

@@ -1,7 +1,7 @@
 /** The citations for what an answer shows. */
 import { markdownOf } from "#engines/prose/parts.ts";
-import { checkedCitations, hasQuote } from "../pipeline/citations.ts";
 import type { Citation } from "../pipeline/chunks.ts";
+import { checkedCitations, hasQuote } from "../pipeline/citations.ts";
 import type { Tools } from "../pipeline/tools.ts";
 import { allPartsOf, type Excerpt } from "./excerpts.ts";
 

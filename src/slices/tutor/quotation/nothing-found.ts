@@ -1,6 +1,6 @@
 /** What the tutor says when there is nothing to quote. Each reply offers a next step. */
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
-import type { Outcome, Chunks, Verdict } from "../pipeline/chunks.ts";
+import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import type { Evidence } from "./evidence.ts";
 import { otherLanguage } from "./language.ts";

@@ -4,7 +4,7 @@
  */
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { blockQuote, ownHeading } from "#engines/prose/parts.ts";
-import type { Choice, Citation, Chunks, Verdict } from "../pipeline/chunks.ts";
+import type { Choice, Chunks, Citation, Verdict } from "../pipeline/chunks.ts";
 import {
   type AnswerOptions,
   answerKinds,

@@ -6,8 +6,8 @@ import { beginSignOut, finishSignOut } from "../../client/sign-out.ts";
 import { Gate } from "../../shared/gate/gate.tsx";
 import { lazyPart } from "../../shared/lazy-part.ts";
 import { Button } from "../../ui/button.tsx";
-import { ErrorNotice } from "../../ui/notice.tsx";
 import { DateTime } from "../../ui/elements.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 

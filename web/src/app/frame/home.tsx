@@ -8,8 +8,8 @@ import { LiveNow, News, ToDo, type Today } from "../../features/progress/get-tod
 import { lazyPart } from "../../shared/lazy-part.ts";
 import { NextStep } from "../../shared/practice/next-step.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Icon } from "../../ui/icon.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../ui/elements.tsx";
+import { Icon } from "../../ui/icon.tsx";
 import { text } from "../../ui/text.ts";
 import { Loaded } from "./loaded.tsx";
 import { mayCreateCourses, useMe } from "./me.ts";

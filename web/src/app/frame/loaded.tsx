@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { CallError } from "../../client/client.ts";
 import { Button } from "../../ui/button.tsx";
-import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { Skeleton } from "../../ui/elements.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 
 export interface LoadedProps<Data> {

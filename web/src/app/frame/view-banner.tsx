@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { command } from "../../client/client.ts";
 import { Button } from "../../ui/button.tsx";
-import { ErrorNotice } from "../../ui/notice.tsx";
 import { DateTime } from "../../ui/elements.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { useMe } from "./me.ts";
 

@@ -1,8 +1,8 @@
 /** "Keep offline" on a module, with the progress of its download. */
 import { useSyncExternalStore } from "react";
 import { Button } from "../../ui/button.tsx";
-import { Menu } from "../../ui/menu.tsx";
 import { bytesText } from "../../ui/elements.tsx";
+import { Menu } from "../../ui/menu.tsx";
 import { locale, text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
 import { CallError } from "../client.ts";

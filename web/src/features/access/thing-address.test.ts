@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { feature as assignments } from "../assignments/feature.ts";
 import { feature as courses } from "../courses/feature.ts";
+import { feature as threads } from "../forum/feature.ts";
 import { feature as identity } from "../identity/feature.ts";
 import { feature as materials } from "../materials/feature.ts";
-import { feature as threads } from "../forum/feature.ts";
 import { thingAt } from "./thing-address.ts";
 
 const [one, two, three] = ["1", "2", "3"].map((end) => `01890a5d-ac96-774b-bcce-b302099a805${end}`);

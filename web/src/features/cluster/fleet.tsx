@@ -1,7 +1,7 @@
 /** The nodes and engines of a school on PostgreSQL. */
 import type { ClusterState } from "../../client/contract.ts";
-import { Notice } from "../../ui/notice.tsx";
 import { Badge, bytesText, relativeText } from "../../ui/elements.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { locale, text } from "../../ui/text.ts";
 

@@ -8,16 +8,16 @@ import { usePages, useRead } from "../../client/data.ts";
 import { UnsentEntries } from "../../client/offline/outbox/entry-list.tsx";
 import { isOpen, useCourse } from "../../shared/course/course-context.ts";
 import { IconButton } from "../../ui/button.tsx";
+import { EmptyState, PageHead, Skeleton } from "../../ui/elements.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { EmptyState, PageHead, Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { aboutFrom } from "./about.tsx";
 import { CategorySelect, useForumSettings } from "./discussions/settings.tsx";
 import { ForumSettingsDialog } from "./discussions/update-forum-settings.tsx";
 import { forumPath } from "./post.ts";
-import { ThreadRow } from "./thread-row.tsx";
 import { filters, type Shown, StateFilter } from "./state-filter.tsx";
+import { ThreadRow } from "./thread-row.tsx";
 import "./messages.ts";
 import "./forum.css";
 

@@ -1,6 +1,6 @@
 import type { Thread } from "../../client/contract.ts";
-import { Icon } from "../../ui/icon.tsx";
 import { Badge } from "../../ui/elements.tsx";
+import { Icon } from "../../ui/icon.tsx";
 import { text } from "../../ui/text.ts";
 import { waitingText } from "./waiting.ts";
 import "./messages.ts";

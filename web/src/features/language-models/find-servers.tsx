@@ -2,8 +2,8 @@
 import { useEffect, useEffectEvent } from "react";
 import { useStream } from "../../client/stream.ts";
 import { Button } from "../../ui/button.tsx";
-import { ErrorNotice } from "../../ui/notice.tsx";
 import { Badge } from "../../ui/elements.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import type { Server, ServerStart } from "./set-server.tsx";

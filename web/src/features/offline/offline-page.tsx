@@ -8,8 +8,8 @@ import { type KeptModule, keptModules, removeModule } from "../../client/offline
 import { useWorksOffline } from "../../client/offline/use-device.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Notice } from "../../ui/notice.tsx";
 import { bytesText, dateTimeText, EmptyState, PageHead } from "../../ui/elements.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import "../../client/offline/messages.ts";
 

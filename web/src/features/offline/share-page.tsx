@@ -9,8 +9,8 @@ import { usePages } from "../../client/data.ts";
 import { enqueue } from "../../client/offline/outbox/outbox.ts";
 import { places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
-import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { bytesText, dateTimeText, EmptyState, PageHead } from "../../ui/elements.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import "../../client/offline/messages.ts";
 

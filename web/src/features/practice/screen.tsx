@@ -2,9 +2,9 @@
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useEffect, useRef } from "react";
 import { CallError } from "../../client/client.ts";
+import { PageTitle, Skeleton } from "../../ui/elements.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
-import { PageTitle, Skeleton } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./screen.css";

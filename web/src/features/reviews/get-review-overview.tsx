@@ -7,9 +7,9 @@ import { SectionFilter, useSectionFilter } from "../../shared/course/section-fil
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { listText } from "../../ui/list-text.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";

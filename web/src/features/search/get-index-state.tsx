@@ -2,8 +2,8 @@
 
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
-import { Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/elements.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";

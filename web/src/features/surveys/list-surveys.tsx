@@ -4,8 +4,8 @@ import type { ReadOutput } from "../../client/contract.ts";
 import { datesText, dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { surveyPath } from "../../shared/links/quiz-path.ts";
-import { inOneLine } from "../../ui/list-text.ts";
 import { Badge } from "../../ui/elements.tsx";
+import { inOneLine } from "../../ui/list-text.ts";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 

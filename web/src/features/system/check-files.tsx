@@ -1,8 +1,8 @@
 /** Checks the files on a node and shows problems as they are found. */
 import { useStream } from "../../client/stream.ts";
 import { Button } from "../../ui/button.tsx";
-import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/elements.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";

@@ -2,8 +2,8 @@
 import { type ReactNode, useState } from "react";
 import { atNode } from "../../client/nodes.ts";
 import { IconButton } from "../../ui/button.tsx";
-import { ErrorNotice } from "../../ui/notice.tsx";
 import { bytesText } from "../../ui/elements.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import "./attachments.css";
 import "./messages.ts";

@@ -1,5 +1,6 @@
 /** Takes HTML from Word, Google Docs and web pages through the conversion that the server uses too. */
 import { codePoint } from "dingbat-to-unicode";
+import { legibleInAnyColor } from "../../../../src/engines/documents/visible/legibility.ts";
 import { symbolReader } from "../../../../src/engines/html/characters.ts";
 import { convertHtml } from "../../../../src/engines/html/convert.ts";
 import { forMarkdown } from "../../../../src/engines/html/for-markdown.ts";
@@ -14,7 +15,6 @@ import {
   newElement,
   type OnLoss,
 } from "../../../../src/engines/html/tree.ts";
-import { legibleInAnyColor } from "../../../../src/engines/documents/visible/legibility.ts";
 
 export type PasteNotice =
   | "linkedImages"

@@ -1,9 +1,9 @@
 /** Uploads with their progress, and buttons to pause, resume, retry or cancel. */
 
 import { Button, IconButton } from "../../ui/button.tsx";
+import { bytesText } from "../../ui/elements.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
-import { bytesText } from "../../ui/elements.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { locale, text } from "../../ui/text.ts";
 import type { UploadItem, UploadQueue } from "./upload-queue.ts";

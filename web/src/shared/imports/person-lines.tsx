@@ -1,7 +1,7 @@
 /** The lines of an import in which each line is a person, with a filter by outcome. */
 import { Paged, type PagedProps } from "../../app/frame/loaded.tsx";
-import { Select } from "../../ui/forms/choices.tsx";
 import { Badge, EmptyState } from "../../ui/elements.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import type { AnyImport } from "./import-view.tsx";
 import "./imports.css";

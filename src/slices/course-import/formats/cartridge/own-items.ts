@@ -1,8 +1,8 @@
 /** Reads the file that Lyceum adds to its own cartridges. */
 import { z } from "zod";
 import { portableKinds } from "#contributions/portable.ts";
-import { NewItem, readItem } from "#slices/question-bank/formats/api.ts";
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import { NewItem, readItem } from "#slices/question-bank/formats/api.ts";
 import { documentText, newItem } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import type { Cartridge } from "./cartridge.ts";

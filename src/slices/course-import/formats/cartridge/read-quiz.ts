@@ -1,7 +1,7 @@
 /** Reads the quizzes and question banks of a cartridge. The question bank's reader does each question. */
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
-import { fieldOf, readV1Item } from "#slices/question-bank/formats/api.ts";
 import type { Xml } from "#engines/xml/xml.ts";
+import { fieldOf, readV1Item } from "#slices/question-bank/formats/api.ts";
 import { documentXml } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import { addHtml } from "../page-text.ts";

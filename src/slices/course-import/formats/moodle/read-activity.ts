@@ -1,8 +1,8 @@
 /** Reads each type of activity in a Moodle backup. The item already has its description as its text. */
 import { escaped } from "#engines/xml/tags.ts";
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
-import { looksLikeHtml } from "#slices/question-bank/formats/api.ts";
 import type { Xml } from "#engines/xml/xml.ts";
+import { looksLikeHtml } from "#slices/question-bank/formats/api.ts";
 import { documentText, setLink } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import { roundPoints } from "../quiz-slots.ts";

@@ -1,7 +1,8 @@
 /** Reads a backup of Moodle 2.0 or later. Its sections become modules. People and their work are never read. */
-import { plainFromHtml } from "#slices/question-bank/formats/api.ts";
+
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Xml } from "#engines/xml/xml.ts";
+import { plainFromHtml } from "#slices/question-bank/formats/api.ts";
 import type { CourseFormat } from "../../schema.ts";
 import type { PackedFile } from "../archive.ts";
 import { type FoundCourse, markRestricted, newItem } from "../found-course.ts";

@@ -3,8 +3,8 @@
  * XML, which the question bank's reader understands.
  */
 import { type Content, escaped, fieldTags, tag } from "#engines/xml/tags.ts";
-import { categoryDepthMax, plainFromHtml, readMoodleXml } from "#slices/question-bank/formats/api.ts";
 import { parseXml, type Xml } from "#engines/xml/xml.ts";
+import { categoryDepthMax, plainFromHtml, readMoodleXml } from "#slices/question-bank/formats/api.ts";
 import { type Backup, textFormats } from "./backup.ts";
 
 /** How quizzes find their questions. All maps are by Moodle's ids. */

@@ -1,6 +1,8 @@
 /** Writes imported HTML as Markdown, with the images of its file, and notes all that differs from the original. */
 
 import { parseDocument } from "htmlparser2";
+import { inFont } from "#engines/documents/passages/formatting.ts";
+import { legibleInAnyColor } from "#engines/documents/visible/legibility.ts";
 import { convertHtml } from "#engines/html/convert.ts";
 import { cascade } from "#engines/html/css-cascade.ts";
 import { forMarkdown } from "#engines/html/for-markdown.ts";
@@ -18,14 +20,12 @@ import {
   type OnLoss,
   textOf,
 } from "#engines/html/tree.ts";
-import { inFont } from "#engines/documents/passages/formatting.ts";
-import { legibleInAnyColor } from "#engines/documents/visible/legibility.ts";
+import { depthMax, escaped, tag } from "#engines/xml/tags.ts";
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Reading } from "../reading.ts";
 import { turndown } from "./libraries.ts";
 import { escapeMarkdown, texOf } from "./markdown.ts";
 import { isToolLaunch, sourceOf, webAddressOf } from "./players.ts";
-import { depthMax, escaped, tag } from "#engines/xml/tags.ts";
 import { htmlWriter } from "./to-html.ts";
 
 const converted = /^(p|div|h[1-6]|strong|em|s|code|ul|li|blockquote|label|small|big|bdi|nobr|wbr|html|body)$/;

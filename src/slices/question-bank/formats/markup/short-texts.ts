@@ -3,8 +3,8 @@
  * converted once on the way in, and once on the way out.
  */
 import { markdownToShortText, parseShortText, type ShortTextPart } from "#base/short-text.ts";
-import type { ItemContent } from "../../item/content.ts";
 import { excerpt } from "#engines/xml/unconvertible.ts";
+import type { ItemContent } from "../../item/content.ts";
 import type { Reading } from "../reading.ts";
 import { escapeMarkdown, outsideCode } from "./markdown.ts";
 import { htmlWriter } from "./to-html.ts";

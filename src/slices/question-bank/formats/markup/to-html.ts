@@ -1,8 +1,8 @@
 /** Turns Markdown into XHTML that every version of QTI allows. */
 import { Marked, Renderer } from "marked";
 import { markdownRules } from "#base/markdown-rules.ts";
-import { mathJaxOf, ownTexPattern, type Tex, texOf } from "./markdown.ts";
 import { escaped, tag } from "#engines/xml/tags.ts";
+import { mathJaxOf, ownTexPattern, type Tex, texOf } from "./markdown.ts";
 
 const formula = new RegExp(`^(?:${ownTexPattern.source})`);
 

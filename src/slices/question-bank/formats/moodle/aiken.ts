@@ -1,6 +1,7 @@
 /** Aiken, which only has single choice in plain text: https://docs.moodle.org/en/Aiken_format */
-import type { NewItem } from "../../schema.ts";
+
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import type { NewItem } from "../../schema.ts";
 import { fromPlain } from "../markup/from-html.ts";
 import { imagePattern, unescapeMarkdown } from "../markup/markdown.ts";
 import { type Draft, type ReadItem, readItem, type Source } from "../read-item.ts";

@@ -1,10 +1,10 @@
 /** Gaps such as `{1:SHORTANSWER:=Paris}`: https://docs.moodle.org/en/Embedded_Answers_(Cloze)_question_type */
 import { DomUtils, parseDocument } from "htmlparser2";
 import type { z } from "zod";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { ItemContent } from "../../item/content.ts";
 import type { ItemGap } from "../../item/parts.ts";
 import { centered, numberRuleOf, textRuleOf, typedAnswers } from "../answers.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { numberOf, percentOf, type Reading, shareOf } from "../reading.ts";
 import { withGaps } from "../writing.ts";
 

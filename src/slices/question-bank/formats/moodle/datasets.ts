@@ -1,10 +1,10 @@
 /** The wildcards of Moodle's calculated questions, `{a}` and `{={a}*2}`, and their values. */
 import type { z } from "zod";
+import { escaped, fieldTags, tag } from "#engines/xml/tags.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { ItemContent } from "../../item/content.ts";
 import type { ItemParameter } from "../../item/parts.ts";
 import { valuesOf } from "../../item/variant.ts";
-import { escaped, fieldTags, tag } from "#engines/xml/tags.ts";
-import type { Xml } from "#engines/xml/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
 
 /** Moodle's own limit. */

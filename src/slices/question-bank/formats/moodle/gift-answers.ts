@@ -1,6 +1,7 @@
 /** Reads what GIFT has between a pair of braces. */
-import { numberRuleOf, textRuleOf } from "../answers.ts";
+
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import { numberRuleOf, textRuleOf } from "../answers.ts";
 import { fromPlain } from "../markup/from-html.ts";
 import { isUnusedRow, type Key, matchingOf, trueFalse } from "../read-item.ts";
 import { numberOf, type Reading, shareOf } from "../reading.ts";

@@ -1,10 +1,10 @@
 /** Reads what each type of question in Moodle XML adds. */
 
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import { responseFilesMax } from "../../item/content.ts";
 import { tidyNumber } from "../../item/formula.ts";
 import { nearTyped, numberRuleOf, textRuleOf } from "../answers.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
-import type { Xml } from "#engines/xml/xml.ts";
 import { isUnusedRow, type Key, matchingOf, trueFalse } from "../read-item.ts";
 import { numberOf, type Reading, shareOf } from "../reading.ts";
 import { readCloze } from "./cloze.ts";

@@ -2,8 +2,8 @@
 
 import { unescape as percentDecoded } from "node:querystring";
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
-import { plainFromHtml } from "../markup/from-html.ts";
 import type { IsHarmless, Xml } from "#engines/xml/xml.ts";
+import { plainFromHtml } from "../markup/from-html.ts";
 import { type Draft, type ReadItem, readItem, type Source } from "../read-item.ts";
 import { notAQuestion, numberOf, type Reading, sumOf } from "../reading.ts";
 import { readDatasets } from "./datasets.ts";

@@ -1,8 +1,9 @@
 /** Writes GIFT, with texts in Markdown. */
+
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { ItemContent } from "../../item/content.ts";
 import type { NewItem } from "../../schema.ts";
 import { centered, typedAnswers } from "../answers.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { unescapeMarkdown } from "../markup/markdown.ts";
 import { percentOf, withoutExponent } from "../reading.ts";
 import { fixed, noSuchType, pairsOf, summedOptions } from "../writing.ts";

@@ -1,12 +1,12 @@
 /** Writes Moodle XML, with texts in Markdown and images inside. */
 
 import { plainInlineText } from "#base/plain-text.ts";
+import { type Attributes, type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import type { ItemContent } from "../../item/content.ts";
 import { tidyNumber } from "../../item/formula.ts";
 import type { NewItem } from "../../schema.ts";
 import { centered, typedAnswers } from "../answers.ts";
 import { unescapeMarkdown } from "../markup/markdown.ts";
-import { type Attributes, type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { percentOf } from "../reading.ts";
 import { type ExportedImages, fixed, noSuchType, pairsOf, summedOptions, withGaps } from "../writing.ts";
 import { writeCloze } from "./cloze.ts";

@@ -1,10 +1,11 @@
 /** The questions of Canvas whose key isn't in their scoring rules. */
+
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { ItemContent } from "../../item/content.ts";
 import { calculate } from "../../item/formula.ts";
 import { type AcceptedText, ItemParameter } from "../../item/parts.ts";
 import { numberRuleOf } from "../answers.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
-import type { Xml } from "#engines/xml/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
 import { areaOf, contentOf, type Field } from "./shapes.ts";
 import { imageAddressOf, materialOf } from "./v1-material.ts";

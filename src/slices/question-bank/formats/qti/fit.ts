@@ -2,11 +2,12 @@
  * In QTI, scoring is a small program, and every tool writes it differently. So we run it: the credit and feedback of an
  * answer are what the file's rules give it. Then we score the same answers ourselves, and report any difference.
  */
+
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { fieldsOfType, type ItemContent } from "../../item/content.ts";
 import { partsMax } from "../../item/parts.ts";
 import { score } from "../../item/score.ts";
 import { variantOf } from "../../item/variant.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { type Reading, shareOf } from "../reading.ts";
 import {
   type Answer,

@@ -1,7 +1,8 @@
 /** In QTI 2 and 3, the manifest has the category, tags and difficulty of an item, as IEEE 1484.12.3 (LOM) describes them. */
-import type { Difficulty, NewItem } from "../../schema.ts";
+
 import { fieldTags, tag } from "#engines/xml/tags.ts";
 import type { Xml } from "#engines/xml/xml.ts";
+import type { Difficulty, NewItem } from "../../schema.ts";
 import type { Draft } from "../read-item.ts";
 
 export type Filing = Pick<Draft, "category" | "tags" | "difficulty">;

@@ -1,8 +1,9 @@
 /** Reads QTI 1.2, as Canvas and Common Cartridge write it: https://www.imsglobal.org/question/qtiv1p2/imsqti_asi_bindv1p2.html */
-import { type ItemContent, isGradedByHand } from "../../item/content.ts";
-import { categoryLengthMax } from "../../schema.ts";
+
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { IsHarmless, Xml } from "#engines/xml/xml.ts";
+import { type ItemContent, isGradedByHand } from "../../item/content.ts";
+import { categoryLengthMax } from "../../schema.ts";
 import { type Draft, type ReadItem, readItem, type Source } from "../read-item.ts";
 import { notAQuestion, numberOf, type Reading } from "../reading.ts";
 import { canvasBlank, canvasFormula, canvasHotspot } from "./canvas.ts";

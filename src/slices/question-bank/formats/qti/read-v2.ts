@@ -1,9 +1,10 @@
 /** Reads an item of QTI 2.0 to 3.0. The versions mainly differ in how they spell names: https://www.1edtech.org/standards/qti */
-import { type ItemContent, isGradedByHand } from "../../item/content.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
-import { fromHtml } from "../markup/from-html.ts";
+
 import { tag } from "#engines/xml/tags.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { IsHarmless, Xml } from "#engines/xml/xml.ts";
+import { type ItemContent, isGradedByHand } from "../../item/content.ts";
+import { fromHtml } from "../markup/from-html.ts";
 import type { Draft } from "../read-item.ts";
 import { notAQuestion, type Reading } from "../reading.ts";
 import { fit, NoScoredAnswer, type Rules, UnknownRule, usesDeclaredKey } from "./fit.ts";

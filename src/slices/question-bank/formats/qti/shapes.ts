@@ -1,8 +1,9 @@
 /** Builds the content that `fit` fills in, for both generations of QTI. */
+
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { ItemContent } from "../../item/content.ts";
 import { ItemGap, type ItemOption, type ItemRegion } from "../../item/parts.ts";
 import { boundsOf, type NumberRule } from "../answers.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 
 export type Field = Partial<ItemGap> & Pick<ItemGap, "kind">;
 export type Area = Pick<ItemRegion, "shape" | "points">;

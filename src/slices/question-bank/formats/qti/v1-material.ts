@@ -1,6 +1,7 @@
 /** Texts and images in QTI 1.2. */
-import { fromHtml, fromPlain, looksLikeHtml } from "../markup/from-html.ts";
+
 import type { Xml } from "#engines/xml/xml.ts";
+import { fromHtml, fromPlain, looksLikeHtml } from "../markup/from-html.ts";
 import type { Reading } from "../reading.ts";
 
 export const materialNames = ["mattext", "matemtext", "mat_formattedtext", "matimage"];

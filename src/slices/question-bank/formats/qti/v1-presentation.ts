@@ -1,7 +1,8 @@
 /** Finds the type, text and options of a QTI 1.2 item in what it presents. */
-import type { ItemContent } from "../../item/content.ts";
+
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Xml } from "#engines/xml/xml.ts";
+import type { ItemContent } from "../../item/content.ts";
 import { notAQuestion, numberOf, type Reading } from "../reading.ts";
 import { contentOf, type Field, numberField, optionOf, textField, withFields } from "./shapes.ts";
 import { materialIn, materialNames, materialOf } from "./v1-material.ts";

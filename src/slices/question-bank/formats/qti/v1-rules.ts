@@ -1,7 +1,8 @@
 /** Runs the response processing of QTI 1.2: section 3.6 of its XML binding. */
+
+import type { Xml } from "#engines/xml/xml.ts";
 import { tidyNumber } from "../../item/formula.ts";
 import { between, type NumberRule, near } from "../answers.ts";
-import type { Xml } from "#engines/xml/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
 import { UnknownRule, usesDeclaredKey } from "./fit.ts";
 

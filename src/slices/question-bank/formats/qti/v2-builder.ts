@@ -1,7 +1,8 @@
 /** Collects the declarations, rules and feedback of a QTI 2.2 or 3.0 item while its body is written. */
+
+import { type Attributes, type Content, escaped, tag } from "#engines/xml/tags.ts";
 import { fieldsOfType, type ItemContent } from "../../item/content.ts";
 import { tidyNumber } from "../../item/formula.ts";
-import { type Attributes, type Content, escaped, tag } from "#engines/xml/tags.ts";
 
 interface Case {
   /** An expression. */

@@ -1,9 +1,10 @@
 /** What each interaction of QTI 2 and 3 becomes. */
+
+import { tag } from "#engines/xml/tags.ts";
+import { Unconvertible } from "#engines/xml/unconvertible.ts";
+import type { Xml } from "#engines/xml/xml.ts";
 import type { ItemContent } from "../../item/content.ts";
 import { near } from "../answers.ts";
-import { Unconvertible } from "#engines/xml/unconvertible.ts";
-import { tag } from "#engines/xml/tags.ts";
-import type { Xml } from "#engines/xml/xml.ts";
 import { numberOf, type Reading } from "../reading.ts";
 import { areaOf, type Field, numberField, optionOf, textField } from "./shapes.ts";
 import type { Declaration } from "./v2-rules.ts";

@@ -1,6 +1,7 @@
 /** Runs the response processing of QTI 2 and 3: sections 8 and 15 of the QTI 2.1 information model. */
-import { between, boundsOf, type NumberRule, near } from "../answers.ts";
+
 import type { Xml } from "#engines/xml/xml.ts";
+import { between, boundsOf, type NumberRule, near } from "../answers.ts";
 import { numberOf, sumOf } from "../reading.ts";
 import { UnknownRule } from "./fit.ts";
 

@@ -1,9 +1,10 @@
 /** Writes QTI 1.2 for Canvas. It only uses what Canvas itself exports, because Canvas ignores other rules. */
+
+import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import type { ItemContent } from "../../item/content.ts";
 import type { NewItem } from "../../schema.ts";
 import { answersThatMatch, boundsOf, centered } from "../answers.ts";
 import { unescapeMarkdown } from "../markup/markdown.ts";
-import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { htmlWriter } from "../markup/to-html.ts";
 import { percentOf } from "../reading.ts";
 import { type ExportedImages, fixed, noSuchType, withGaps } from "../writing.ts";

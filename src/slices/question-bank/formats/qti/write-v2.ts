@@ -1,5 +1,6 @@
 /** Writes an item of QTI 2.2 or 3.0. */
 
+import { type Attributes, type Content, escaped, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import type { ItemContent } from "../../item/content.ts";
 import { imageIn } from "../../item/image-ids.ts";
 import type { ItemOption, ItemRegion } from "../../item/parts.ts";
@@ -8,7 +9,6 @@ import type { NewItem } from "../../schema.ts";
 import { answersThatMatch, centered } from "../answers.ts";
 import { temml } from "../markup/libraries.ts";
 import { mathJaxOf, type Tex } from "../markup/markdown.ts";
-import { type Attributes, type Content, escaped, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { htmlWriter } from "../markup/to-html.ts";
 import { sumOf, withoutExponent } from "../reading.ts";
 import { type ExportedImages, fixed, withGaps } from "../writing.ts";

@@ -1,8 +1,8 @@
 /** Pairs of answers that share wording, with the passages side by side. */
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText, EmptyState } from "../../../ui/elements.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { StartStep } from "../task/start-step.tsx";
 import { percentText, type Task } from "../task/task.ts";

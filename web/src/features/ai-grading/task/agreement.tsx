@@ -1,8 +1,8 @@
 /** How well the latest trial agreed with people's grades, where it didn't, and how earlier trials did. */
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { dateTimeText } from "../../../ui/elements.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { answerPath, percentText, type Task } from "./task.ts";

@@ -21,10 +21,10 @@ import {
 import { AnnotationLayer } from "./annotation-layer.tsx";
 import { AnnotationRow } from "./annotation-list.tsx";
 import { DownloadPaper } from "./download-paper.tsx";
-import { type Change, enqueue } from "./unsent-changes.ts";
 import { PaperView, paperKind } from "./paper-view.tsx";
 import { scrollToShape, shapeInMargin } from "./paper-viewport.ts";
 import { shapeFromSelection, shapeFromWords } from "./shapes.ts";
+import { type Change, enqueue } from "./unsent-changes.ts";
 import { type Tool, usePointerTool } from "./use-pointer-tool.ts";
 import "../../../shared/files/reader.css";
 import "./annotations.css";

@@ -1,8 +1,8 @@
 /** The files that an assignment accepts, in words and for the file dialog. */
 
 import type { Assignment } from "../../../client/contract.ts";
-import { listText } from "../../../ui/list-text.ts";
 import { bytesText } from "../../../ui/elements.tsx";
+import { listText } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 
 const endingsOfKind: Readonly<Record<Assignment["acceptedKinds"][number], readonly string[]>> = {

@@ -5,8 +5,8 @@ import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/grading-messages.ts";
 

@@ -11,7 +11,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { GradeOrigin } from "../../ai-grading/decisions/get-grade-origin.tsx";
-import { RegradeRequestThread, OpenRegradeRequest } from "../regrade-requests/regrade-requests.tsx";
+import { OpenRegradeRequest, RegradeRequestThread } from "../regrade-requests/regrade-requests.tsx";
 import { FileLinks } from "./feedback-files.tsx";
 import "../messages.ts";
 import "../assignments.css";

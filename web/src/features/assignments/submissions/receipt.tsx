@@ -3,8 +3,8 @@ import type { SubmissionReceipt } from "../../../client/contract.ts";
 import { fullDateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { bytesText } from "../../../ui/elements.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 

@@ -9,8 +9,8 @@ import { text } from "../../../ui/text.ts";
 import type { RoomDetails } from "../chat-room.tsx";
 import type { Intent } from "./composer.tsx";
 import { authorName, Message } from "./message.tsx";
-import type { Unsent, UnsentMessages } from "./unsent-messages.ts";
 import type { Timeline, TimelineState } from "./timeline.ts";
+import type { Unsent, UnsentMessages } from "./unsent-messages.ts";
 
 /** Messages of one person share a heading if they are this close. */
 const togetherMsMax = 5 * 60_000;

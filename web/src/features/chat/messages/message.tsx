@@ -8,8 +8,8 @@ import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx"
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { Icon } from "../../../ui/icon.tsx";
 import { Avatar, Badge, dateTimeText, timeText } from "../../../ui/elements.tsx";
+import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import type { RoomDetails } from "../chat-room.tsx";
 import type { Intent } from "./composer.tsx";

@@ -2,8 +2,8 @@
 import type { Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
-import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Badge } from "../../../ui/elements.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";

@@ -4,9 +4,9 @@ import { Paged } from "../../../app/frame/loaded.tsx";
 import { useCommand, usePages } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { Badge, dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
-import { Badge, dateTimeText, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { GroupSet } from "./list-groups.tsx";
 

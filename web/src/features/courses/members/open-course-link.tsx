@@ -7,8 +7,8 @@ import { Gate } from "../../../shared/gate/gate.tsx";
 import "../../../shared/gate/gate-messages.ts";
 import { forgetLink, keepLink, keptLink } from "../../../shared/kept-link.ts";
 import { Button } from "../../../ui/button.tsx";
-import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { dateTimeText } from "../../../ui/elements.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

@@ -2,8 +2,8 @@
 import { Link, useMatch, useParams } from "@tanstack/react-router";
 import { PaletteButton } from "../../../app/frame/palette/palette-button.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
-import { Icon } from "../../../ui/icon.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
+import { Icon } from "../../../ui/icon.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { StateBadge } from "../course/course-state.tsx";

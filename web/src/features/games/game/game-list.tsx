@@ -1,7 +1,7 @@
 /** Games in a list, each with its state and the link that opens it for playing or hosting. */
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { Icon } from "../../../ui/icon.tsx";
 import { Badge, dateTimeText } from "../../../ui/elements.tsx";
+import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamePath, homeworkPath, hostPath, joinPath } from "../paths.ts";

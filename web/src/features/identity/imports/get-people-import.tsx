@@ -16,10 +16,10 @@ import {
 } from "../../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../../shared/imports/person-lines.tsx";
 import { useJob } from "../../../shared/job.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "../people/people-messages.ts";

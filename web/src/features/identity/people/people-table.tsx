@@ -1,8 +1,8 @@
 /** The people of the school, with what admins can do for each. */
 import { Link } from "@tanstack/react-router";
 import type { Person } from "../../../client/contract.ts";
-import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { Avatar, Badge, DateTime } from "../../../ui/elements.tsx";
+import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { PersonState } from "./person-state.tsx";

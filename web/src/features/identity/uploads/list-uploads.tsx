@@ -1,8 +1,8 @@
 /** Unfinished uploads, so that people can cancel them. Hidden if there are none. */
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
 import { bytesText, DateTime } from "../../../ui/elements.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 

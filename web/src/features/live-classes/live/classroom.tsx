@@ -2,8 +2,8 @@
 import { useCallback, useEffect, useState } from "react";
 import { useRoom } from "../../../client/rooms/use-room.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { Badge, PageHead, PageTitle, Skeleton } from "../../../ui/elements.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { BoardStore } from "../board/board-store.ts";

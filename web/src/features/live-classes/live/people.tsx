@@ -2,9 +2,9 @@
 import { useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { Avatar, Badge } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Menu } from "../../../ui/menu.tsx";
-import { Avatar, Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ClassRoom } from "../classes.ts";
 import { useClass } from "./class-context.ts";

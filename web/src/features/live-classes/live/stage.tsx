@@ -2,9 +2,9 @@
 import { useState } from "react";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";
+import { Skeleton } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { useMedia } from "../../../ui/media.ts";
-import { Skeleton } from "../../../ui/elements.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { hostPath, joinPath } from "../../games/paths.ts";

@@ -2,9 +2,9 @@
 import type { Track } from "livekit-client";
 import { useEffect, useRef } from "react";
 import { Button } from "../../../ui/button.tsx";
+import { Avatar } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { Avatar } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { useClass } from "../live/class-context.ts";
 import type { Tile } from "./use-call.ts";

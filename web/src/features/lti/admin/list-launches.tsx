@@ -5,8 +5,8 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { Badge, dateTimeText, type Tone } from "../../../ui/elements.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 

@@ -2,8 +2,8 @@
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Contents } from "./use-contents.ts";

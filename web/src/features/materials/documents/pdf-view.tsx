@@ -10,8 +10,8 @@ import {
 } from "react";
 import type { PDFDocumentProxy } from "../../../shared/files/pdf-open.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { bytesText, Skeleton } from "../../../ui/elements.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { goToPage, PdfDesk } from "./pdf-desk.tsx";
 import { type OpenPdf, usePdf } from "./pdf-document.ts";

@@ -6,9 +6,9 @@ import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
-import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { LevelLegend, LevelMark } from "./levels.tsx";
 

@@ -1,8 +1,8 @@
 /** The time left by the server's clock. Screen readers only hear the thresholds, even if it's hidden. */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
-import { Icon } from "../../../ui/icon.tsx";
 import { dateTimeText } from "../../../ui/elements.tsx";
+import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "./messages.ts";

@@ -2,8 +2,8 @@
 
 import { datesText, dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
-import { inOneLine } from "../../../ui/list-text.ts";
 import { Badge, type Tone } from "../../../ui/elements.tsx";
+import { inOneLine } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import type { QuizSummary } from "./quiz-context.ts";
 import "./messages.ts";

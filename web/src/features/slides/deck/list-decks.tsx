@@ -3,8 +3,8 @@ import { Link } from "@tanstack/react-router";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
-import { Icon } from "../../../ui/icon.tsx";
 import { Badge, DateTime, EmptyState } from "../../../ui/elements.tsx";
+import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 

@@ -5,7 +5,7 @@
 import { useSyncExternalStore } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
-import type { ReadOutput, StreamInput, StreamChunk } from "../../../client/contract.ts";
+import type { ReadOutput, StreamChunk, StreamInput } from "../../../client/contract.ts";
 import { queryClient } from "../../../client/data.ts";
 import { Listeners } from "../../../client/listeners.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
