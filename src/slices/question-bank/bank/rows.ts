@@ -89,7 +89,7 @@ export async function insertVersion(
       course_id: row.course_id,
       item_id: row.id,
       version: row.version,
-      content: content,
+      content,
       created_by: row.updated_by,
       created_at: row.updated_at,
     })

@@ -55,7 +55,7 @@ export const drawSlides = operation({
         slideId: id,
         version,
         slide,
-        previous: previous,
+        previous,
         pages: pages.map((page) => draw(page, themes[deck.theme])),
         repairs,
         missing,
