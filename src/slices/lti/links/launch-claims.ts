@@ -48,7 +48,7 @@ export async function launchClaims(db: Kysely<LtiTables>, outgoing: OutgoingLaun
     ["$ResourceLink.title", link?.title],
     ["$ResourceLink.id.history", link?.source_id ?? ""],
   ]);
-  const custom = Object.entries({ ...tool.custom, ...(link && link.custom) });
+  const custom = Object.entries({ ...tool.custom, ...link?.custom });
   return {
     iss: issuer,
     aud: tool.id,
