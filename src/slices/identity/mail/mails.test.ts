@@ -29,7 +29,7 @@ async function write(test: TestSchool, key: string, text = "Your essay was grade
             .insertInto("jobs")
             .values({
               ...{ id, name: type.name, input, state: "waiting", attempt: 0 },
-              ...{ due_at: now, fence: 0, created_at: now },
+              ...{ due_at: now, fence: 0, created_at: now, queue: "", chunks_saved: 0 },
             })
             .execute();
           return id;
