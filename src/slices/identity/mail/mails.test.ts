@@ -7,6 +7,7 @@ import { MailRefused } from "#engines/mail/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { translator } from "#engines/translations/translations.ts";
+import { enqueueJob } from "#kernel/jobs/job-queue.ts";
 import { mailPerson } from "../api.ts";
 import type { IdentityTables } from "../tables.ts";
 import { openSchool, type TestSchool } from "../testing.ts";
@@ -23,17 +24,7 @@ async function write(test: TestSchool, key: string, text = "Your essay was grade
         tx: database,
         now,
         newId: () => test.kernel.newId(now),
-        enqueue: async (type, input) => {
-          const id = test.kernel.newId(now);
-          await tablesOf<{ jobs: Record<string, unknown> }>(database)
-            .insertInto("jobs")
-            .values({
-              ...{ id, name: type.name, input, state: "waiting", attempt: 0 },
-              ...{ due_at: now, fence: 0, created_at: now, queue: "", chunks_saved: 0 },
-            })
-            .execute();
-          return id;
-        },
+        enqueue: (type, input) => enqueueJob(database, { id: test.kernel.newId(now), type, input, now }),
       },
       { personId: test.school.student.id, key, subject: "News", text },
     ),
