@@ -88,6 +88,8 @@ export class Phone {
   async look(name: string): Promise<void> {
     const folder = process.env.SCREENSHOTS;
     if (folder) await this.page.screenshot({ path: join(folder, `${name}.png`), animations: "disabled" });
+    // What React Aria has announced stays for seconds, and can name a button that is gone.
+    await this.page.locator("[data-live-announcer] [role=img]").last().waitFor({ state: "detached" });
     assert.deepEqual(await findings(this.page), [], name);
     // Not `innerWidth`, which grows with the page on a phone.
     assert.equal(await this.page.evaluate("document.documentElement.scrollWidth"), screen.width, name);
