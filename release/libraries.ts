@@ -11,8 +11,6 @@ type Versions = Readonly<Record<string, string>>;
 
 /** The part of an entry in `package-lock.json` that we read. */
 export interface LockEntry {
-  /** Only if it's installed under another name. */
-  readonly name?: string;
   readonly version?: string;
   readonly license?: string;
   readonly link?: boolean;
@@ -33,7 +31,6 @@ export interface Library {
   readonly isNative: boolean;
 }
 
-const emptyPackage = "empty-npm-package";
 /** Builds for processors that Lyceum's Node doesn't run on. The first would be installed on x64 too. */
 const otherProcessors = ["@node-llama-cpp/linux-armv7l", "@node-llama-cpp/linux-riscv64"];
 /** Licenses that let us distribute a library with Lyceum, as SPDX identifiers. */
@@ -66,7 +63,7 @@ export function productionLibraries(packages: Readonly<Record<string, LockEntry>
       const path = resolveInLock(packages, from, name);
       const used = path === null ? undefined : packages[path];
       if (path === null || used === undefined || found.has(path)) continue;
-      if (used.link === true || used.name === emptyPackage || otherProcessors.includes(name)) continue;
+      if (used.link === true || otherProcessors.includes(name)) continue;
       // A fallback for systems without native code, which npm never installs.
       if (used.cpu?.includes("wasm32")) continue;
       const { version = "", license = undeclaredLicenses[name] ?? "no license" } = used;
