@@ -47,7 +47,9 @@ export class Peek {
   }
 
   #prepare(): readonly [StatementSync, StatementSync] | null {
-    const there = this.#database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'records'").get();
+    const there = this.#database
+      .prepare("SELECT 1 FROM sqlite_schema WHERE name = 'idempotency_records'")
+      .get();
     if (there === undefined) return null;
     const listing = (sql: string) => {
       const statement = this.#database.prepare(sql);

@@ -368,8 +368,8 @@ eachCourse("notifications", slices, (built) => {
       "announcement_posted",
       "assignment_published",
       "grade_released",
-      "thread_answered",
       "submission_received",
+      "thread_answered",
     ]);
     await mark("student", [assignment.assignmentId, built().course.courseId]);
     assert.deepEqual(await unread("student"), ["announcement_posted", "thread_answered"]);

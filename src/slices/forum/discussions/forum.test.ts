@@ -190,7 +190,7 @@ eachCourse("the forum", slices, (built) => {
       question: "Do axolotls glow?",
       preview: true,
     });
-    assert.match(JSON.stringify(tutor), /endorsed this reply.*blue light/s);
+    assert.match(JSON.stringify(tutor), /endorsed this answer.*blue light/s);
     assert.deepEqual((await call("classmate", "tutor.listConversations", course())).items, []);
     const seen = JSON.stringify([
       events,

@@ -75,7 +75,7 @@ eachCourse("revisions that were locked", [materialsSlice, questionBankSlice, qui
 
   test("they stay closed when the required material or quiz is deleted", async () => {
     const { materialId } = await createPage();
-    const quizId = await buildQuiz(built(), [], { published: false, sections: [] });
+    const quizId = await buildQuiz(built(), [], { published: false, parts: [] });
     const { kernel } = built().test;
     await kernel.settle();
     for (const [kind, id, deletion, input] of [
