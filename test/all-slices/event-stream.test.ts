@@ -47,7 +47,7 @@ test("the event stream doesn't say whose work is anonymous, who writes to whom, 
   await call("student", "assignments.openRegradeRequest", { submissionId, reason: "Look again." });
   await buildGrade(built, { submissionId }, { points: 9 });
   const grading = await streamedAbout(assignmentId);
-  assert.match(grading, /grade\.released.*regradeRequest\.opened.*grade\.changed/);
+  assert.match(grading, /grade\.released.*regrade_request\.opened.*grade\.changed/);
   assert(!grading.includes(people.student.id), "an event names the author");
 
   const chat = chatOf(built);

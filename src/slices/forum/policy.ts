@@ -151,7 +151,7 @@ function ofReply(
     const isAuthor = isPerson(question.actor, row.author_id);
     const seen = decideSee(access, { isOwn, visibility });
     const decision = seen.allowed ? decide(access, { isOwn, isAuthor, visibility }) : seen;
-    return withFact(decision, "answer", row.id, { own: isAuthor, ownThread: isOwn, visibility });
+    return withFact(decision, "reply", row.id, { own: isAuthor, ownThread: isOwn, visibility });
   });
 }
 

@@ -1,4 +1,5 @@
 /** Progress takes its grades from the gradebook. */
+import { consentSlice } from "#slices/consent/slice.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
@@ -9,28 +10,32 @@ import { predictionsSlice } from "../predictions/slice.ts";
 import type { StudentProgress } from "./schema.ts";
 import { progressSlice } from "./slice.ts";
 
-eachCourse("low grades", [observersSlice, gradesSlice, predictionsSlice, progressSlice], (built) => {
-  test("a student with 0% comes first, and then one whose grades are falling", async () => {
-    const { test: kernel, people, course } = built();
-    const must = <Output>(name: string, input: JsonObject) =>
-      kernel.must<Output>(people.instructor.token, name, { courseId: course.courseId, ...input });
-    for (const points of [10, 7, 5]) {
-      kernel.clock.advance(1_000);
-      const { columnId } = await must<{ columnId: string }>("grades.addGradeColumn", {
-        title: `Test ${points}`,
-        pointsMax: 10,
-      });
-      await must("grades.setGradeCells", {
-        cells: [
-          { columnId, studentId: people.student.id, points: 0, excused: false, version: 1 },
-          { columnId, studentId: people.classmate.id, points, excused: false, version: 1 },
-        ],
-      });
-    }
-    const { items } = await must<{ items: StudentProgress[] }>("progress.listStudentProgress", {});
-    assert.deepEqual(
-      items.map(({ reasons }) => reasons),
-      [[{ kind: "low_grade", count: 0, of: 50 }], [{ kind: "falling_grades", count: 60, of: 100 }]],
-    );
-  });
-});
+eachCourse(
+  "low grades",
+  [consentSlice, observersSlice, gradesSlice, predictionsSlice, progressSlice],
+  (built) => {
+    test("a student with 0% comes first, and then one whose grades are falling", async () => {
+      const { test: kernel, people, course } = built();
+      const must = <Output>(name: string, input: JsonObject) =>
+        kernel.must<Output>(people.instructor.token, name, { courseId: course.courseId, ...input });
+      for (const points of [10, 7, 5]) {
+        kernel.clock.advance(1_000);
+        const { columnId } = await must<{ columnId: string }>("grades.addGradeColumn", {
+          title: `Test ${points}`,
+          pointsMax: 10,
+        });
+        await must("grades.setGradeCells", {
+          cells: [
+            { columnId, studentId: people.student.id, points: 0, excused: false, version: 1 },
+            { columnId, studentId: people.classmate.id, points, excused: false, version: 1 },
+          ],
+        });
+      }
+      const { items } = await must<{ items: StudentProgress[] }>("progress.listStudentProgress", {});
+      assert.deepEqual(
+        items.map(({ reasons }) => reasons),
+        [[{ kind: "low_grade", count: 0, of: 50 }], [{ kind: "falling_grades", count: 60, of: 100 }]],
+      );
+    });
+  },
+);

@@ -1,4 +1,5 @@
 /** The assignment page and the gradebook must agree on what is missing and what was late. */
+import { consentSlice } from "#slices/consent/slice.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
@@ -35,6 +36,7 @@ async function addAssignment({ test: kernel, people, course }: BuiltCourse, date
 }
 
 const slices = [
+  consentSlice,
   observersSlice,
   materialsSlice,
   assignmentsSlice,

@@ -1,5 +1,6 @@
 /** The home page and progress as students and instructors see them, on both engines. */
 
+import { consentSlice } from "#slices/consent/slice.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
@@ -29,6 +30,7 @@ interface ListOutput {
 }
 
 const slices = [
+  consentSlice,
   observersSlice,
   materialsSlice,
   assignmentsSlice,

@@ -1,4 +1,5 @@
 /** People paste columns of grades from one list into another, so all lists of students have the same order. */
+import { consentSlice } from "#slices/consent/slice.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
@@ -16,6 +17,7 @@ import { predictionsSlice } from "../predictions/slice.ts";
 import { progressSlice } from "./slice.ts";
 
 const slices = [
+  consentSlice,
   observersSlice,
   materialsSlice,
   assignmentsSlice,

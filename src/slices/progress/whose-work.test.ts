@@ -2,6 +2,7 @@
  * Every page must agree on whose submission it is, even if groups change between attempts, and work is withdrawn and
  * graded. The assignment page, both views of the grades, progress and observers must agree on each student.
  */
+import { consentSlice } from "#slices/consent/slice.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
@@ -36,6 +37,7 @@ const cases = Number(process.env.PROPERTY_CASES ?? 60);
 const studentCount = cases < 1_000 ? 6 : 50;
 
 const slices = [
+  consentSlice,
   observersSlice,
   materialsSlice,
   assignmentsSlice,

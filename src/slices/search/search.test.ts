@@ -1,4 +1,5 @@
 /** Search from the users' view: what each person finds, what stays hidden, and that results open at the right place. */
+import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
@@ -24,7 +25,7 @@ interface Answer {
   readonly index: { readonly isCurrent: boolean; readonly isReading: boolean };
 }
 
-const slices = [materialsSlice, assignmentsSlice, forumSlice, searchSlice];
+const slices = [languageModelsSlice, materialsSlice, assignmentsSlice, forumSlice, searchSlice];
 const everyone: readonly Persona[] = ["admin", "instructor", "assistant", "student", "classmate", "observer"];
 const outside: readonly Persona[] = ["former", "otherInstructor", "outsider"];
 

@@ -1,5 +1,6 @@
 /** What an admin can see and do, and that no one else can. */
 
+import { clusterSlice } from "#slices/cluster/slice.ts";
 import assert from "node:assert/strict";
 import { rm, writeFile } from "node:fs/promises";
 import { type TestContext, test } from "node:test";
@@ -80,7 +81,7 @@ function printingSlice(fails: () => boolean): Slice {
 async function setUp(t: TestContext, engine: TestEngine, laterKeys: readonly Uint8Array[] = []) {
   const clock = new ManualClock();
   const printer = { fails: false };
-  const slices = [systemSlice, printingSlice(() => printer.fails)];
+  const slices = [clusterSlice, systemSlice, printingSlice(() => printer.fails)];
   const store = await engine.open(t, { clock, migrations: migrationsOf(slices) });
   const school = await openTestKernel({ slices, store, clock, laterKeys });
   // This hook runs after the one that closes the store, and only ends what is in memory and files.

@@ -1,4 +1,5 @@
 /** A material holds a file as long as one of its rows has it, and no longer. */
+import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
@@ -12,7 +13,7 @@ import { materialsSlice } from "../slice.ts";
 
 const video = new URL("../../../app/demo/content/sky/08-a-shadow-through-the-day.webm", import.meta.url);
 
-eachCourse("the files of a material", [materialsSlice], (built) => {
+eachCourse("the files of a material", [languageModelsSlice, materialsSlice], (built) => {
   const must = <Output>(operation: string, input: JsonObject) =>
     built().test.must<Output>(built().people.instructor.token, `materials.${operation}`, input);
   const send = (name: string, text: string) =>
