@@ -18,7 +18,7 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { sampleImage } from "#slices/slides/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
-import { proposalsInputs } from "./matrix/ai-grading.ts";
+import { aiGradingInputs } from "./matrix/ai-grading.ts";
 import { bankInputs } from "./matrix/bank.ts";
 import { consentInputs } from "./matrix/consent.ts";
 import { gameInputs } from "./matrix/games.ts";
@@ -543,7 +543,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       cancelGradeImport: { importId: gradeImportId },
       getGradeImportReport: { importId: gradeImportId },
     },
-    "ai-grading": await proposalsInputs(kernel, instructor.token, { courseId, assignmentId, submissionId }),
+    "ai-grading": await aiGradingInputs(kernel, instructor.token, { courseId, assignmentId, submissionId }),
     notifications: {
       listNotifications: {},
       countNotifications: {},

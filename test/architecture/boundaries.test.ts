@@ -184,7 +184,7 @@ const sliceCode = Object.keys(sliceMayUse).map((slice) => {
   return { slice, code, events };
 });
 
-test("only the slice models uses language models and web search without consent and limits", () => {
+test("only the slice language-models uses language models and web search without consent and limits", () => {
   const direct = /\blanguageModels\b|chat\/(models|host|openai|server-model)\.ts|web-search\/search\.ts/;
   assert.deepEqual(
     sliceCode.filter(({ code }) => direct.test(code)).map(({ slice }) => slice),

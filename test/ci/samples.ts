@@ -18,7 +18,7 @@ const everyOperation = [...proofCode, "{src,proto}/**", "test/all-slices/**"];
 const tutor = [
   ...platform,
   "src/engines/**",
-  "src/slices/{tutor,models,search,materials,consent}/**",
+  "src/slices/{tutor,language-models,search,materials,consent}/**",
   "eval/**",
 ];
 
@@ -35,7 +35,7 @@ export const coveredBy = {
   documents: [...platform, "docs/operate/**", "deploy/**"],
   erase: everyOperation,
   fuzz: everyOperation,
-  games: [...platform, "src/slices/{games,items,quizzes}/**"],
+  games: [...platform, "src/slices/{games,question-bank,quizzes}/**"],
   injection: tutor,
   "journey-model": [...tutor, "web/**"],
   "live-reads": everyOperation,

@@ -31,7 +31,7 @@ interface TableSpec<Name extends string> {
   /** Text columns that are stored encrypted. See `encryptedTexts` in `kernel/encryption/`. */
   readonly encrypted?: readonly Name[];
   /**
-   * Only for tables that grow with activity: the column that decides a row's shard on Citus. CONTRIBUTING.md has the
+   * Only for tables that grow with activity: the column that decides a row's shard on Citus. docs/design/tables.md has the
    * rules for their keys and queries.
    */
   readonly distributedBy?: Name;

@@ -1,7 +1,7 @@
 /** The matrix's inputs for grading with AI. */
 import type { TestKernel } from "#kernel/testing.ts";
 
-export async function proposalsInputs(
+export async function aiGradingInputs(
   kernel: TestKernel,
   token: string,
   {

@@ -43,7 +43,9 @@ function check({ sql, query }: CompiledQuery): void {
   checked.add(sql);
   const problems = queryProblems(query, watched);
   if (problems.length > 0)
-    throw new Error(`Citus wouldn't allow this query (see CONTRIBUTING.md): ${problems.join("; ")}\n${sql}`);
+    throw new Error(
+      `Citus wouldn't allow this query (see docs/design/tables.md): ${problems.join("; ")}\n${sql}`,
+    );
 }
 
 /** Why Citus would refuse this primary or unique key, or null. */

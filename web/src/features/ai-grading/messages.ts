@@ -1,10 +1,10 @@
 import { addMessages } from "../../ui/text.ts";
-import proposals from "./en/pages.json";
+import aiGrading from "./en/pages.json";
 
-addMessages(proposals);
+addMessages(aiGrading);
 
 declare module "../../ui/text.ts" {
   interface Catalogs {
-    proposals: typeof proposals;
+    aiGrading: typeof aiGrading;
   }
 }

@@ -6,6 +6,6 @@ addMessages(pages);
 
 declare module "../../ui/text.ts" {
   interface Catalogs {
-    transfers: typeof pages;
+    courseImport: typeof pages;
   }
 }

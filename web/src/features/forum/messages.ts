@@ -1,10 +1,10 @@
 import { addMessages } from "../../ui/text.ts";
-import threads from "./en/forum.json";
+import forum from "./en/forum.json";
 
-addMessages(threads);
+addMessages(forum);
 
 declare module "../../ui/text.ts" {
   interface Catalogs {
-    threads: typeof threads;
+    forum: typeof forum;
   }
 }

@@ -1,10 +1,10 @@
 import { addMessages } from "../../ui/text.ts";
-import models from "./en/pages.json";
+import languageModels from "./en/pages.json";
 
-addMessages(models);
+addMessages(languageModels);
 
 declare module "../../ui/text.ts" {
   interface Catalogs {
-    models: typeof models;
+    languageModels: typeof languageModels;
   }
 }

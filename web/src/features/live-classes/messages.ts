@@ -1,11 +1,11 @@
 import { addMessages } from "../../ui/text.ts";
-import classes from "./en/pages.json";
+import liveClasses from "./en/pages.json";
 import "./live-classes.css";
 
-addMessages(classes);
+addMessages(liveClasses);
 
 declare module "../../ui/text.ts" {
   interface Catalogs {
-    classes: typeof classes;
+    liveClasses: typeof liveClasses;
   }
 }

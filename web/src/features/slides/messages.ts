@@ -5,6 +5,6 @@ addMessages(pages);
 
 declare module "../../ui/text.ts" {
   interface Catalogs {
-    decks: typeof pages;
+    slides: typeof pages;
   }
 }
