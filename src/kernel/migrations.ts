@@ -10,7 +10,7 @@ export const migrations = [
         operation: "text not null",
         key: "text not null",
         input_hash: "text not null",
-        outcome: "text not null",
+        outcome: "json not null",
         at: "integer not null",
       },
       key: ["actor", "operation", "key"],
@@ -23,7 +23,7 @@ export const migrations = [
         at: "integer not null",
         actor: "text not null",
         operation: "text not null",
-        subject: "text not null",
+        subject: "json not null",
         outcome: "text not null",
         request_id: "text not null",
         transport: "text not null",
@@ -47,7 +47,7 @@ export const migrations = [
       columns: {
         position: "integer not null",
         type: "text not null",
-        data: "text not null",
+        data: "json not null",
         at: "integer not null",
       },
       key: ["position"],
@@ -62,7 +62,7 @@ export const migrations = [
       columns: {
         id: "text not null",
         name: "text not null",
-        input: "text not null",
+        input: "json not null",
         state: "text not null",
         attempt: "integer not null",
         due_at: "integer not null",
@@ -113,7 +113,7 @@ export const migrations = [
         sha256: "text",
         media_type: "text",
         expires_at: "integer not null",
-        is_abandoned: "integer not null",
+        is_abandoned: "flag not null",
       },
       key: ["id"],
     },
@@ -157,7 +157,7 @@ export const migrations = [
     },
     {
       createTable: "kernel_openings",
-      columns: { history: "text not null", opened_at: "integer not null", sends_held: "integer not null" },
+      columns: { history: "text not null", opened_at: "integer not null", sends_held: "flag not null" },
       key: ["history"],
     },
     {

@@ -3,7 +3,6 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { parseArgs } from "node:util";
 import type { DeclaredTables } from "#kernel/declare/table.ts";
 import { differenceOf } from "#kernel/schema/difference.ts";
 import type { GeneratedMigration, SchemaChange } from "#kernel/schema/migration.ts";
@@ -69,17 +68,14 @@ export async function addMigration(folder: string, what: string, mayDrop = false
 }
 
 if (import.meta.main) {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: { drop: { type: "boolean" } },
-  });
-  const [slice = "", what = ""] = positionals;
+  const words = process.argv.slice(2);
+  const [slice = "", what = "", ...unknown] = words.filter((word) => word !== "--drop");
   const folder = ["src/slices", "src", "."]
     .map((parent) => resolve(root, parent, slice))
     .find((each) => existsSync(join(each, "tables.ts")));
   const reasons =
-    folder !== undefined && /^[a-z0-9-]+$/.test(what)
-      ? await addMigration(folder, what, values.drop)
+    folder !== undefined && /^[a-z0-9][a-z0-9-]*$/.test(what) && unknown.length === 0
+      ? await addMigration(folder, what, words.includes("--drop"))
       : [usage];
   if (reasons.length === 0) console.log(`Added to migrations.ts in ${folder}. Review it before you commit.`);
   else {

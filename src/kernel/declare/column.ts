@@ -2,11 +2,19 @@
 import { z } from "zod";
 import { type Conversion, toStored } from "#engines/store/values/conversion.ts";
 
-/** The types that both databases have. */
-export type StoredType = "text" | "integer" | "real" | "blob";
+/** Each type of column, and the type that both databases store it as. */
+export const storedTypes = {
+  text: "text",
+  integer: "integer",
+  real: "real",
+  blob: "blob",
+  flag: "integer",
+  json: "text",
+} as const;
+export type ColumnType = keyof typeof storedTypes;
 
 interface ColumnSpec {
-  readonly type: StoredType;
+  readonly type: ColumnType;
   readonly isNullable?: true;
   /** As it's stored. */
   readonly default?: unknown;
@@ -47,7 +55,7 @@ export const blob = new Column<Uint8Array>({ type: "blob" });
 
 /** A boolean, stored as 0 or 1. */
 export const flag = new Column<boolean>({
-  type: "integer",
+  type: "flag",
   conversion: {
     fromStored: (stored) => stored === 1,
     problemWith: (value) => (typeof value === "boolean" ? null : "not a boolean"),
@@ -65,7 +73,7 @@ const typesOnly: z.core.ParseContextInternal<z.core.$ZodIssue> = { skipChecks: t
 export function json<Value extends object>(schema: z.ZodType<Value>): Column<Value> {
   const issueOf = (value: unknown) => schema.safeParse(value, typesOnly).error?.issues.find(isWrongType);
   return new Column({
-    type: "text",
+    type: "json",
     conversion: {
       fromStored: (stored) => JSON.parse(stored as string),
       problemWith(value) {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
-import { integer, real, text } from "../declare/column.ts";
+import { integer, real, text, textList } from "../declare/column.ts";
 import { type Table, table } from "../declare/table.ts";
 import { differenceOf, withoutHistory } from "./difference.ts";
 import { migration } from "./migration.ts";
@@ -24,6 +24,8 @@ test("changes that would break a node of the last release are refused", () => {
     [{ columns: { ...kites.columns, code: integer } }, /kites.code can't change/],
     [{ columns: { ...kites.columns, code: text.orNull } }, /kites.code can't change/],
     [{ columns: { id: text, color: text.orNull } }, /write kites.code/],
+    [{ columns: { ...kites.columns, code: textList } }, /kites.code can't change/],
+    [{ key: ["color"] }, /kites.color is in the key/],
     [{ key: ["id", "code"] }, /key of kites/],
     [{ unique: {} }, /rely on the unique index/],
     [{ unique: { ...kites.unique, kites_by_color: ["color"] } }, /may break the unique index/],

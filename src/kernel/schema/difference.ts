@@ -128,6 +128,9 @@ function* additions(before: Schema, change: SchemaChange): Generator<Finding> {
 
 function* additionsToTable(before: Schema, table: CreateTable): Generator<Finding> {
   const name = table.createTable;
+  for (const column of table.key)
+    if (!table.columns[column]?.includes(" not null"))
+      yield `${name}.${column} is in the key, so it can't be orNull.`;
   const old = before.tables.get(name);
   if (old === undefined) return yield table;
   if (!isDeepStrictEqual(old.key, table.key)) yield `The key of ${name} can't change. Add a new table.`;

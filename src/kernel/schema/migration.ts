@@ -4,10 +4,10 @@
  */
 import { type ColumnDefinitionBuilder, type SchemaModule, sql } from "kysely";
 import type { Migration } from "#engines/store/port.ts";
-import type { StoredType } from "../declare/column.ts";
+import { type ColumnType, storedTypes } from "../declare/column.ts";
 
-/** As in SQL: `integer not null default 0`. */
-export type ColumnDefinition = `${StoredType}${"" | ` ${string}`}`;
+/** As in SQL, but with our types: `integer not null default 0`. */
+export type ColumnDefinition = `${ColumnType}${"" | ` ${string}`}`;
 
 export interface CreateTable {
   readonly createTable: string;
@@ -74,5 +74,5 @@ function typeAndRules(definition: ColumnDefinition) {
   const [type, ...rules] = definition.split(" ");
   const withRules = (column: ColumnDefinitionBuilder) =>
     rules.length === 0 ? column : column.modifyEnd(sql.raw(rules.join(" ")));
-  return [type as StoredType, withRules] as const;
+  return [storedTypes[type as ColumnType], withRules] as const;
 }

@@ -2,6 +2,7 @@
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { assert, present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { storedTypes } from "../declare/column.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Step } from "../declare/step.ts";
 import type { DeclaredTables, Table } from "../declare/table.ts";
@@ -72,7 +73,7 @@ function ofCourse(
 async function nextRows(db: Db, path: Path, courseId: string): Promise<Row[]> {
   const [{ columns, key }] = path;
   const lengths = Object.entries(columns)
-    .filter(([, { spec }]) => spec.type === "text" || spec.type === "blob")
+    .filter(([, { spec }]) => ["text", "blob"].includes(storedTypes[spec.type]))
     .map(([name]) => sql`coalesce(octet_length(${sql.ref(name)}), 0)`);
   const rows = await ofCourse(db, path, courseId)
     .select([...key, sql.join(lengths, sql` + `).as("row_bytes")])

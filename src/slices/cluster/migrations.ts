@@ -5,7 +5,7 @@ export const migrations = [
   migration("cluster/0001-initial", [
     {
       createTable: "cluster_nodes",
-      columns: { name: "text not null", report: "text not null", seen_at: "integer not null" },
+      columns: { name: "text not null", report: "json not null", seen_at: "integer not null" },
       key: ["name"],
     },
     {

@@ -8,7 +8,7 @@ export const migrations = [
       columns: {
         person_id: "text not null",
         purpose: "text not null",
-        is_given: "integer not null",
+        is_given: "flag not null",
         source: "text not null",
         chosen_at: "integer not null",
       },
@@ -19,7 +19,7 @@ export const migrations = [
       columns: {
         person_id: "text not null",
         purpose: "text not null",
-        is_given: "integer not null",
+        is_given: "flag not null",
         source: "text not null",
         chosen_at: "integer not null",
         id: "text not null",
@@ -31,7 +31,7 @@ export const migrations = [
     { createIndex: "consent_history_by_person", on: "consent_history", columns: ["person_id", "id"] },
     {
       createTable: "consent_defaults",
-      columns: { purpose: "text not null", is_given: "integer not null" },
+      columns: { purpose: "text not null", is_given: "flag not null" },
       key: ["purpose"],
     },
     {

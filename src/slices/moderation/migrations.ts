@@ -15,7 +15,7 @@ export const migrations = [
         author_id: "text not null",
         body: "text not null",
         flagged_text: "text",
-        is_example: "integer not null",
+        is_example: "flag not null",
         opened_at: "integer not null",
         decided_by: "text",
         version: "integer not null",

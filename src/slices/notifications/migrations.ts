@@ -37,7 +37,7 @@ export const migrations = [
       columns: {
         id: "text not null",
         person_id: "text not null",
-        is_digest: "integer not null",
+        is_digest: "flag not null",
         made_at: "integer not null",
         ended_at: "integer",
       },
@@ -99,7 +99,7 @@ export const migrations = [
       columns: {
         id: "text not null",
         person_id: "text not null",
-        is_urgent: "integer not null",
+        is_urgent: "flag not null",
         made_at: "integer not null",
       },
       key: ["id"],

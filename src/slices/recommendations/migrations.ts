@@ -9,7 +9,7 @@ export const migrations = [
         course_id: "text not null",
         item_id: "text not null",
         people: "integer not null",
-        neighbors: "text not null",
+        neighbors: "json not null",
       },
       key: ["course_id", "item_id"],
     },

@@ -8,7 +8,7 @@ export const migrations = [
       columns: {
         id: "text not null",
         url: "text not null",
-        event_types: "text not null",
+        event_types: "json not null",
         access_token_id: "text not null",
         person_id: "text not null",
         secret_id: "text not null",
@@ -26,7 +26,7 @@ export const migrations = [
         id: "text not null",
         webhook_id: "text not null",
         type: "text not null",
-        data: "text not null",
+        data: "json not null",
         course_id: "text",
         person_id: "text",
         occurred_at: "integer not null",

@@ -14,7 +14,7 @@ export const feature: Feature = {
     },
   },
   things: { thread: { icon: "thread", searchOrder: 50, beforeId: "/forum/" } },
-  news: { reply: { tone: "accent" } },
+  news: { answer: { tone: "accent" } },
   notifications: {
     thread_asked: { icon: "thread", role: "teacher" },
     thread_answered: { icon: "thread", role: "student" },

@@ -16,7 +16,14 @@ export function ownItemsOf({ course, files }: Cartridge) {
 
   function read(item: FoundItem, { kind, title, text, isPublished, images, file, settings }: OwnItem): void {
     item.kind = portableKinds.find((known) => known === kind) ?? "other";
-    Object.assign(item, { title, text, isPublished, settings });
+    // Exports are the only way to bring a course from before 0.3, when the parts of a quiz were its sections.
+    const { sections: parts, ...rest } = settings;
+    Object.assign(item, {
+      title,
+      text,
+      isPublished,
+      settings: parts === undefined ? rest : { ...rest, parts },
+    });
     for (const path of images) findImage(path);
     const sha256 = files.get(file?.path ?? "")?.sha256;
     if (file !== null && sha256 !== undefined) item.file = { sha256, fileName: file.fileName };
