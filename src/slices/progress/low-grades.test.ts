@@ -1,8 +1,9 @@
 /** Progress takes its grades from the gradebook. */
-import { consentSlice } from "#slices/consent/slice.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { observersSlice } from "../observers/slice.ts";

@@ -1,10 +1,11 @@
 /** The assignment page and the gradebook must agree on what is missing and what was late. */
-import { consentSlice } from "#slices/consent/slice.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { personToken } from "#kernel/testing.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import type { MySubmission } from "../assignments/submissions/submission-schema.ts";

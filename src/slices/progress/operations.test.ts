@@ -1,11 +1,11 @@
 /** The home page and progress as students and instructors see them, on both engines. */
 
-import { consentSlice } from "#slices/consent/slice.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona, personas } from "../courses/fixtures.ts";

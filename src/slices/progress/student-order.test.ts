@@ -1,9 +1,10 @@
 /** People paste columns of grades from one list into another, so all lists of students have the same order. */
-import { consentSlice } from "#slices/consent/slice.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { eachCourse } from "../courses/testing.ts";

@@ -2,13 +2,14 @@
  * Every page must agree on whose submission it is, even if groups change between attempts, and work is withdrawn and
  * graded. The assignment page, both views of the grades, progress and observers must agree on each student.
  */
-import { consentSlice } from "#slices/consent/slice.ts";
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
 import { seededRandom } from "#base/random.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personToken } from "#kernel/testing.ts";
+import { consentSlice } from "#slices/consent/slice.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import type {

@@ -1,11 +1,12 @@
 /** Search from the users' view: what each person finds, what stays hidden, and that results open at the right place. */
-import { languageModelsSlice } from "#slices/language-models/slice.ts";
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { printedPdf } from "#engines/documents/sample-pdfs.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";

@@ -1,6 +1,5 @@
 /** What an admin can see and do, and that no one else can. */
 
-import { clusterSlice } from "#slices/cluster/slice.ts";
 import assert from "node:assert/strict";
 import { rm, writeFile } from "node:fs/promises";
 import { type TestContext, test } from "node:test";
@@ -19,6 +18,7 @@ import { heldBlobs } from "#kernel/files/blob-holds.ts";
 import { retryDelayMs } from "#kernel/jobs/dispatcher.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, personToken, tokenOf } from "#kernel/testing.ts";
+import { clusterSlice } from "#slices/cluster/slice.ts";
 import { systemSlice } from "./slice.ts";
 
 type Job = { id: string; state: string; attempt: number; reason: string | null };

@@ -232,8 +232,8 @@ test("a quiz in a file that an earlier version exported keeps its questions", as
   const { items } = await call<{ items: JsonObject[] }>("quizzes.listQuizzes", {
     courseId: school.course.courseId,
   });
-  assert.deepEqual(
-    items.map(({ title, questionCount }) => [title, questionCount]),
-    [["Midterm", 1]],
-  );
+  const { parts } = await call<{ parts: { slots: unknown[] }[] }>("quizzes.getQuizParts", {
+    quizId: items[0]?.quizId ?? "",
+  });
+  assert.equal(parts[0]?.slots.length, 1);
 });

@@ -1,11 +1,12 @@
 /** A material holds a file as long as one of its rows has it, and no longer. */
-import { languageModelsSlice } from "#slices/language-models/slice.ts";
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { BlobTables } from "#kernel/files/blob-holds.ts";
+import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { buildMaterial, sendFile } from "../fixtures.ts";
 import { type Caption, type Material, revisionsMax } from "../schema.ts";
