@@ -58,12 +58,14 @@ test("tracing", { timeout: 300_000 }, async (t) => {
 
   await t.test("the id of a job leads from the request to the job and its calls to a model", async () => {
     await main.post("language-models/start-test", {});
-    const enqueued = await eventually(() => spans.find(({ name }) => name === "enqueue models.testModel"));
+    const enqueued = await eventually(() =>
+      spans.find(({ name }) => name === "enqueue language-models.testModel"),
+    );
     const chat = await eventually(() =>
       spans.find((span) => span.name.startsWith("chat ") && pathTo(spans, span) !== null),
     );
     const job = spans.find(({ traceId, parentSpanId }) => traceId === chat.traceId && !parentSpanId);
-    assert.equal(job?.name, "job models.testModel");
+    assert.equal(job?.name, "job language-models.testModel");
     await eventually(() =>
       spans.some(
         ({ name, attributes }) =>
