@@ -107,7 +107,11 @@ function grpcExample(): string {
 export async function readUpdate({ a: { machine, shell } }: Nodes): Promise<string[]> {
   const update = "docs/operate/update.md";
   const faults = await follow(update, shell, [
-    { begins: "lyceum cluster status", before: () => untilWell(shell) },
+    {
+      begins: "lyceum cluster status",
+      before: () =>
+        until(shell, "lyceum cluster status", /( (leader|voter) .*){3}(All is well|Update the next node)/s),
+    },
     {
       begins: "sudo mkdir /opt/lyceum-next",
       async after() {
