@@ -68,7 +68,7 @@ test("instructors see who may need help, with the reasons, and open one student"
   await page.getByRole("link", { name: "Lena Fischer" }).waitFor({ state: "detached" });
 });
 
-test("grades are set by keyboard, pasted, undone, and met where somebody was first", async () => {
+test("grades can be typed, pasted and undone, and conflicting edits are shown", async () => {
   await demo.call("ines", "grades.addGradeColumn", { courseId, title: "Taking part", pointsMax: 10 });
   const page = await demo.openAs("ines", `${at}/grades`);
   await cell(page, /^Amina Haddad, Taking part: no grade/).click();

@@ -124,7 +124,7 @@ const scenarios: readonly Row[] = [
   {
     ...input("assignments.updateAssignment", { published: false }),
     as: "instructor",
-    about: "to hide it from those who have submitted",
+    about: "to unpublish it after students have submitted",
     given: submitted,
     outcome: "has_submissions",
   },

@@ -241,7 +241,7 @@ eachCourse("queries of the class", slices, (built) => {
     assert.equal((await run(built(), "student", "getThread", { threadId })).thread.sameCount, 0);
   });
 
-  test("files go along with a thread and are there for whoever sees it", async () => {
+  test("anyone who can see a thread can open its attachments", async () => {
     const { test: kernel, people, course } = built();
     const { courseId } = course;
     const bytes = new TextEncoder().encode("My shadow table.");

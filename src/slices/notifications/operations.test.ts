@@ -209,7 +209,7 @@ eachCourse("notifications", slices, (built) => {
     assert(!(await listed(built(), "observer")).some(({ title }) => title === "Together"));
   });
 
-  onSqlite().test("what is published anew is no second notification; what is taken back has no title any more", async () => {
+  onSqlite().test("publishing again sends no second notification, and unpublishing hides the title", async () => {
     await quieten(built());
     const { assignmentId } = await buildAssignment(built(), { title: "Measure the Moon", dueInMs: null });
     const ofMoon = async () =>
