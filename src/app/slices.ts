@@ -3,6 +3,7 @@
 import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { accessSlice } from "#slices/access/slice.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { aiGradingSlice } from "#slices/ai-grading/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { calendarSlice } from "#slices/calendar/slice.ts";
@@ -50,6 +51,7 @@ const owners = [
   coursesSlice,
   ssoSlice,
   observersSlice,
+  activitiesSlice,
   materialsSlice,
   assignmentsSlice,
   moderationSlice,

@@ -57,3 +57,8 @@ export function createIdSource(random: Random): (nowMs: number) => string {
     return uuidv7(last, random, counter);
   };
 }
+
+/** When a UUIDv7 was made, in milliseconds UTC (RFC 9562 §5.7). */
+export function timeOfId(id: string): number {
+  return Number.parseInt(id.slice(0, 13).replace("-", ""), 16);
+}

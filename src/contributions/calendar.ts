@@ -1,7 +1,8 @@
 /** The dates that a slice puts on the calendar. They are read when someone looks, and never stored twice. */
+
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { AttendedCourse } from "./membership.ts";
-import type { Subject, Viewing } from "./subject.ts";
+import type { Asking, Subject } from "./subject.ts";
 
 /** The kinds of dates, for any subject. */
 export const dateKinds = ["due", "until", "available", "announcement", "meeting"] as const;
@@ -15,7 +16,7 @@ export const dateMeanings = {
   meeting: "event",
 } as const satisfies Record<(typeof dateKinds)[number], string>;
 
-export interface CalendarQuestion extends Viewing {
+export interface CalendarQuestion extends Asking {
   /** The actor's courses. Never empty. */
   readonly courses: readonly AttendedCourse[];
   readonly from: number;
@@ -25,6 +26,9 @@ export interface CalendarQuestion extends Viewing {
 }
 
 export interface DatedThing {
+  /** For a contribution with several kinds of things. */
+  readonly about?: Subject;
+  readonly parentId?: string | undefined;
   readonly id: string;
   readonly courseId: string;
   readonly title: string;

@@ -9,8 +9,8 @@ export interface CopyChoice {
   /** The parts with this `choice` are copied. */
   readonly name: string;
   readonly isDefault: boolean;
-  /** Copied with it: group sets, the gradebook's setup, images, places of activities, the tutor's modes, the question bank. */
-  readonly needs?: readonly ("groups" | "gradebook" | "images" | "places" | "work_modes" | "question_bank")[];
+  /** Copied with it: group sets, the gradebook's setup, images,  the tutor's modes, the question bank. */
+  readonly needs?: readonly ("groups" | "gradebook" | "images" | "work_modes" | "question_bank")[];
   /** The kinds of notes that its parts give. The app translates them. */
   readonly notes?: readonly string[];
 }

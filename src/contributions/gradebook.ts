@@ -1,10 +1,11 @@
 /** What a gradebook knows beyond the grades in its columns. Progress reports and other LMSs get it from here. */
+
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventType } from "#kernel/declare/event.ts";
-import type { ClassQuestion } from "./work.ts";
+import type { ClassQuestion } from "./membership.ts";
 
-export interface TotalsQuestion extends Omit<ClassQuestion, "excused"> {
+export interface TotalsQuestion extends ClassQuestion {
   readonly slices: Contributors;
 }
 
@@ -35,12 +36,37 @@ export interface GradeStanding {
   readonly work: readonly WorkRecord[];
 }
 
-/** Without a gradebook, no one is excused, no column is hidden, and there are no totals. */
+/** What was entered in the gradebook for a student in a column. */
+export interface GradebookCell {
+  readonly column_id: string;
+  readonly student_id: string;
+  /** Overrides the grade of the work. */
+  readonly hundredths: number | null;
+  readonly excused: boolean;
+  readonly version: number;
+}
+
+/** Says in which category an activity counts, and whether that gives it no weight. */
+export type CategoryOf = (activity: {
+  readonly category_id: string | null;
+  readonly skips_default_category: boolean;
+}) => { readonly categoryId: string | null; readonly isWeightless: boolean };
+
+/** Without a gradebook, no one is excused, and there are no categories and no totals. */
 export const gradebookFacts = contributionPoint<{
-  /** Who is excused from what, by `gradeKey`: everyone in the course, or one student. */
-  excused(database: Database, courseId: string, studentId?: string): Promise<ReadonlySet<string>>;
-  /** The ids of the columns that students can't see. `courseIds` is never empty. */
-  hiddenColumns(database: Database, courseIds: readonly string[]): Promise<ReadonlySet<string>>;
+  /** The cells of these students, or of everyone for null. Neither list is empty. */
+  cells(
+    database: Database,
+    question: {
+      readonly courseIds: readonly string[];
+      readonly studentIds: readonly string[] | null;
+      readonly columnId?: string;
+    },
+  ): Promise<readonly GradebookCell[]>;
+  /** Whether any grade was entered in this column. */
+  hasGrades(database: Database, columnId: string): Promise<boolean>;
+  categoryIds(database: Database, courseId: string): Promise<readonly string[]>;
+  loadCategoryOf(database: Database, courseId: string): Promise<CategoryOf>;
   /** By student. */
   totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, GradeStanding>>;
   /**

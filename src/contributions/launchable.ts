@@ -3,7 +3,7 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventType } from "#kernel/declare/event.ts";
 import type { Subject, Viewing } from "./subject.ts";
 
-/** Offers a kind of activity. If it also has `gradedWork`, released grades are sent to the other LMS. */
+/** Offers a kind of activity. If it has a column in the gradebook, released grades are sent to the other LMS. */
 export const launchable = contributionPoint<{
   readonly about: Subject;
   /** The ids of all in the course. `about.seenBy` decides who sees which. */

@@ -27,3 +27,10 @@ export interface AttendedCourse {
   /** Their role, which decides what they can read. */
   readonly access: CourseAccess;
 }
+
+/** Some students of a course, at some time. */
+export interface ClassQuestion {
+  readonly courseId: string;
+  readonly studentIds: readonly string[];
+  readonly now: number;
+}

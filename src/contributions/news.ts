@@ -23,7 +23,7 @@ export interface NewThing {
   readonly at: number;
 }
 
-/** Declares a kind of news. New grades need none: they come from `gradedWork`. */
+/** Declares a kind of news. New grades need none: they come from standings. */
 export const news = contributionPoint<{
   readonly kind: string;
   readonly about: Subject;

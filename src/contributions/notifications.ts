@@ -4,7 +4,7 @@ import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventRule } from "#kernel/declare/event.ts";
 import type { CourseRole } from "./membership.ts";
-import type { Subject } from "./subject.ts";
+import type { Looking, Subject } from "./subject.ts";
 
 /** One person, a few people, or everyone in the course with one of these roles. They must be able to see the subject. */
 export type Recipients =
@@ -33,11 +33,11 @@ export interface DueDate {
 export interface Reminder {
   /** Anyone's due dates after `from` and up to `to`, earliest first. */
   dates(
-    database: Database,
-    period: { readonly from: number; readonly to: number; readonly limit: number },
+    looking: Looking,
+    period: { readonly from: number; readonly to: number },
   ): Promise<readonly DueDate[]>;
   /** Those of `studentIds` who still owe the work by this date. No one if the id isn't one of this slice. */
-  owing(database: Database, date: DueDate, studentIds: readonly string[]): Promise<readonly string[]>;
+  owing(looking: Looking, date: DueDate, studentIds: readonly string[]): Promise<readonly string[]>;
 }
 
 export interface NotificationKind {
@@ -62,7 +62,7 @@ export interface NotificationKind {
   readonly because: string;
   /** The person's due dates for these subjects with the course's time zone, if the notification shows them. */
   dueFor?(
-    database: Database,
+    looking: Looking,
     personId: string,
     ids: readonly string[],
   ): Promise<ReadonlyMap<string, { readonly at: number; readonly timeZone: string }>>;

@@ -1,5 +1,7 @@
 /** Which parts of a course have something in them. The app hides the others from students. */
+
 import type { Database } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 
 /**
@@ -7,4 +9,6 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
  * can fill one part. Every page of a course watches the answer, so don't read tables that change with students' work.
  */
 export const courseParts =
-  contributionPoint<(database: Database, courseId: string) => Promise<Readonly<Record<string, boolean>>>>();
+  contributionPoint<
+    (database: Database, courseId: string, slices: Contributors) => Promise<Readonly<Record<string, boolean>>>
+  >();

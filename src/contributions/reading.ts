@@ -6,8 +6,8 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import type { ContentsPosition } from "./contents.ts";
+import type { ClassQuestion } from "./membership.ts";
 import type { Subject } from "./subject.ts";
-import type { ClassQuestion } from "./work.ts";
 
 /** How far a student is with something to read. Work never has one of these states. */
 export const readingStates = ["unread", "opened", "read", "locked"] as const;
@@ -79,10 +79,7 @@ export const courseReading = contributionPoint<{
   /** All that the student can see in the course, locked or not. */
   ofStudent(database: Database, question: ReaderQuestion): Promise<readonly OwnReading[]>;
   /** The same, summed up for each student in a fixed number of queries. */
-  ofClass(
-    database: Database,
-    question: Omit<ClassQuestion, "excused">,
-  ): Promise<ReadonlyMap<string, StudentReading>>;
+  ofClass(database: Database, question: ClassQuestion): Promise<ReadonlyMap<string, StudentReading>>;
   /** For the home page: what the actor has started and can still open, latest first. */
   started(database: Database, question: StartedQuestion): Promise<readonly StartedReading[]>;
 }>();

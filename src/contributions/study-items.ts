@@ -13,7 +13,7 @@ export type StudyMedium = z.output<typeof StudyMedium>;
 export interface StudyItem {
   readonly id: string;
   readonly medium: StudyMedium;
-  /** Null for an activity, whose place `activityPlaces` knows. */
+  /** Null for an activity, whose row has its place. */
   readonly position: ContentsPosition | null;
 }
 

@@ -14,13 +14,22 @@ export interface Viewing {
   readonly slices?: Contributors;
 }
 
-/** The same, where the slices are always known. */
-export type Asking = Viewing & { readonly slices: Contributors };
+/** A snapshot or transaction, with the slices that contribute to it. */
+export interface School {
+  readonly database: Database;
+  readonly slices: Contributors;
+}
+
+/** The same at some time, whoever asks. */
+export type Looking = School & { readonly now: number };
+
+/** Who is looking, where the slices are always known. */
+export type Asking = Viewing & School;
 
 export interface SubjectAddress {
   readonly courseId: string;
   readonly id: string;
-  /** The `parentId` from `seenBy`. Only notifications pass it on. */
+  /** The `parentId` from `seenBy`. Not every caller passes it on. */
   readonly parentId?: string | undefined;
 }
 

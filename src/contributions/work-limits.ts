@@ -1,8 +1,8 @@
-/** What slices add to the limits on students and teaching assistants. The guards in `src/slices/courses/work/` apply them. */
+/** What the guards and sections of the courses slice need to know about work. */
+
 import { contributionPoint } from "#kernel/contributions/point.ts";
-import type { Assigned } from "./assigned.ts";
-import type { DeclaredWork } from "./grades.ts";
-import type { Asking } from "./subject.ts";
+import type { Dates } from "./assigned.ts";
+import type { Asking, Looking, School } from "./subject.ts";
 
 /** A course in which someone may look nothing up right now. */
 export interface ClosedBook {
@@ -19,15 +19,14 @@ export interface ClosedBook {
 export const closedBooks =
   contributionPoint<(asking: Asking, courseIds: readonly string[]) => Promise<readonly ClosedBook[]>>();
 
-export type ComparedWork = DeclaredWork & { readonly isVisible: boolean; readonly assigned: Assigned };
-
-/** What is fixed about some work or a column once it's started, as values to compare. */
-export type Settings = Pick<DeclaredWork, "id" | "title" | "isStarted"> & {
-  readonly values: readonly unknown[];
-};
-
-/** More that only instructors can change, such as how the gradebook counts a column. */
-export const instructorSettings =
-  contributionPoint<
-    (asking: Asking, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
-  >();
+/** What the courses slice has to know about activities, which come after it. */
+export const workProgress = contributionPoint<{
+  /** What these students have begun of these activities, and until when they have, by `gradeKey`. */
+  ofStudents(
+    looking: Looking,
+    courseId: string,
+    question: { readonly ids: ReadonlySet<string>; readonly studentIds: readonly string[] },
+  ): Promise<Iterable<readonly [string, { readonly isStarted: boolean; readonly deadline: number | null }]>>;
+  /** The dates for everyone, if the id is an activity of the course. */
+  mainDates(school: School, courseId: string, id: string): Promise<Dates | undefined>;
+}>();

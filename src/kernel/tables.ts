@@ -34,9 +34,15 @@ export const kernelTables: DeclaredTables = {
   }),
 };
 
-/** The schema of a kernel with these slices, in the order of its migrations. */
+/**
+ * The schema of a kernel with these slices, in the order of its migrations: by their numbers, then by slice. So one that
+ * moves rows can rely on every slice's lower numbers.
+ */
 export function migrationsOf(slices: readonly Pick<Slice, "migrations">[]): Slice["migrations"] {
-  return [...migrations, ...slices.flatMap((slice) => slice.migrations)];
+  const numberOf = ({ name }: { readonly name: string }) =>
+    Number.parseInt(name.slice(name.indexOf("/") + 1), 10);
+  const ofSlices = slices.flatMap((slice) => slice.migrations);
+  return [...migrations, ...ofSlices.sort((one, other) => numberOf(one) - numberOf(other))];
 }
 
 /** The tables that are distributed on Citus, each with the column that decides a row's shard. */

@@ -5,7 +5,6 @@ import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
-import { dueWork } from "#contributions/work.ts";
 import { mergeInSlice } from "#kernel/testing/merge-in-slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";

@@ -1,7 +1,5 @@
 /** A trial slice with a read, a room and a grade column. It knows nothing of exams, the tutor, assistants or hidden modules. */
 import { z } from "zod";
-import { courseContents } from "#contributions/contents.ts";
-import { gradedWork } from "#contributions/grades.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { integer, text } from "#kernel/declare/column.ts";

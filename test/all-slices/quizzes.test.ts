@@ -6,7 +6,6 @@ import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
-import { gradedWork } from "#contributions/grades.ts";
 import { notification } from "#contributions/notifications.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";

@@ -2,10 +2,12 @@
  * Uploads `count` bad files to a course, one by one, with the real limits. Each must be read, or the instructor must be
  * told what to do. Prints a table of what happened to each.
  */
+
 import assert from "node:assert/strict";
 import { setTimeout } from "node:timers/promises";
 import { pdfWith } from "#engines/documents/sample-pdfs.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
@@ -17,7 +19,13 @@ import { type BadFile, badFiles, scan } from "./bad-files/files.ts";
 import type { ProofOptions } from "./run.ts";
 
 export async function prove({ count, print }: ProofOptions): Promise<void> {
-  const slices = [identitySlice({ coursesTaughtBy }), coursesSlice, materialsSlice, searchSlice];
+  const slices = [
+    identitySlice({ coursesTaughtBy }),
+    coursesSlice,
+    activitiesSlice,
+    materialsSlice,
+    searchSlice,
+  ];
   const school = await openTestKernel({ slices });
   try {
     const built = await buildCourse(school);

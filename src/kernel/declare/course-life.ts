@@ -2,8 +2,10 @@
  * How a slice takes part in copying a course, deleting it for good, and measuring its storage. The courses slice calls
  * the others in the order of the list of slices, without knowing their tables.
  */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Contributors } from "../contributions/point.ts";
 import type { Step } from "./step.ts";
 
 /** The maximum number of rows that one step of a copy changes. */
@@ -45,6 +47,23 @@ export interface CopyStep<Tables> extends Step<Tables> {
   relinked<Value>(textOrJson: Value): Value;
 }
 
+/** What a part reads from. */
+export interface CopySource<Db> {
+  readonly db: Db;
+  readonly courseId: string;
+  /** Set if only one activity is copied. */
+  readonly only?:
+    | {
+        /** It and what belongs to it. */
+        readonly activityIds: readonly string[];
+        /** Their rows as JSON, for `if_mentioned`. */
+        readonly mentioned: string;
+        readonly slices: Contributors;
+        readonly now: number;
+      }
+    | undefined;
+}
+
 /**
  * Rows to copy, from one table or with related ones. All parts are read on one snapshot, then written in small steps,
  * in the order of the list.
@@ -56,8 +75,13 @@ export interface CoursePartSpec<Tables, Row> {
   readonly isItem?: boolean;
   /** The maximum number of rows that writing one item changes, including holds on files. Default: 4. */
   readonly rowsEach?: number;
+  /**
+   * For parts that are also copied with a single activity, and then only read what belongs to it. `if_mentioned` is for
+   * what a whole course shares, such as images, which only a copy in another course needs.
+   */
+  readonly withActivity?: "always" | "if_mentioned";
   /** What to copy, in the order in which new ids are created. Leaves out removed items. */
-  read(source: { readonly db: Kysely<Tables>; readonly courseId: string }): Promise<readonly Row[]>;
+  read(source: CopySource<Kysely<Tables>>): Promise<readonly Row[]>;
   /** The id of a row for the map of ids, or null if nothing refers to it. */
   idOf(row: Row): string | null;
   /** All dates that `write` shifts. */
@@ -95,7 +119,8 @@ export interface CoursePart {
   readonly choice: string;
   readonly isItem: boolean;
   readonly rowsEach: number;
-  readonly read: (source: { readonly db: never; readonly courseId: string }) => Promise<readonly unknown[]>;
+  readonly withActivity: "always" | "if_mentioned" | undefined;
+  readonly read: (source: CopySource<never>) => Promise<readonly unknown[]>;
   readonly idOf: (row: never) => string | null;
   readonly dates: (row: never) => readonly CourseDate[];
   readonly notes: (row: never, isCopied: (id: string) => boolean) => readonly CopyNote[];
@@ -121,6 +146,7 @@ export function coursePartFor<Tables>() {
     choice: spec.choice,
     isItem: spec.isItem ?? false,
     rowsEach: spec.rowsEach ?? 4,
+    withActivity: spec.withActivity,
     read: spec.read.bind(spec),
     idOf: spec.idOf.bind(spec),
     dates: spec.dates?.bind(spec) ?? (() => []),

@@ -90,7 +90,7 @@ function schemaAfter(changes: readonly SchemaChange[]) {
     else if ("leaveRoomIn" in change) tableNamed(change.leaveRoomIn).leavesRoom = true;
     else if ("dropIndex" in change) indexes.delete(change.dropIndex);
     else if ("dropColumn" in change) tableNamed(change.from).columns.delete(change.dropColumn);
-    else tables.delete(change.dropTable);
+    else if ("dropTable" in change) tables.delete(change.dropTable);
   }
   return { tables, indexes };
 }

@@ -2,7 +2,7 @@
  * Migrations as plain data, so that the next one can be worked out without a database. Nodes compare the SQL of
  * migrations, so the SQL for an existing kind of change must stay the same.
  */
-import { type ColumnDefinitionBuilder, type SchemaModule, sql } from "kysely";
+import { type ColumnDefinitionBuilder, CompiledQuery, type SchemaModule, sql } from "kysely";
 import type { Migration } from "#engines/store/port.ts";
 import { type ColumnType, storedTypes } from "../declare/column.ts";
 
@@ -27,6 +27,8 @@ export type SchemaChange =
   | CreateIndex
   | { readonly addColumn: string; readonly to: string; readonly as: ColumnDefinition }
   | { readonly leaveRoomIn: string }
+  /** Written by hand: an `insert` or `update` that runs on both databases, and gives the same rows on every node. */
+  | { readonly moveRows: string }
   | { readonly dropIndex: string }
   | { readonly dropColumn: string; readonly from: string }
   | { readonly dropTable: string };
@@ -50,6 +52,7 @@ function statementOf(schema: SchemaModule, change: Exclude<SchemaChange, { leave
   if ("createIndex" in change) return createIndex(schema, change);
   if ("addColumn" in change)
     return schema.alterTable(change.to).addColumn(change.addColumn, ...typeAndRules(change.as));
+  if ("moveRows" in change) return { compile: () => CompiledQuery.raw(change.moveRows) };
   if ("dropIndex" in change) return schema.dropIndex(change.dropIndex);
   if ("dropColumn" in change) return schema.alterTable(change.from).dropColumn(change.dropColumn);
   return schema.dropTable(change.dropTable);
@@ -76,3 +79,7 @@ function typeAndRules(definition: ColumnDefinition) {
     rules.length === 0 ? column : column.modifyEnd(sql.raw(rules.join(" ")));
   return [storedTypes[type as ColumnType], withRules] as const;
 }
+
+/** For a migration that is written by hand, after it has moved the values. All nodes have to be stopped for it. */
+export const dropColumns = (from: string, columns: readonly string[]): SchemaChange[] =>
+  columns.map((dropColumn) => ({ dropColumn, from }));

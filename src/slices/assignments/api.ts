@@ -14,6 +14,7 @@ export {
 export {
   assignmentDueChanged,
   assignmentPublished,
+  assignmentRestored,
   extensionGranted,
   extensionRevoked,
   submissionDeleted,

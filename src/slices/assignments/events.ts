@@ -52,3 +52,8 @@ export const regradeRequestAnswered = eventType<GradeFacts & { regradeRequestId:
 export const assignmentAssigned = eventType<{ assignmentId: string; courseId: string }>(
   "assignment.assigned",
 );
+
+/** It was taken out of the trash. */
+export const assignmentRestored = eventType<{ assignmentId: string; courseId: string }>(
+  "assignment.restored",
+);

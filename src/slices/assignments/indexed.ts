@@ -1,5 +1,5 @@
 /** What search can find of assignments: titles and instructions. */
-import { tablesOf } from "#engines/store/port.ts";
+
 import { on } from "#kernel/declare/event.ts";
 import {
   editionOf,
@@ -14,9 +14,11 @@ import {
   assignmentCreated,
   assignmentDeleted,
   assignmentPublished,
+  assignmentRestored,
   assignmentUnpublished,
   assignmentUpdated,
 } from "./events.ts";
+import { assignmentRows } from "./policy.ts";
 import { assignmentSubject } from "./subjects.ts";
 import type { AssignmentsTable, AssignmentsTables } from "./tables.ts";
 
@@ -26,15 +28,18 @@ export const indexedAssignments = searchable({
   kind,
   path: assignmentSubject.path,
   changed: on(
-    [assignmentCreated, assignmentUpdated, assignmentPublished, assignmentUnpublished, assignmentDeleted],
+    [
+      assignmentCreated,
+      assignmentUpdated,
+      assignmentPublished,
+      assignmentUnpublished,
+      assignmentDeleted,
+      assignmentRestored,
+    ],
     ({ assignmentId }) => assignmentId,
   ),
   async changes(database, sourceIds) {
-    const rows = await tablesOf<AssignmentsTables>(database)
-      .selectFrom("assignments")
-      .select(["id", "course_id", "title", "instructions"])
-      .where("id", "in", sourceIds)
-      .execute();
+    const rows = await assignmentRows.byIds(database, sourceIds);
     const found = new Map(rows.map((row) => [row.id, row]));
     return sourceIds.map((sourceId): SourceChange => {
       const row = found.get(sourceId);
@@ -58,15 +63,10 @@ export const indexedAssignments = searchable({
     const seen = await assignmentsSeenBy(database, actor, { assignmentIds: sourceIds, now });
     const open = [...seen].filter(([, { visibility }]) => visibility === "everything");
     if (open.length === 0) return new Map();
-    const rows = await tablesOf<AssignmentsTables>(database)
-      .selectFrom("assignments")
-      .select(["id", "title", "instructions"])
-      .where(
-        "id",
-        "in",
-        open.map(([id]) => id),
-      )
-      .execute();
+    const rows = await assignmentRows.byIds(
+      database,
+      open.map(([id]) => id),
+    );
     const editions = new Map(rows.map((row) => [row.id, editionOfRow(row)]));
     return new Map(
       open.map(([id, { courseId, title }]) => [id, { courseId, title, edition: editions.get(id) ?? "" }]),

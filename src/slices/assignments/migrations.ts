@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("assignments/0001-initial", [
@@ -436,5 +436,75 @@ export const migrations = [
       key: ["id"],
     },
     { createIndex: "grading_comments_by_owner", on: "grading_comments", columns: ["owner_id", "id"] },
+  ]),
+  migration("assignments/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, opens_at, due_at, closes_at, group_set_id, graded, points_max_hundredths,
+          hides_names)
+        select own.id, own.course_id, 'assignment', own.title, own.published, own.version,
+          own.updated_by, own.updated_at, '', own.available_from, own.due_at, own.until_at,
+          own.group_set_id, 1, own.points_max_hundredths, case when grading.pseudonym_key is not null
+          and grading.names_shown_at is null then 1 else 0 end
+        from assignments as own left join assignment_grading as grading on grading.assignment_id =
+          own.id`,
+    },
+    {
+      moveRows: `insert into extensions (id, course_id, scope_id, owner_id, due_at, closes_at, extra_minutes,
+          extra_attempts, reason, version, updated_by, updated_at)
+        select id, course_id, assignment_id, owner_key, due_at, until_at, 0,
+          extra_attempts, reason, version, updated_by, updated_at
+        from assignment_extensions`,
+    },
+    {
+      createTable: "counted_submissions",
+      columns: {
+        assignment_id: "text not null",
+        student_id: "text not null",
+        submission_id: "text not null",
+        is_from_update: "flag not null",
+      },
+      key: ["assignment_id", "student_id"],
+    },
+    { createIndex: "counted_submissions_by_student", on: "counted_submissions", columns: ["student_id"] },
+    // The order is the one in which 0.3 chose among a student's groups, so that no total changes.
+    {
+      moveRows: `insert into counted_submissions (assignment_id, student_id, submission_id, is_from_update)
+        select assignment_id, student_id, submission_id, 1 from (
+          select work.assignment_id, part.student_id, part.submission_id, row_number() over (
+            partition by work.assignment_id, part.student_id
+            order by grade.student_id is null, grade.released_at is null, grade.released_at,
+              graded.received_at, work.withdrawn_at is not null, latest.received_at desc, work.id
+          ) as choice
+          from (
+            select members.submission_id, members.student_id from submission_members as members
+            join submissions on submissions.id = members.submission_id and submissions.attempt = members.attempt
+            union select submission_id, student_id from grades
+          ) as part
+          join submissions as work on work.id = part.submission_id
+          join submission_attempts as latest on latest.submission_id = work.id and latest.attempt = work.attempt
+          left join grades as grade on grade.submission_id = work.id and grade.student_id = part.student_id
+          left join submission_attempts as graded on graded.submission_id = work.id and graded.attempt = grade.attempt
+          where work.group_id is not null
+        ) as ranked where choice = 1`,
+    },
+    { dropIndex: "assignment_extensions_by_owner" },
+    { dropIndex: "assignment_extensions_of_owner" },
+    { dropTable: "assignment_extensions" },
+    { dropIndex: "assignments_by_course" },
+    ...dropColumns("assignments", [
+      "title",
+      "points_max_hundredths",
+      "due_at",
+      "due_key",
+      "published",
+      "available_from",
+      "until_at",
+      "group_set_id",
+      "version",
+      "updated_by",
+      "updated_at",
+    ]),
+    { createIndex: "assignments_by_course", on: "assignments", columns: ["course_id"] },
   ]),
 ];

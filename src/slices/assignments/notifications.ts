@@ -2,10 +2,9 @@
 
 import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
+import { dueFor, dueSoon } from "#slices/activities/api.ts";
 import { staffRoles } from "#slices/courses/api.ts";
 import { peopleOfAttempt, peopleOfExtension } from "./assignment/whom-it-concerns.ts";
-import { datesDueBetween, studentsOwing } from "./deadlines/due.ts";
-import { dueFor } from "./deadlines/due-for.ts";
 import {
   assignmentAssigned,
   assignmentPublished,
@@ -35,7 +34,7 @@ export const assignmentsNotifications = [
   notification({
     kind: "assignment_due_soon",
     about: assignmentSubject,
-    when: { dates: datesDueBetween, owing: studentsOwing },
+    when: dueSoon(assignmentSubject),
     mail: "at_once",
     line: (title) => `Due soon and not submitted yet: ${title}`,
     because: "you haven't submitted an assignment yet",

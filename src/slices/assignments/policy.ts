@@ -16,6 +16,7 @@ import {
   denyNotFound,
   type Question,
 } from "#kernel/declare/policy.ts";
+import { activitiesByIds, activityRows, extensionRowsFor } from "#slices/activities/api.ts";
 import {
   belongs,
   coursePolicy,
@@ -33,19 +34,14 @@ import { hadPartIn } from "./submissions/owners.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "./tables.ts";
 
 /** The assignments of a course, including drafts. */
-export const assignmentRows = courseRow<AssignmentsTables>()({
+export const assignmentRows = activityRows<AssignmentsTables>()({
   table: "assignments",
   noun: "assignment",
   idField: "assignmentId",
 });
 
 /** The extensions that students or groups were given. */
-export const extensionRows = courseRow<AssignmentsTables>()({
-  table: "assignment_extensions",
-  noun: "extension",
-  idField: "extensionId",
-  called: "this extension",
-});
+export const extensionRows = extensionRowsFor("extension", "extensionId");
 
 /** What students or groups have submitted. */
 export const submissionRows = courseRow<AssignmentsTables>()({
@@ -53,6 +49,7 @@ export const submissionRows = courseRow<AssignmentsTables>()({
   noun: "submission",
   idField: "submissionId",
   partOf: (row) => row.assignment_id,
+  isThere: async (database, row) => (await activitiesByIds(database, [row.assignment_id])).length > 0,
 });
 
 const staffOnly = "Only people who teach the course can do this.";
@@ -182,9 +179,7 @@ export const managesAssignment = assignmentRows.policy(
 );
 
 /** Instructors of the course. No one else knows about the extension. */
-export const teachesExtension = extensionRows.policy("teaches the extension's course", ({ access }) =>
-  teaches(access) ? allow : denyNotFound("extension"),
-);
+export const teachesExtension = extensionRows.teaches((activity) => activity?.kind === "assignment");
 
 function submissionRule(decide: (access: CourseAccess, facts: { readonly isOwn: boolean }) => Decision) {
   return async (

@@ -1,8 +1,8 @@
 /** The API's types and limits for assignments, as people see them in lists and on their page. */
 
 import { z } from "zod";
-import { WorkState } from "#contributions/work.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
+import { WorkCounts, WorkState } from "#slices/activities/api.ts";
 import { assignedDatesField, idField } from "#slices/courses/api.ts";
 import { LatePolicyKind, Resubmission, SubmissionKind, Withdrawal } from "./assignment/settings-schema.ts";
 
@@ -44,20 +44,6 @@ export const MyState = z
   })
   .meta({ id: "MyState" });
 export type MyState = z.output<typeof MyState>;
-
-/** Counts for an assignment, in students or groups. */
-export const WorkCounts = z
-  .object({
-    expected: z.int().meta({ description: "The number of students, or of groups with members." }),
-    submitted: z.int(),
-    late: z.int().meta({ description: "The number of late submissions, by each student's own due date." }),
-    toGrade: z.int().meta({ description: "The number of submissions whose latest attempt has no grade." }),
-    missing: z.int().meta({
-      description: "The number of students or groups who missed their due date and haven't submitted.",
-    }),
-  })
-  .meta({ id: "WorkCounts" });
-export type WorkCounts = z.output<typeof WorkCounts>;
 
 export const Assignment = z
   .object({

@@ -1,15 +1,14 @@
 /** Everything that belongs to the assignments slice. */
 
-import { calendarDates } from "#contributions/calendar.ts";
 import { copyChoice } from "#contributions/course-setup.ts";
-import { dueWork } from "#contributions/work.ts";
 import type { Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import type { ExtensionRow } from "#slices/activities/api.ts";
+import { studentsOfOwner } from "#slices/activities/api.ts";
 import { type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
 import { listAnnotations } from "./annotations/list-annotations.ts";
 import { removeAnnotation } from "./annotations/remove-annotation.ts";
 import { saveAnnotation } from "./annotations/save-annotation.ts";
-import { assignmentParts } from "./assignment/course-parts.ts";
 import { createAssignment } from "./assignment/create-assignment.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
 import { listAssignments } from "./assignment/list-assignments.ts";
@@ -22,9 +21,7 @@ import { downloadAssignmentAttachment } from "./attachments/download-assignment-
 import { removeAssignmentAttachment } from "./attachments/remove-assignment-attachment.ts";
 import { replaceAssignmentAttachment } from "./attachments/replace-assignment-attachment.ts";
 import { dropUnsentAttachments } from "./attachments/unsent-attachments.ts";
-import { assignmentsInContents } from "./contents.ts";
-import { assignmentsLife, assignmentsOfGroupSet } from "./course-life.ts";
-import { datedAssignments } from "./dated.ts";
+import { assignmentsLife } from "./course-life.ts";
 import { grantExtension } from "./deadlines/grant-extension.ts";
 import { listExtensions } from "./deadlines/list-extensions.ts";
 import { previewDates } from "./deadlines/preview-dates.ts";
@@ -50,6 +47,7 @@ import { saveGradingComment } from "./grading/save-grading-comment.ts";
 import { showNames } from "./grading/show-names.ts";
 import { updateGrading } from "./grading/update-grading.ts";
 import { indexedAssignments } from "./indexed.ts";
+import { assignmentKind } from "./kind.ts";
 import { migrations } from "./migrations.ts";
 import { assignmentsNotifications } from "./notifications.ts";
 import { assignmentsPerson } from "./personal-data/person-life.ts";
@@ -70,18 +68,15 @@ import { getRubric } from "./rubrics/get-rubric.ts";
 import { previewRubric } from "./rubrics/preview-rubric.ts";
 import { applyRubricJob } from "./rubrics/rubric-job.ts";
 import { setRubric } from "./rubrics/set-rubric.ts";
-import { assignmentSubject } from "./subjects.ts";
 import { downloadSubmission } from "./submissions/download-submission.ts";
 import { downloadSubmissions } from "./submissions/download-submissions.ts";
 import { getMySubmission } from "./submissions/get-my-submission.ts";
 import { getSubmission } from "./submissions/get-submission.ts";
 import { getSubmittedAssignment } from "./submissions/get-submitted-assignment.ts";
-import { gradedAssignments } from "./submissions/graded-work.ts";
 import { listObservedWork } from "./submissions/list-observed-work.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";
 import { submitAssignment } from "./submissions/submit-assignment.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
-import { workOfCourse, workOfPerson } from "./submissions/work-of-courses.ts";
 import { type AssignmentsTable, assignmentsTables, type SubmissionsTable } from "./tables.ts";
 import { assignmentsActs, assignmentsThings } from "./things.ts";
 import { assignmentsWebhooks } from "./webhooks.ts";
@@ -236,10 +231,7 @@ export const assignmentsSlice = {
       reason: "The extension of one student or group.",
       only: [revokeExtension],
       needsAllStudents: true,
-      students: async ({ row }: FoundRow<{ owner_key: string }>, { database }) => {
-        const members = await membersOfGroup(database, row.owner_key);
-        return members.length > 0 ? members : [row.owner_key];
-      },
+      students: ({ row }: FoundRow<ExtensionRow>, { database }) => studentsOfOwner(database, row.owner_id),
     },
   ],
   tables: assignmentsTables,
@@ -251,21 +243,19 @@ export const assignmentsSlice = {
   contributes: [
     assignmentFiles,
     ...assignmentsWebhooks,
-    assignmentParts,
+
     ...assignmentsActs,
     ...assignmentsNotifications,
     indexedAssignments,
-    assignmentsInContents,
+
     portableAssignments,
-    gradedAssignments,
+    assignmentKind,
     rubricEvidence,
-    assignmentsOfGroupSet,
-    calendarDates({ about: assignmentSubject, between: datedAssignments }),
-    dueWork({ about: assignmentSubject, ofPerson: workOfPerson, progress: workOfCourse }),
+
     copyChoice({
       name: "assignments",
       isDefault: true,
-      needs: ["groups", "gradebook", "places", "work_modes", "images"],
+      needs: ["groups", "gradebook", "work_modes", "images"],
       notes: ["graders_dropped"],
     }),
   ],

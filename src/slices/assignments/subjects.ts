@@ -2,16 +2,15 @@
 
 import type { SeenSubject, Subject } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { activitySubject } from "#slices/activities/api.ts";
 import { loadCourseAccess, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
-export const assignmentSubject: Subject = {
-  kind: "assignment",
-  keepsTitle: true,
-  path: ({ courseId, id }) => `/courses/${courseId}/assignments/${id}`,
-  seenBy: ({ database, actor, now }, ids) => assignmentsSeenBy(database, actor, { assignmentIds: ids, now }),
-};
+export const assignmentSubject = activitySubject(
+  "assignment",
+  ({ courseId, id }) => `/courses/${courseId}/assignments/${id}`,
+);
 
 /** A submission for the people who grade it. It has its assignment's title, because the student may be hidden. */
 export const submissionSubject: Subject = {

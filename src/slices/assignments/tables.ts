@@ -5,6 +5,7 @@ import { fileColumns } from "#kernel/attachments/file-columns.ts";
 import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import {
   type LatePolicyKind,
   type Resubmission,
@@ -15,26 +16,14 @@ import { gradingTables } from "./grading/grading-tables.ts";
 import { Choice } from "./rubrics/rubric.ts";
 
 export const assignmentsTables = declareTables({
+  /** What an assignment has beyond its activity. */
   assignments: table({
     columns: {
       id: text,
       course_id: text,
-      title: text,
       instructions: text,
-      points_max_hundredths: integer,
-      due_at: integer.orNull,
-      /** The sort key of the list: `due_at`, or a value after all dates if there is none. */
-      due_key: integer,
-      published: flag,
-      version: integer,
       created_by: text,
       created_at: integer,
-      updated_by: text,
-      updated_at: integer,
-      /** Before this, students only see that there is an assignment. */
-      available_from: integer.orNull,
-      /** Nothing is accepted after this. */
-      until_at: integer.orNull,
       late_policy: text.as<LatePolicyKind>().withDefault("none"),
       late_percent: integer.withDefault(0),
       late_floor_percent: integer.withDefault(0),
@@ -49,15 +38,13 @@ export const assignmentsTables = declareTables({
       attempts_max: integer.orNull,
       resubmission: text.as<Resubmission>().withDefault("until_graded"),
       withdrawal: text.as<Withdrawal>().withDefault("until_graded"),
-      /** Groups of this set submit together. Null if each student submits. */
-      group_set_id: text.orNull,
       /** Whether names are hidden from graders. */
       anonymous: flag.withDefault(false),
     },
     key: ["id"],
-    indexes: { assignments_by_course: ["course_id", "due_key", "id"] },
-    personal: ["created_by", "updated_by"],
-    person: { authored: ["created_by", "updated_by"] },
+    indexes: { assignments_by_course: ["course_id"] },
+    personal: ["created_by"],
+    person: { authored: ["created_by"] },
   }),
 
   /** A file in an assignment's description. New versions replace it, and older ones are kept. */
@@ -86,30 +73,6 @@ export const assignmentsTables = declareTables({
     key: ["attachment_id", "version"],
     personal: ["added_by"],
     person: { authored: ["added_by"] },
-  }),
-
-  /** Extra time or attempts for one student or group. */
-  assignment_extensions: table({
-    columns: {
-      id: text,
-      course_id: text,
-      assignment_id: text,
-      /** The student's id, or the group's. */
-      owner_key: text,
-      /** Null if the assignment's own date applies. */
-      due_at: integer.orNull,
-      until_at: integer.orNull,
-      extra_attempts: integer,
-      reason: text,
-      version: integer,
-      updated_by: text,
-      updated_at: integer,
-    },
-    key: ["id"],
-    unique: { assignment_extensions_by_owner: ["assignment_id", "owner_key"] },
-    indexes: { assignment_extensions_of_owner: ["owner_key"] },
-    personal: ["owner_key", "reason", "updated_by"],
-    person: { theirs: ["owner_key"], authored: ["updated_by"], shown: "Extensions" },
   }),
 
   /** What a student or group is about to submit. The row stays, empty, after submitting, so that versions only grow. */
@@ -218,6 +181,22 @@ export const assignmentsTables = declareTables({
     person: { theirs: ["student_id"], shown: { by: "submissions" } },
   }),
 
+  /** Which group's submission counts for a student. It's decided when they take part in an attempt. */
+  counted_submissions: table({
+    columns: {
+      assignment_id: text,
+      student_id: text,
+      submission_id: text,
+      /** Whether the update from 0.3 decided it, by that version's rule, so that no total changed. */
+      is_from_update: flag,
+    },
+    key: ["assignment_id", "student_id"],
+    parent: { table: "assignments", column: "assignment_id" },
+    indexes: { counted_submissions_by_student: ["student_id"] },
+    personal: ["student_id"],
+    person: { theirs: ["student_id"], shown: { by: "submissions" } },
+  }),
+
   /** Where an attempt went that belonged to another submission, as its receipt says. */
   moved_attempts: table({
     columns: {
@@ -274,10 +253,10 @@ export const assignmentsTables = declareTables({
 });
 
 export type AssignmentsTables = RowsOf<typeof assignmentsTables>;
-export type AssignmentsTable = AssignmentsTables["assignments"];
+export type AssignmentsTable = AssignmentsTables["assignments"] & ActivityRow;
 export type AssignmentAttachmentsTable = AssignmentsTables["assignment_attachments"];
 export type AssignmentAttachmentVersionsTable = AssignmentsTables["assignment_attachment_versions"];
-export type AssignmentExtensionsTable = AssignmentsTables["assignment_extensions"];
+
 export type SubmissionDraftsTable = AssignmentsTables["submission_drafts"];
 export type SubmissionDraftFilesTable = AssignmentsTables["submission_draft_files"];
 export type SubmissionsTable = AssignmentsTables["submissions"];

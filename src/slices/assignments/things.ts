@@ -1,6 +1,8 @@
 /** What assignments and submissions are called, and what can be done with them. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { activityThing, anyActivitiesById } from "#slices/activities/api.ts";
 import { getAssignment } from "./assignment/get-assignment.ts";
 import { updateAssignment } from "./assignment/update-assignment.ts";
 import { submitDraft } from "./drafts/submit-draft.ts";
@@ -8,6 +10,7 @@ import { gradeSubmission } from "./grading/grade-submission.ts";
 import { pseudonymKeyOf } from "./grading/pseudonyms.ts";
 import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
 import { releaseGrades } from "./release/release-grades.ts";
+import { assignmentSubject } from "./subjects.ts";
 import { downloadSubmission } from "./submissions/download-submission.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";
 import type { AssignmentsTables } from "./tables.ts";
@@ -16,28 +19,26 @@ const ofAssignment = ({ id }: { readonly id: string }) => ({ assignmentId: id })
 const ofSubmission = ({ id }: { readonly id: string }) => ({ submissionId: id });
 
 export const assignmentsThings: readonly ThingKind[] = [
-  {
-    kind: "assignment",
-    async named(database, ids) {
-      const rows = await tablesOf<AssignmentsTables>(database)
-        .selectFrom("assignments")
-        .select(["id", "title", "course_id"])
-        .where("id", "in", ids)
-        .execute();
-      return new Map(rows.map(({ id, title, course_id }) => [id, { title, courseId: course_id }]));
-    },
-  },
+  activityThing(assignmentSubject),
   {
     kind: "submission",
     /** By its assignment, because the student may be hidden. */
     async named(database, ids) {
       const rows = await tablesOf<AssignmentsTables>(database)
         .selectFrom("submissions")
-        .innerJoin("assignments", "assignments.id", "submissions.assignment_id")
-        .select(["submissions.id as id", "assignments.title as title", "submissions.course_id as course_id"])
-        .where("submissions.id", "in", ids)
+        .select(["id", "assignment_id", "course_id"])
+        .where("id", "in", ids)
         .execute();
-      return new Map(rows.map(({ id, title, course_id }) => [id, { title, courseId: course_id }]));
+      const parents = await anyActivitiesById(
+        database,
+        rows.map((row) => row.assignment_id),
+      );
+      return new Map(
+        rows.map((row) => [
+          row.id,
+          { title: parents.get(row.assignment_id)?.title ?? "", courseId: row.course_id },
+        ]),
+      );
     },
     async hidesOwner(database, id) {
       const db = tablesOf<AssignmentsTables>(database);

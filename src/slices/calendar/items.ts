@@ -42,9 +42,9 @@ export async function gatherItems(
   const found = [
     ...(await eventItems(db, courses, more)),
     ...(await gather(calendarDates.of(slices), async ({ about, between }) => {
-      const things = await between({ database: db, actor, courses, ...more });
+      const things = await between({ database: db, actor, slices, courses, ...more });
       const items = (await onlyAssigned({ database: db, actor }, things)).flatMap((thing) =>
-        itemsOf(about, thing, stretch),
+        itemsOf(thing.about ?? about, thing, stretch),
       );
       // Sections can differ in one date and share another.
       return [

@@ -10,8 +10,9 @@ export {
   takesPart,
   teaches,
 } from "./access/course-access.ts";
-export { courseRow, type FoundRow } from "./access/course-row.ts";
+export { courseRow, courseRowFrom, type FoundRow } from "./access/course-row.ts";
 export {
+  type CourseRule,
   coursePolicy,
   decideInCourse,
   type InCourse,
@@ -19,6 +20,7 @@ export {
   onlyMembers,
   onlyStaff,
   optionalCoursePolicy,
+  permittedCourses,
 } from "./access/decide-in-course.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
 export { everyoneElse, loadAssigned } from "./assign/assigned.ts";
@@ -30,7 +32,9 @@ export {
   notAssignedTo,
   onlyAssigned,
 } from "./assign/look-ups.ts";
+export { ownActivityIds } from "./assign/own-activities.ts";
 export {
+  assignToOf,
   dropAssignTo,
   insertAssignTo,
   postponeClosing,
@@ -39,6 +43,8 @@ export {
 } from "./assign/save-assign-to.ts";
 export { AssignTo, assignedDatesField } from "./assign/schema.ts";
 export { loadCalendarDates, loadStaffDates } from "./assign/shown-dates.ts";
+export { plannedIds } from "./copies/copy-plan.ts";
+export { copyStepOf } from "./copies/make-copy.ts";
 export { coursesArchivedBefore, trashExpiredCourse } from "./course/expired-courses.ts";
 export { foldKey } from "./course/keys.ts";
 export { courseLanguage, courseLanguagesAfter } from "./course/languages.ts";
@@ -50,9 +56,9 @@ export {
   coursesOf,
   coursesTaughtBy,
   courseTimeZone,
-  draftCourseIds,
   isLiveCourse,
   liveCourseIds,
+  runningAmong,
 } from "./course/look-ups.ts";
 export {
   courseCopied,
@@ -106,8 +112,13 @@ export {
   membersOfCourse,
 } from "./members/people-of-course.ts";
 export {
+  everEnrolledIds,
+  loadEnrollmentPeriods,
+  overwrittenStarts,
+  restoreStarts,
+} from "./members/periods.ts";
+export {
   enrollmentIn,
-  joinedAt,
   roleOf,
   rolesIn,
   studentIdsOf,
@@ -149,6 +160,6 @@ export {
   visibleStudents,
 } from "./sections/sections-of-people.ts";
 export { requireStorage } from "./storage/storage.ts";
+export type { Absence } from "./stored-values.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
 export { closedAmong } from "./work/closed-book.ts";
-export { dueWorkOf, workInCourse, workInGradebook, workOpenTo, workSeenBy } from "./work/course-work.ts";

@@ -17,7 +17,7 @@ export async function announcementsBetween({
   from,
   to,
   limit,
-}: CalendarQuestion): Promise<DatedThing[]> {
+}: Omit<CalendarQuestion, "slices">): Promise<DatedThing[]> {
   const accessByCourse = new Map(courses.map(({ courseId, access }) => [courseId, access]));
   const hidden = await notAssignedTo({ database, actor }, [...accessByCourse.keys()]);
   const rows = await tablesOf<CoursesTables>(database)

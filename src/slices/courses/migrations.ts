@@ -446,4 +446,8 @@ export const migrations = [
     },
     { createIndex: "course_roster_by_person", on: "course_roster", columns: ["person_id"] },
   ]),
+  migration("courses/0002-add-periods", [
+    { addColumn: "stopped_at", to: "courses", as: "integer" },
+    { addColumn: "absences", to: "enrollments", as: "json not null default '[]'" },
+  ]),
 ];

@@ -111,9 +111,8 @@ import { updateTerm } from "./terms/update-term.ts";
 import { coursesActs, coursesThings } from "./things.ts";
 import { announcementsTopic } from "./topics.ts";
 import { coursesWebhooks } from "./webhooks.ts";
-import { assistantGuard } from "./work/assistant-limits.ts";
+import { assignedGuard } from "./work/assigned-guard.ts";
 import { closedBookGuard } from "./work/closed-book.ts";
-import { hiddenActivityGuard } from "./work/course-work.ts";
 
 export const coursesSlice = {
   name: "courses",
@@ -292,9 +291,8 @@ export const coursesSlice = {
   timeZone: timeZoneFor,
   person: coursesPerson,
   contributes: [
-    hiddenActivityGuard,
+    assignedGuard,
     closedBookGuard,
-    assistantGuard,
     sectionGuard,
     ...coursesWebhooks,
     ...coursesActs,

@@ -1,4 +1,5 @@
 /** The tables of the courses slice. */
+
 import { z } from "zod";
 import type { Language } from "#base/languages.ts";
 import type { CourseRole } from "#contributions/membership.ts";
@@ -13,6 +14,7 @@ import { groupTables } from "./groups/tables.ts";
 import { memberImportTables } from "./imports/tables.ts";
 import type { LinkRole } from "./members/course-link-schema.ts";
 import type { CopyState, EnrollmentOrigin } from "./schema.ts";
+import { Absence } from "./stored-values.ts";
 
 export const coursesTables = declareTables({
   /** A link that lets people join a course. */
@@ -67,6 +69,8 @@ export const coursesTables = declareTables({
       staged: flag.withDefault(false),
       archived_at: integer.orNull,
       archived_by: text.orNull,
+      /** When it was archived. What falls due later isn't missing. Null if 0.3 archived it, whose totals stay as they were. */
+      stopped_at: integer.orNull,
       trashed_at: integer.orNull,
       trashed_by: text.orNull,
       /** The limit for its files. Null for the school's default. */
@@ -90,7 +94,7 @@ export const coursesTables = declareTables({
       person_id: text,
       role: text.as<CourseRole>(),
       origin: text.as<EnrollmentOrigin>(),
-      /** When the current enrollment started, or last restarted. */
+      /** When they first joined. */
       since: integer,
       ended_at: integer.orNull,
       ended_by: text.orNull,
@@ -98,6 +102,7 @@ export const coursesTables = declareTables({
       origin_id: text.orNull,
       /** True if, as a teaching assistant, they only see their sections. */
       limited: flag.orNull,
+      absences: json(z.array(Absence).readonly()).withDefault([]),
     },
     key: ["id"],
     // There is only ever one enrollment per person and course. It is ended and restarted, never duplicated.

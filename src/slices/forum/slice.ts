@@ -1,8 +1,8 @@
 /** Everything that belongs to the forum slice. */
 
 import { approvedAnswers } from "#contributions/approved-answers.ts";
+import { lastActive } from "#contributions/last-active.ts";
 import { news, unansweredQuestions } from "#contributions/news.ts";
-import { lastActive } from "#contributions/work.ts";
 import { isPerson, type Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { askSameQuestion } from "./ask-same-question.ts";

@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("games/0001-initial", [
@@ -76,5 +76,17 @@ export const migrations = [
       key: ["game_id", "player_id", "number"],
     },
     { createIndex: "game_answers_by_person", on: "game_answers", columns: ["person_id"] },
+  ]),
+  migration("games/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, closes_at, graded, points_max_hundredths, ended_at)
+        select own.id, own.course_id, 'game', own.title, 1, own.version, own.updated_by, own.updated_at,
+          '', own.closes_at, own.graded, 100 * own.scored_count, case when own.phase = 'podium' then
+          own.phase_started_at end
+        from games as own`,
+    },
+    { dropIndex: "games_by_closing" },
+    ...dropColumns("games", ["title", "graded", "closes_at", "version", "updated_by", "updated_at"]),
   ]),
 ];

@@ -1,9 +1,10 @@
 /** Who may see, host and play games. Observers of a course see none. */
-import { courseRow, only, takesPart, teaches } from "#slices/courses/api.ts";
+import { activityRows } from "#slices/activities/api.ts";
+import { only, takesPart, teaches } from "#slices/courses/api.ts";
 import type { GamesTables } from "./tables.ts";
 
 /** The games of a course. */
-export const gameRows = courseRow<GamesTables>()({ table: "games", noun: "game", idField: "gameId" });
+export const gameRows = activityRows<GamesTables>()({ table: "games", noun: "game", idField: "gameId" });
 
 /** The rule for everyone who studies or teaches in the course. */
 export const onlyParticipants = only(takesPart, "Observers of a course can't see its games.");

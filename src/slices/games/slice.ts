@@ -1,10 +1,10 @@
 /** Quiz games, played live or as homework. */
 
 import type { Slice } from "#kernel/declare/slice.ts";
-import { gameParts } from "./contributions/course-parts.ts";
+import { activityThing } from "#slices/activities/api.ts";
 import { gameEvidence } from "./contributions/evidence.ts";
-import { datedGames, gameActs, gameNotifications, gameThing, indexedGames } from "./contributions/places.ts";
-import { dueHomework, gameColumns, lastPlayed, launchableGames } from "./contributions/work.ts";
+import { gameActs, gameNotifications, indexedGames } from "./contributions/places.ts";
+import { gameKind, lastPlayed, launchableGames } from "./contributions/work.ts";
 import { gamesLife } from "./course-life.ts";
 import { createGame } from "./game/create-game.ts";
 import { deleteGame, dropPlayersJob } from "./game/delete-game.ts";
@@ -24,6 +24,7 @@ import { gamesPerson } from "./person-life.ts";
 import { getGameReport } from "./results/get-game-report.ts";
 import { listOwnMistakes } from "./results/list-own-mistakes.ts";
 import { practiceMissed } from "./results/practice-missed.ts";
+import { gameSubject } from "./subjects.ts";
 import { gamesTables } from "./tables.ts";
 
 export const gamesSlice = {
@@ -63,18 +64,15 @@ export const gamesSlice = {
   tables: gamesTables,
   course: gamesLife,
   person: gamesPerson,
-  things: [gameThing],
+  things: [activityThing(gameSubject)],
   schedules: [closeOldGames],
   jobs: [dropPlayersJob],
   contributes: [
-    gameParts,
     ...gameNotifications,
     gameActs,
     indexedGames,
-    datedGames,
-    dueHomework,
     lastPlayed,
-    gameColumns,
+    gameKind,
     launchableGames,
     gameEvidence,
   ],

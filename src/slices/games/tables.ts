@@ -1,22 +1,22 @@
 /** The tables of the games slice. */
 
 import { z } from "zod";
-import { flag, integer, json, real, text, textList, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, real, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { GameAnswer, type GameStage } from "./rules/views.ts";
 import { type GamePace, GameSettings } from "./schema.ts";
 import { FrozenQuestion } from "./stored-values.ts";
 
 export const gamesTables = declareTables({
-  /** A game, and where a live one stands. */
+  /** What a game has beyond its activity, and where a live one stands. */
   games: table({
     columns: {
       id: text,
       course_id: text,
-      title: text,
       pace: text.as<GamePace>(),
       /** They never change. */
       settings: json(GameSettings),
@@ -26,11 +26,8 @@ export const gamesTables = declareTables({
       scored_count: integer,
       /** Unique. Null for homework, and from a few hours after the game. */
       code: text.orNull,
-      graded: flag,
       /** The game whose missed questions this one repeats, or null. */
       practice_of: text.orNull,
-      /** When homework is due, or null. */
-      closes_at: integer.orNull,
       /** Of a live game. It's over at the podium. */
       phase: text.as<GameStage["phase"]>(),
       /** The current question of a live game, from 1. */
@@ -38,7 +35,6 @@ export const gamesTables = declareTables({
       phase_started_at: integer,
       locked: flag,
       created_at: integer,
-      ...versioned,
       /** They never change. */
       questions: json(z.array(FrozenQuestion).readonly()),
       /** The ids of the graded work that its creator agreed to reveal. */
@@ -46,9 +42,8 @@ export const gamesTables = declareTables({
     },
     key: ["id"],
     unique: { games_by_code: ["code"] },
-    indexes: { games_by_course: ["course_id"], games_by_closing: ["closes_at"] },
-    personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    indexes: { games_by_course: ["course_id"] },
+    personal: [],
   }),
 
   /** Someone who has joined a game. Totals aren't stored: they are the sums of the answers. */
@@ -111,7 +106,7 @@ export const gamesTables = declareTables({
 });
 
 export type GamesTables = RowsOf<typeof gamesTables>;
-export type GamesTable = GamesTables["games"];
+export type GamesTable = GamesTables["games"] & ActivityRow;
 export type GamePlayersTable = GamesTables["game_players"];
 export type GameAnswersTable = GamesTables["game_answers"];
 

@@ -1,10 +1,11 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { activitiesIn, insertActivity, newActivity, saveCategory } from "#slices/activities/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { requireCategory } from "./categories.ts";
 import { columnAdded } from "./events.ts";
 import { loadBook } from "./gradebook.ts";
+import { columnSubject } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
 import { categoryIdField, GradeColumn, manualColumnsMax, pointsField, titleField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -30,35 +31,27 @@ export const addGradeColumn = operation({
   output: GradeColumn,
   policy: keepsGradebook,
   refusals: { too_many_columns: "failed_precondition" },
-  async handle({ input, tx, now, newId, emit, slices }) {
-    const { courseId, categoryId } = input;
-    await requireCategory(tx, courseId, categoryId);
-    const { count } = await tx
-      .selectFrom("grade_columns")
-      .select((each) => each.fn.countAll<number>().as("count"))
-      .where("course_id", "=", courseId)
-      .where("assignment_id", "is", null)
-      .executeTakeFirstOrThrow();
-    if (Number(count) >= manualColumnsMax)
+  async handle(context) {
+    const { input, tx, newId, emit, slices } = context;
+    const { courseId } = input;
+    if ((await activitiesIn(tx, [courseId], columnSubject.kind)).length >= manualColumnsMax)
       throw new Refusal(
         "too_many_columns",
         `You can add at most ${manualColumnsMax} columns to a gradebook.`,
       );
     const columnId = newId();
-    await tx
-      .insertInto("grade_columns")
-      .values({
-        id: columnId,
-        course_id: courseId,
-        assignment_id: null,
-        category_id: categoryId,
-        title: input.title.trim(),
-        hundredths_max: Math.round(input.pointsMax * 100),
-        posted: input.posted,
-        counts: true,
-        created_at: now,
-      })
-      .execute();
+    const row = newActivity(context, {
+      id: columnId,
+      course_id: courseId,
+      kind: columnSubject.kind,
+      title: input.title.trim(),
+      published: true,
+      graded: true,
+      points_max_hundredths: Math.round(input.pointsMax * 100),
+      posted: input.posted,
+    });
+    await insertActivity(tx, row);
+    await saveCategory(context, row, input.categoryId);
     emit(columnAdded, { columnId, courseId });
     const { columns } = await loadBook(tx, courseId, slices);
     return present(

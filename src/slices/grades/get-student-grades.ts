@@ -1,12 +1,11 @@
 import { z } from "zod";
-import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
+import { loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";
 import { Gradebook, GradeCell, GradeTotal, studentIdField } from "./schema.ts";
 import { requireStudent } from "./students.ts";
@@ -63,8 +62,8 @@ export async function gradesOfStudent(
   const db = tablesOf<GradesTables>(database);
   const book = await loadBook(db, courseId, slices);
   const question = { studentIds: [studentId], reader, now };
-  const grades = await gradesIn(db, book, question);
-  const line = (await loadLines(db, book, question, grades)).get(studentId);
+
+  const line = (await loadLines(db, book, question)).get(studentId);
   const shown = new Set(line?.cells.map(({ columnId }) => columnId));
   return {
     scheme: book.scheme,
@@ -72,7 +71,7 @@ export async function gradesOfStudent(
       .filter(({ columnId }) => shown.has(columnId))
       .map((column) => ({
         ...column,
-        dueAt: grades.get(gradeKey(column.columnId, studentId))?.ownDueAt ?? column.dueAt,
+        dueAt: line?.standingIn(column.columnId).dueAt ?? column.dueAt,
       })),
     cells: [...(line?.cells ?? [])],
     total: book.scheme.showsTotal ? (line?.total ?? null) : null,

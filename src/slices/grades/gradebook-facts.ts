@@ -1,52 +1,26 @@
-/** Who is excused, which columns are hidden, totals and single grades, for other slices. */
+/** Cells, categories, totals and single grades, for other slices. */
+
 import type { Kysely } from "kysely";
 import { batchesOf } from "#base/batches.ts";
 import type { ColumnQuestion, GradeStanding, TotalsQuestion, WorkRecord } from "#contributions/gradebook.ts";
-import { gradeKey, ungraded } from "#contributions/grades.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { gradesIn, loadBook, loadLines } from "./gradebook.ts";
+import { cellChanged, columnUpdated } from "./events.ts";
+import { loadBook, loadLines } from "./gradebook.ts";
+import { categoryIn, loadScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 
-/** Who is excused from which column of a course, by `gradeKey`. */
-export async function excusedIn(
-  database: Database,
-  courseId: string,
-  studentId?: string,
-): Promise<ReadonlySet<string>> {
-  let select = tablesOf<GradesTables>(database)
-    .selectFrom("grade_cells")
-    .select(["column_id", "student_id"])
-    .where("course_id", "=", courseId)
-    .where("excused", "=", true);
-  if (studentId !== undefined) select = select.where("student_id", "=", studentId);
-  const rows = await select.execute();
-  return new Set(rows.map((row) => gradeKey(row.column_id, row.student_id)));
-}
-
-/** The columns of these courses that students can't see. */
-export async function hiddenColumns(
-  database: Database,
-  courseIds: readonly string[],
-): Promise<ReadonlySet<string>> {
-  const rows = await tablesOf<GradesTables>(database)
-    .selectFrom("grade_columns")
-    .select("id")
-    .where("course_id", "in", courseIds)
-    .where("posted", "=", false)
-    .execute();
-  return new Set(rows.map(({ id }) => id));
-}
-
 /** What these students see in one column, in hundredths of a point. Excused students are left out. */
-export async function shownGrades(
+async function shownGrades(
   database: Database,
   { courseId, columnId, studentIds, now, slices }: ColumnQuestion,
 ): Promise<ReadonlyMap<string, number>> {
   const db = tablesOf<GradesTables>(database);
   const book = await loadBook(db, courseId, slices);
   const columns = book.columns.filter((column) => column.columnId === columnId);
-  const sources = book.sources.filter(({ about }) => about.kind === columns[0]?.work?.kind);
-  const lines = await loadLines(db, { ...book, columns, sources }, { studentIds, reader: "own", now });
+  const activities = book.activities.filter(({ id }) => id === columnId);
+  const lines = await loadLines(db, { ...book, columns, activities }, { studentIds, reader: "own", now });
   const grades = new Map<string, number>();
   for (const [studentId, { cells }] of lines)
     for (const { points, isExcused } of cells)
@@ -57,7 +31,7 @@ export async function shownGrades(
 const linesAtOnce = 200;
 
 /** How each student is doing. Loads a few hundred students at a time to save memory. */
-export async function totalsOfStudents(
+async function totalsOfStudents(
   database: Database,
   { courseId, studentIds, now, slices }: TotalsQuestion,
 ): Promise<ReadonlyMap<string, GradeStanding>> {
@@ -68,25 +42,22 @@ export async function totalsOfStudents(
   const limits = book.scheme.letters.map(({ from }) => from).filter((from) => from > 0);
   const passingGrade = limits.length === 0 ? null : Math.min(...limits);
   for (const some of batchesOf(studentIds, linesAtOnce)) {
-    const grades = await gradesIn(db, book, { studentIds: some, now });
-    const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now }, grades);
+    const lines = await loadLines(db, book, { studentIds: some, reader: "staff", now });
     const enteredAt = await lastEntered(db, courseId, some);
-    for (const [studentId, { total, cells }] of lines) {
+    for (const [studentId, { total, cells, standingIn }] of lines) {
       const work = book.columns.flatMap((column, at): WorkRecord[] => {
         const cell = cells[at];
         if (cell === undefined || cell.isExcused || cell.isUnassigned || column.hidesNames) return [];
         const { columnId, pointsMax } = column;
         const key = gradeKey(columnId, studentId);
-        const grade = grades.get(key) ?? ungraded;
+        const grade = standingIn(columnId);
         const percent = cell.points === null || pointsMax === 0 ? null : (100 * cell.points) / pointsMax;
         const gradedAt = cell.isOverride || column.work === null ? enteredAt.get(key) : grade.gradedAt;
         return [
           {
             columnId,
             pointsMax: column.counts ? pointsMax : 0,
-            dueAt: grade.isExpected
-              ? (grade.ownMissingAfter ?? book.missingAfter.get(columnId) ?? null)
-              : null,
+            dueAt: grade.missingAfter,
             submittedAt: grade.submittedAt,
             gradedAt: percent === null ? null : (gradedAt ?? now),
             percent,
@@ -110,3 +81,27 @@ async function lastEntered(db: Kysely<GradesTables>, courseId: string, studentId
     .execute();
   return new Map(rows.map((row) => [gradeKey(row.column_id, row.student_id), Number(row.at)]));
 }
+
+export const factsOfGradebook = gradebookFacts({
+  cells: (database, { courseIds, studentIds, columnId }) =>
+    tablesOf<GradesTables>(database)
+      .selectFrom("grade_cells")
+      .selectAll()
+      .$if(studentIds !== null, (query) => query.where("student_id", "in", studentIds ?? []))
+      .$if(columnId !== undefined, (query) => query.where("column_id", "=", columnId ?? ""))
+      .where("course_id", "in", courseIds)
+      .execute(),
+  async hasGrades(database, columnId) {
+    const graded = tablesOf<GradesTables>(database)
+      .selectFrom("grade_cells")
+      .select("student_id")
+      .where("column_id", "=", columnId);
+    return (await graded.where("hundredths", "is not", null).limit(1).execute()).length > 0;
+  },
+  categoryIds: async (database, courseId) =>
+    (await loadScheme(database, courseId)).categories.map(({ categoryId }) => categoryId),
+  loadCategoryOf: async (database, courseId) => categoryIn(await loadScheme(database, courseId)),
+  totals: totalsOfStudents,
+  shownGrades,
+  gradeEvents: [cellChanged, columnUpdated],
+});

@@ -152,4 +152,29 @@ export const migrations = [
       columns: ["course_id", "import_id"],
     },
   ]),
+  migration("grades/0002-add-default-category", [
+    { addColumn: "default_category_id", to: "grading_schemes", as: "text" },
+  ]),
+  migration("grades/0003-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, graded, points_max_hundredths)
+        select own.id, own.course_id, 'grade_column', own.title, 1, 1, 'system', own.created_at, '', 1,
+          own.hundredths_max
+        from grade_columns as own where own.assignment_id is null`,
+    },
+    {
+      moveRows: `update activities set category_id = saved.category_id, posted = saved.posted,
+          in_total = activities.in_total * saved.counts
+        from grade_columns as saved where saved.id = activities.id`,
+    },
+    // Such work had no weight. It stays that way until an instructor accepts the corrections.
+    {
+      moveRows: `update activities set skips_default_category = 1
+        where graded = 1 and course_id in (select course_id from grading_schemes where method = 'weighted')
+          and not exists (select 1 from grade_categories where grade_categories.id = activities.category_id)`,
+    },
+    { dropIndex: "grade_columns_by_course" },
+    { dropTable: "grade_columns" },
+  ]),
 ];

@@ -1,13 +1,16 @@
 /** Categories from another system's gradebook, and the places of imported activities in them. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { type ImportStep, portableKindFor } from "#contributions/portable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { activitiesIn, setActivity } from "#slices/activities/api.ts";
 import { changedBy, nextVersion } from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
-import { type Book, loadBook, usualScheme } from "./gradebook.ts";
+import { type Book, loadBook } from "./gradebook.ts";
 import { categoriesMax, dropLowestMax, percentField, type TotalMethod, titleLengthMax } from "./schema.ts";
+import { usualScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 
 /** A weight above 0 means that the original's total was weighted. */
@@ -31,7 +34,7 @@ function unusedTitle(wanted: string, categories: readonly { readonly title: stri
   return title;
 }
 
-/** Work without a category has no weight, so turning weights on would take what the course has out of the total. */
+/** Turning weights on would change the totals of what the course already has. */
 const canStartWeights = ({ columns, scheme }: Book) =>
   columns.length === 0 && scheme.categories.every(({ weight }) => weight === 0);
 
@@ -95,14 +98,8 @@ export const portableCategories = portableKindFor<GradesTables>()({
   },
   async remove(step, id) {
     const { tx, courseId } = step;
-    const column = await tx
-      .selectFrom("grade_columns")
-      .select("id")
-      .where("course_id", "=", courseId)
-      .where("category_id", "=", id)
-      .limit(1)
-      .executeTakeFirst();
-    if (column !== undefined) throw new Refusal("failed_precondition", "It has other things in it.");
+    if ((await activitiesIn(tx, [courseId])).some(({ category_id }) => category_id === id))
+      throw new Refusal("failed_precondition", "It has other things in it.");
     await tx.deleteFrom("grade_categories").where("id", "=", id).execute();
     const hasWeights = (await categoriesIn(tx, courseId)).some(({ weight }) => weight > 0);
     await touchScheme(step, hasWeights ? null : "points");
@@ -112,30 +109,17 @@ export const portableCategories = portableKindFor<GradesTables>()({
 
 /** Gives the column of an imported activity its settings. A category that the course doesn't have counts as none. */
 export async function addImportedColumn(
-  step: { readonly tx: Database; readonly now: number; readonly courseId: string },
+  step: { readonly tx: Database; readonly courseId: string },
   workId: string,
   { categoryId, counts }: { readonly categoryId: string | null; readonly counts: boolean },
 ): Promise<void> {
-  const { now, courseId } = step;
+  const { courseId } = step;
   const tx = tablesOf<GradesTables>(step.tx);
   const category = (await categoriesIn(tx, courseId)).find(({ id }) => id === categoryId);
-  await tx
-    .insertInto("grade_columns")
-    .values({
-      id: workId,
-      course_id: courseId,
-      assignment_id: workId,
-      category_id: category?.id ?? null,
-      title: "",
-      hundredths_max: 0,
-      posted: true,
-      counts,
-      created_at: now,
-    })
-    .execute();
+  await setActivity(tx, workId, { category_id: category?.id ?? null, ...(!counts && { in_total: false }) });
 }
 
-/** Removes an activity with `removeWork`, and then its column. Refuses if grades were entered in the gradebook. */
+/** Removes an activity with `removeWork`. Refuses if grades were entered in the gradebook. */
 export async function removeWithColumn(
   database: Database,
   { courseId, workId }: { readonly courseId: string; readonly workId: string },
@@ -152,5 +136,4 @@ export async function removeWithColumn(
     .executeTakeFirst();
   if (graded !== undefined) throw new Refusal("failed_precondition", "It has grades in the gradebook.");
   await removeWork();
-  await tx.deleteFrom("grade_columns").where("course_id", "=", courseId).where("id", "=", workId).execute();
 }

@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { activitiesByIds, removeActivity } from "#slices/activities/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { columnRemoved } from "./events.ts";
+import { columnSubject } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
 import { columnIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -15,14 +17,14 @@ export const removeGradeColumn = operation({
   output: z.object({ columnId: z.string() }),
   policy: keepsGradebook,
   refusals: { column_in_use: "failed_precondition" },
-  async handle({ input: { courseId, columnId }, tx, emit }) {
-    const column = await tx
-      .selectFrom("grade_columns")
-      .select("assignment_id")
-      .where("id", "=", columnId)
-      .where("course_id", "=", courseId)
-      .executeTakeFirst();
-    if (column === undefined || column.assignment_id !== null)
+  async handle(context) {
+    const {
+      input: { courseId, columnId },
+      tx,
+      emit,
+    } = context;
+    const [column] = await activitiesByIds(tx, [columnId], columnSubject.kind);
+    if (column?.course_id !== courseId)
       throw new Refusal(
         "not_found",
         "This gradebook doesn't have this column, or it belongs to an assignment or quiz.",
@@ -39,7 +41,7 @@ export const removeGradeColumn = operation({
         "column_in_use",
         "This column has grades. Remove them first, or exclude the column from the total and hide it.",
       );
-    await tx.deleteFrom("grade_columns").where("id", "=", columnId).execute();
+    await removeActivity(context, column);
     emit(columnRemoved, { columnId, courseId });
     return { columnId };
   },

@@ -92,6 +92,10 @@ export const GradingScheme = z
     letters: z.array(Letter).meta({ description: "Empty if the course has no letter grades." }),
     showsTotal: z.boolean().meta({ description: "Whether students can see their total." }),
     categories: z.array(GradeCategory),
+    defaultCategoryId: z
+      .string()
+      .nullable()
+      .meta({ description: "Where work without a category counts. Null unless categories are weighted." }),
     version: z.int(),
   })
   .meta({ id: "GradingScheme" });

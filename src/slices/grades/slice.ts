@@ -1,16 +1,15 @@
 /** Everything that belongs to the grades slice. */
 
-import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { actsOn } from "#kernel/declare/things.ts";
+import { activityThing } from "#slices/activities/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
+import { acceptCorrections, listCorrections } from "./corrections.ts";
 import { gradesLife } from "./course-life.ts";
-import { gradeParts } from "./course-parts.ts";
-import { cellChanged, columnUpdated } from "./events.ts";
 import { exportGradebook } from "./export-gradebook.ts";
 import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";
-import { excusedIn, hiddenColumns, shownGrades, totalsOfStudents } from "./gradebook-facts.ts";
+import { factsOfGradebook } from "./gradebook-facts.ts";
 import { applyGradeImport } from "./imports/apply-grade-import.ts";
 import { cancelGradeImport } from "./imports/cancel-grade-import.ts";
 import { getGradeImport } from "./imports/get-grade-import.ts";
@@ -23,6 +22,7 @@ import { uploadGradeImport } from "./imports/upload-grade-import.ts";
 import { listGradeChanges } from "./list-grade-changes.ts";
 import { listGradebookRows } from "./list-gradebook-rows.ts";
 import { migrations } from "./migrations.ts";
+import { columnSubject, ownColumns } from "./own-columns.ts";
 import { gradesPerson } from "./personal-data/person-life.ts";
 import { portableCategories } from "./portable.ts";
 import { removeGradeColumn } from "./remove-grade-column.ts";
@@ -48,6 +48,8 @@ export const gradesSlice = {
     setGradeCells,
     listGradeChanges,
     exportGradebook,
+    listCorrections,
+    acceptCorrections,
     uploadGradeImport,
     getGradeImport,
     listGradeImports,
@@ -67,20 +69,15 @@ export const gradesSlice = {
     { reason: "The input names the student.", only: [getStudentGrades, setGradeCells, listGradeChanges] },
   ],
   tables: gradesTables,
+  things: [activityThing(columnSubject)],
   course: gradesLife,
   person: gradesPerson,
   contributes: [
     gradebookWeights,
     gradesWebhooks,
-    gradeParts,
+    ownColumns,
     portableCategories,
-    gradebookFacts({
-      excused: excusedIn,
-      hiddenColumns,
-      totals: totalsOfStudents,
-      shownGrades,
-      gradeEvents: [cellChanged, columnUpdated],
-    }),
+    factsOfGradebook,
     actsOn({
       kind: "course",
       acts: [

@@ -19,6 +19,8 @@ export const gradesTables = declareTables({
       /** `from` is in hundredths of a percent. */
       letters: json(z.array(z.object({ letter: z.string(), from: z.number() }))),
       shows_total: flag,
+      /** With weights, where work without a category counts. If it's null or has no weight, the first with one does. */
+      default_category_id: text.orNull,
       version: integer,
       updated_by: text,
       updated_at: integer,
@@ -39,27 +41,6 @@ export const gradesTables = declareTables({
     },
     key: ["id"],
     indexes: { grade_categories_by_course: ["course_id", "position"] },
-    personal: [],
-  }),
-
-  /**
-   * A column of a gradebook. An assignment's column has the assignment's id, and only has a row once someone changes its
-   * settings here. Its title, points and date come from the assignment.
-   */
-  grade_columns: table({
-    columns: {
-      id: text,
-      course_id: text,
-      assignment_id: text.orNull,
-      category_id: text.orNull,
-      title: text,
-      hundredths_max: integer,
-      posted: flag,
-      counts: flag,
-      created_at: integer,
-    },
-    key: ["id"],
-    indexes: { grade_columns_by_course: ["course_id", "id"] },
     personal: [],
   }),
 
@@ -197,7 +178,7 @@ export const gradesTables = declareTables({
 
 export type GradesTables = RowsOf<typeof gradesTables>;
 export type GradingSchemesTable = GradesTables["grading_schemes"];
-export type GradeColumnsTable = GradesTables["grade_columns"];
+
 export type GradeCellsTable = GradesTables["grade_cells"];
 export type GradeImportsTable = GradesTables["grade_imports"];
 export type GradeImportCellsTable = GradesTables["grade_import_cells"];

@@ -2,10 +2,11 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { saveCategory, saveInTotal, setActivity } from "#slices/activities/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { requireCategory } from "./categories.ts";
 import { columnUpdated } from "./events.ts";
 import { loadBook } from "./gradebook.ts";
+import { isOwnColumn } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
 import { categoryIdField, columnIdField, GradeColumn, pointsField, titleField } from "./schema.ts";
 import { type GradesTables, operation } from "./tables.ts";
@@ -33,39 +34,23 @@ export const updateGradeColumn = operation({
   output: GradeColumn,
   policy: keepsGradebook,
   refusals: { points_below_grade: "failed_precondition" },
-  async handle({ input, tx, now, emit, slices }) {
+  async handle(context) {
+    const { input, tx, emit, slices } = context;
     const { courseId, columnId } = input;
     const book = await loadBook(tx, courseId, slices);
-    const column = book.columns.find((each) => each.columnId === columnId);
-    if (column === undefined) throw new Refusal("not_found", "This gradebook doesn't have this column.");
-    if (column.assignmentId !== null)
+    const row = book.activities.find(({ id }) => id === columnId);
+    if (row === undefined) throw new Refusal("not_found", "This gradebook doesn't have this column.");
+    if (!isOwnColumn(row))
       for (const field of ["title", "pointsMax"] as const)
         if (input[field] !== undefined)
           throw invalidField(field, "This comes from the assignment or quiz. Change it there.");
-    const isUncounted = book.uncountedIds.includes(columnId);
-    if (isUncounted && input.counts)
-      throw new Refusal("invalid_input", `To count “${column.title}”, open it and choose Edit.`);
-    if (input.categoryId !== undefined) await requireCategory(tx, courseId, input.categoryId);
-    const { categoryId, posted, counts, title, pointsMax } = { ...column, ...definedOf(input) };
-    if (pointsMax !== column.pointsMax) await requireNoGradeAbove(tx, columnId, pointsMax);
-    const settings = {
-      category_id: categoryId,
-      posted,
-      counts: counts || isUncounted,
-      title: column.assignmentId === null ? title.trim() : "",
-      hundredths_max: column.assignmentId === null ? Math.round(pointsMax * 100) : 0,
-    };
-    await tx
-      .insertInto("grade_columns")
-      .values({
-        id: columnId,
-        course_id: courseId,
-        assignment_id: column.assignmentId,
-        created_at: now,
-        ...settings,
-      })
-      .onConflict((conflict) => conflict.column("id").doUpdateSet(settings))
-      .execute();
+    await saveInTotal(context, row, input.counts);
+    await saveCategory(context, row, input.categoryId);
+    const { posted = row.posted, title = row.title, pointsMax = row.points_max_hundredths / 100 } = input;
+    const points_max_hundredths = Math.round(pointsMax * 100);
+    if (points_max_hundredths !== row.points_max_hundredths)
+      await requireNoGradeAbove(tx, columnId, pointsMax);
+    await setActivity(tx, columnId, { posted, title: title.trim(), points_max_hundredths });
     emit(columnUpdated, { columnId, courseId });
     const { columns } = await loadBook(tx, courseId, slices);
     return present(
@@ -95,11 +80,4 @@ async function requireNoGradeAbove(
     "points_below_grade",
     `${who} more than ${pointsMax} points in this column, up to ${Number(highest) / 100}. Change those grades first.`,
   );
-}
-
-/** The fields that aren't undefined. */
-function definedOf<Input extends object>(
-  input: Input,
-): { [Key in keyof Input]: Exclude<Input[Key], undefined> } {
-  return Object.fromEntries(Object.entries(input).filter(([, value]) => value !== undefined)) as never;
 }

@@ -1,9 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy, courseIdField, nextVersion, requireVersion, versionField } from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
-import { loadBook } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
   categoriesMax,
@@ -17,6 +17,7 @@ import {
   TotalMethod,
   titleField,
 } from "./schema.ts";
+import { loadScheme } from "./scheme.ts";
 import { type GradesTables, operation } from "./tables.ts";
 
 const CategoryInput = z
@@ -28,7 +29,7 @@ const CategoryInput = z
   })
   .meta({ id: "GradeCategoryWish" });
 
-/** Replaces the grading scheme of a course. Columns of removed categories no longer have one. */
+/** Replaces the grading scheme of a course. Work in a removed category then counts like work without one. */
 export const updateGradingScheme = operation({
   name: "grades.updateGradingScheme",
   summary: "Sets how a course's totals are calculated: categories, weights and letter grades.",
@@ -47,11 +48,15 @@ export const updateGradingScheme = operation({
       .array(CategoryInput)
       .max(categoriesMax)
       .meta({ description: "The categories, in the order to show them." }),
+    defaultCategoryIndex: z.int().min(0).max(categoriesMax).optional().meta({
+      description:
+        "Which of `categories` has the work without one, from 0. Default: the same as before, or the first with a weight.",
+    }),
   }),
   output: GradingScheme,
   policy: keepsGradebook,
   refusals: { stale_version: "conflict" },
-  async handle({ input, actor, tx, now, newId, emit, slices }) {
+  async handle({ input, actor, tx, now, newId, emit }) {
     const { courseId } = input;
     const row = await tx
       .selectFrom("grading_schemes")
@@ -61,7 +66,10 @@ export const updateGradingScheme = operation({
     const before = row ?? { version: 1, updated_by: "system", updated_at: now };
     await requireVersion(tx, "the grading scheme", before, input.version);
     requireDistinct(input);
+    const { defaultCategoryId } = await loadScheme(tx, courseId);
+    const categoryIds = await replaceCategories(tx, courseId, input.categories, newId);
     const scheme = {
+      default_category_id: defaultOf(input, categoryIds, defaultCategoryId),
       method: input.method,
       missing: input.missing,
       letters: input.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) })),
@@ -73,11 +81,30 @@ export const updateGradingScheme = operation({
       .values({ course_id: courseId, ...scheme })
       .onConflict((conflict) => conflict.column("course_id").doUpdateSet(scheme))
       .execute();
-    await replaceCategories(tx, courseId, input.categories, newId);
     emit(schemeUpdated, { courseId });
-    return (await loadBook(tx, courseId, slices)).scheme;
+    return loadScheme(tx, courseId);
   },
 });
+
+/** It's stored, so that putting the categories in another order moves no work. */
+function defaultOf(
+  {
+    categories,
+    defaultCategoryIndex,
+  }: {
+    readonly categories: readonly z.output<typeof CategoryInput>[];
+    readonly defaultCategoryIndex?: number | undefined;
+  },
+  categoryIds: readonly string[],
+  before: string | null,
+): string | null {
+  const weighted = categoryIds.filter((_, at) => (categories[at]?.weight ?? 0) > 0);
+  if (defaultCategoryIndex === undefined) return weighted.find((id) => id === before) ?? weighted[0] ?? null;
+  const chosen = weighted.find((id) => id === categoryIds[defaultCategoryIndex]);
+  if (chosen === undefined)
+    throw invalidField("defaultCategoryIndex", "Choose a category with a weight above 0.");
+  return chosen;
+}
 
 function requireDistinct({
   method,
@@ -105,7 +132,7 @@ async function replaceCategories(
   courseId: string,
   requests: readonly z.output<typeof CategoryInput>[],
   newId: () => string,
-): Promise<void> {
+): Promise<string[]> {
   const known = await tx
     .selectFrom("grade_categories")
     .select("id")
@@ -122,15 +149,8 @@ async function replaceCategories(
   if (kept.size < requests.filter(({ categoryId }) => categoryId !== undefined).length)
     throw invalidField("categories", "The same category is listed twice.");
   const gone = [...ids].filter((id) => !kept.has(id));
-  if (gone.length > 0) {
-    await tx
-      .updateTable("grade_columns")
-      .set({ category_id: null })
-      .where("course_id", "=", courseId)
-      .where("category_id", "in", gone)
-      .execute();
-    await tx.deleteFrom("grade_categories").where("id", "in", gone).execute();
-  }
+  if (gone.length > 0) await tx.deleteFrom("grade_categories").where("id", "in", gone).execute();
+  const categoryIds = requests.map(({ categoryId }) => categoryId ?? newId());
   for (const [position, request] of requests.entries()) {
     const facts = {
       title: request.title.trim(),
@@ -140,8 +160,9 @@ async function replaceCategories(
     };
     await tx
       .insertInto("grade_categories")
-      .values({ id: request.categoryId ?? newId(), course_id: courseId, ...facts })
+      .values({ id: present(categoryIds[position], "each has an id"), course_id: courseId, ...facts })
       .onConflict((conflict) => conflict.column("id").doUpdateSet(facts))
       .execute();
   }
+  return categoryIds;
 }

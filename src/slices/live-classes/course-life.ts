@@ -1,11 +1,13 @@
 /** Classes are copied with the rest of the calendar: their times, descriptions and slides, but nothing that happened in them. */
+
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { activityPartFor } from "#slices/activities/api.ts";
 import { neverHeld } from "./class/add-classes.ts";
 import { selectClasses } from "./class/classes.ts";
 import { dropClass, dropSomeActivity } from "./class/delete-class.ts";
 import { classFiles } from "./class/files.ts";
 import { classRoom } from "./live/room.ts";
-import { attendanceColumnsIn } from "./roll-call/column.ts";
+import { attendanceSubject } from "./roll-call/column.ts";
 import type { LiveClassesTables } from "./tables.ts";
 
 const part = coursePartFor<LiveClassesTables>();
@@ -57,17 +59,10 @@ const slides = part({
   },
 });
 
-const column = part({
+const column = activityPartFor<LiveClassesTables>()({
+  about: attendanceSubject,
   choice: "outline",
-  read: ({ db, courseId }) => attendanceColumnsIn(db, courseId),
-  idOf: (row) => row.id,
-  async write({ tx, courseId, newIdOf }, rows) {
-    for (const row of rows)
-      await tx
-        .insertInto("attendance_columns")
-        .values({ ...row, id: newIdOf(row.id), course_id: courseId })
-        .execute();
-  },
+  isItem: false,
 });
 
 export const liveClassesLife = courseLifeFor<LiveClassesTables>()({

@@ -151,4 +151,15 @@ export const migrations = [
     },
     { createIndex: "live_class_files_by_course", on: "live_class_files", columns: ["course_id"] },
   ]),
+  migration("live-classes/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, graded, points_max_hundredths)
+        select own.id, own.course_id, 'attendance', own.title, 1, 1, 'system', 0, '', case when
+          own.points > 0 then 1 else 0 end, 100 * own.points
+        from attendance_columns as own`,
+    },
+    { dropIndex: "attendance_columns_by_course" },
+    { dropTable: "attendance_columns" },
+  ]),
 ];

@@ -1,6 +1,7 @@
 /** Live classes: attendance, hands, questions, polls, slides and a whiteboard, with audio and video from a media server. */
 
 import type { Slice } from "#kernel/declare/slice.ts";
+import { activityThing } from "#slices/activities/api.ts";
 import { assignedStudents, type FoundRow } from "#slices/courses/api.ts";
 import { addToMaterials } from "./after/add-to-materials.ts";
 import { exportAttendance } from "./after/export-attendance.ts";
@@ -27,7 +28,7 @@ import { syncAllMedia, syncMediaJob } from "./media/sync-media.ts";
 import { migrations } from "./migrations.ts";
 import { liveClassesPerson } from "./person-life.ts";
 import { checkIn } from "./roll-call/check-in.ts";
-import { attendanceColumn, attendanceParts, attendanceThing } from "./roll-call/column.ts";
+import { attendanceColumn, attendanceSubject } from "./roll-call/column.ts";
 import { getAttendanceGrading } from "./roll-call/get-attendance-grading.ts";
 import { getCheckInCode } from "./roll-call/get-check-in-code.ts";
 import { getMyAttendance } from "./roll-call/get-my-attendance.ts";
@@ -111,8 +112,8 @@ export const liveClassesSlice = {
   tables: liveClassesTables,
   course: liveClassesLife,
   person: liveClassesPerson,
-  things: [classThing, attendanceThing],
+  things: [classThing, activityThing(attendanceSubject)],
   schedules: [endForgottenClasses, syncAllMedia],
   jobs: [addClassesJob, dropAbsencesJob, dropActivityJob, syncMediaJob, recordAbsencesJob],
-  contributes: [...liveClassesContributions, moderatedQuestions, attendanceColumn, attendanceParts],
+  contributes: [...liveClassesContributions, moderatedQuestions, attendanceColumn],
 } as const satisfies Slice;

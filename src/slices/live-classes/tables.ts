@@ -25,14 +25,6 @@ export const liveClassesTables = declareTables({
     person: { theirs: ["person_id"], authored: ["marked_by"], shown: "Roll calls", leaveOut: ["marked_by"] },
   }),
 
-  /** A course's one column for attendance. With 0 points, the gradebook doesn't show it. */
-  attendance_columns: table({
-    columns: { id: text, course_id: text, title: text, points: integer },
-    key: ["id"],
-    unique: { attendance_columns_by_course: ["course_id"] },
-    personal: [],
-  }),
-
   /** A class. Home pages watch these rows, so nothing that changes during a class belongs here. */
   live_classes: table({
     columns: {

@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("lti/0001-initial", [
@@ -210,5 +210,36 @@ export const migrations = [
       key: ["id"],
     },
     { createIndex: "lti_nonces_by_time", on: "lti_nonces", columns: ["expires_at"] },
+  ]),
+  migration("lti/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, graded, points_max_hundredths, deleted_at)
+        select own.id, own.course_id, 'tool_link', own.title, own.published, own.version,
+          own.updated_by, own.updated_at, '', 0, 0, own.removed_at
+        from lti_links as own`,
+    },
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, parent_id, due_at, graded, points_max_hundredths, deleted_at)
+        select own.id, own.course_id, 'tool_grade', own.label, 1, 1, 'system', 0, '', own.link_id,
+          own.due_at, 1, own.hundredths_max, coalesce(own.removed_at, link.removed_at)
+        from lti_line_items as own left join lti_links as link on link.id = own.link_id`,
+    },
+    {
+      createTable: "lti_link_completions",
+      columns: { link_id: "text not null", person_id: "text not null", course_id: "text not null" },
+      key: ["link_id", "person_id"],
+    },
+    { createIndex: "lti_link_completions_by_course", on: "lti_link_completions", columns: ["course_id"] },
+    { createIndex: "lti_link_completions_by_person", on: "lti_link_completions", columns: ["person_id"] },
+    // In 0.3 only the modules knew who had done a link. The migration of materials has moved that.
+    {
+      moveRows: `insert into lti_link_completions (link_id, person_id, course_id)
+        select link.id, facts.owner_id, link.course_id
+        from lti_links as link join activity_facts as facts on facts.activity_id = link.id`,
+    },
+    ...dropColumns("lti_links", ["title", "published", "removed_at", "version", "updated_by", "updated_at"]),
+    ...dropColumns("lti_line_items", ["link_id", "label", "hundredths_max", "due_at", "removed_at"]),
   ]),
 ];

@@ -1,5 +1,7 @@
 /** What the lti slice has about people. Their links to accounts on platforms belong to identity. */
+
 import { personLifeFor, personSectionFor } from "#kernel/declare/person-life.ts";
+import { anyActivitiesById } from "#slices/activities/api.ts";
 import type { LtiTables } from "./tables.ts";
 
 const scores = personSectionFor<LtiTables>()({
@@ -8,20 +10,27 @@ const scores = personSectionFor<LtiTables>()({
   async page({ db, personId }, { limit, offset }) {
     const rows = await db
       .selectFrom("lti_scores")
-      .innerJoin("lti_line_items", "lti_line_items.id", "lti_scores.line_item_id")
-      .select(["lti_scores.course_id as courseId", "label as title", "hundredths_max", "fraction", "comment"])
+      .select(["course_id as courseId", "line_item_id", "fraction", "comment"])
       .select(["submitted_at as submittedAt", "scored_at as scoredAt"])
       .where("person_id", "=", personId)
       .orderBy("lti_scores.id")
       .limit(limit)
       .offset(offset)
       .execute();
+    const items = await anyActivitiesById(
+      db,
+      rows.map((row) => row.line_item_id),
+    );
     return {
-      rows: rows.map(({ hundredths_max, fraction, ...row }) => ({
-        ...row,
-        points: fraction === null ? null : Math.round(fraction * hundredths_max) / 100,
-        pointsMax: hundredths_max / 100,
-      })),
+      rows: rows.map(({ line_item_id, fraction, ...row }) => {
+        const { title = "", points_max_hundredths: max = 0 } = items.get(line_item_id) ?? {};
+        return {
+          ...row,
+          title,
+          points: fraction === null ? null : Math.round(fraction * max) / 100,
+          pointsMax: max / 100,
+        };
+      }),
     };
   },
 });

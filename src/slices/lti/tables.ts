@@ -6,6 +6,7 @@ import { anyJsonObject } from "#kernel/declare/json-schemas.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { PublicKey } from "./schema.ts";
 
 export const ltiTables = declareTables({
@@ -54,37 +55,35 @@ export const ltiTables = declareTables({
       id: text,
       course_id: text,
       tool_id: text,
-      title: text,
       /** Null for the tool's launch URL. */
       url: text.orNull,
       custom: json(z.record(z.string(), z.string())),
-      published: flag,
       /** The link that it was copied from, so that the tool can copy its content too. */
       source_id: text.orNull,
-      removed_at: integer.orNull,
-      ...versioned,
     },
     key: ["id"],
     indexes: { lti_links_by_course: ["course_id"], lti_links_by_tool: ["tool_id"] },
-    personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    personal: [],
   }),
 
-  /** A tool's column in the gradebook. */
+  /** A student who has opened a link without a grade, or whose tool has reported their work. That completes the link. */
+  lti_link_completions: table({
+    columns: { link_id: text, person_id: text, course_id: text },
+    key: ["link_id", "person_id"],
+    indexes: { lti_link_completions_by_course: ["course_id"], lti_link_completions_by_person: ["person_id"] },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: "Tool links that you have completed" },
+  }),
+
+  /** A tool's column in the gradebook. Its activity belongs to that of its link, if it has one. */
   lti_line_items: table({
     columns: {
       id: text,
       course_id: text,
       tool_id: text,
-      link_id: text.orNull,
-      label: text,
-      hundredths_max: integer,
       /** The tool's own names for it. */
       resource_id: text.orNull,
       tag: text.orNull,
-      due_at: integer.orNull,
-      /** Set if the tool deleted it while it had scores. */
-      removed_at: integer.orNull,
     },
     key: ["id"],
     indexes: { lti_line_items_by_course: ["course_id"] },
@@ -258,8 +257,8 @@ export const ltiTables = declareTables({
 export type LtiTables = RowsOf<typeof ltiTables>;
 export type LtiKeysTable = LtiTables["lti_keys"];
 export type LtiToolsTable = LtiTables["lti_tools"];
-export type LtiLinksTable = LtiTables["lti_links"];
-export type LtiLineItemsTable = LtiTables["lti_line_items"];
+export type LtiLinksTable = LtiTables["lti_links"] & ActivityRow;
+export type LtiLineItemsTable = LtiTables["lti_line_items"] & ActivityRow;
 export type LtiScoresTable = LtiTables["lti_scores"];
 export type LtiPlatformsTable = LtiTables["lti_platforms"];
 export type LtiPassbacksTable = LtiTables["lti_passbacks"];

@@ -1,12 +1,5 @@
 /** What other slices may use from materials. Everything else in this folder is private. */
 
-export {
-  hiddenActivities,
-  isVisibleToStudents,
-  loadVisibility,
-  visibleToStudents,
-  withHiddenModules,
-} from "./contents/hidden-activities.ts";
 export { listMaterialOutline, type OutlinedMaterial } from "./contents/material-outline.ts";
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
 export { idsInModule, placeInModule } from "./contents/portable.ts";

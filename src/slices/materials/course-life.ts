@@ -173,33 +173,8 @@ const groupsOfMaterials = part({
   },
 });
 
-const placedAssignments = part({
-  choice: "places",
-  rowsEach: 1,
-  read: ({ db, courseId }) =>
-    db
-      .selectFrom("course_assignments")
-      .selectAll()
-      .where("course_id", "=", courseId)
-      .orderBy("assignment_id")
-      .execute(),
-  idOf: () => null,
-  async write({ tx, courseId, newIdIfCopied }, rows) {
-    for (const row of rows) {
-      const assignment_id = newIdIfCopied(row.assignment_id);
-      if (assignment_id === null) continue;
-      const module_id = newIdIfCopied(row.module_id === "" ? null : row.module_id) ?? "";
-      await tx
-        .insertInto("course_assignments")
-        .values({ ...row, assignment_id, course_id: courseId, module_id })
-        .onConflict((conflict) => conflict.doNothing())
-        .execute();
-    }
-  },
-});
-
 export const materialsLife = courseLifeFor<MaterialsTables>()({
-  parts: [materialRows, images, captions, prerequisites, groupsOfMaterials, placedAssignments],
+  parts: [materialRows, images, captions, prerequisites, groupsOfMaterials],
   async purge({ tx, blobs }, courseId) {
     const row = await tx
       .selectFrom("materials")

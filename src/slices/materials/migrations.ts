@@ -233,4 +233,24 @@ export const migrations = [
       columns: ["course_id", "person_id"],
     },
   ]),
+  migration("materials/0002-move-submitted-work", [
+    // It keeps modules open until each kind has recorded its facts.
+    {
+      moveRows: `insert into activity_facts (activity_id, owner_id, course_id, is_waiting, is_started, is_in_progress,
+          is_submitted, to_grade)
+        select done.assignment_id, done.person_id, done.course_id, 0, 1, 0, 1, 0
+        from assignments_submitted as done
+        join course_assignments as known on known.assignment_id = done.assignment_id`,
+    },
+    { dropIndex: "assignments_submitted_by_assignment" },
+    { dropTable: "assignments_submitted" },
+  ]),
+  migration("materials/0003-move-places", [
+    {
+      moveRows: `update activities set module_id = known.module_id, place = known.place
+        from course_assignments as known where known.assignment_id = activities.id and known.placed = 1`,
+    },
+    { dropIndex: "course_assignments_by_module" },
+    { dropTable: "course_assignments" },
+  ]),
 ];

@@ -1,7 +1,6 @@
 /** Everything that belongs to the materials slice. */
 
 import { calendarDates } from "#contributions/calendar.ts";
-import { activityPlaces } from "#contributions/contents.ts";
 import { copyChoice } from "#contributions/course-setup.ts";
 import { news } from "#contributions/news.ts";
 import { courseReading } from "#contributions/reading.ts";
@@ -9,11 +8,10 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { addCaptions, getCaptions, removeCaptions } from "./captions/material-captions.ts";
 import { materialParts } from "./contents/course-parts.ts";
 import { getCourseContents } from "./contents/get-course-contents.ts";
-import { hiddenActivities } from "./contents/hidden-activities.ts";
 import { listActivities } from "./contents/list-activities.ts";
 import { listPlacedAssignments } from "./contents/list-placed-assignments.ts";
 import { moveMaterial } from "./contents/move-material.ts";
-import { onAssignments } from "./contents/on-assignments.ts";
+import { onActivities } from "./contents/on-activities.ts";
 import { onModulesShown } from "./contents/on-modules-shown.ts";
 import { placeAssignment } from "./contents/place-assignment.ts";
 import { portableMaterials } from "./contents/portable.ts";
@@ -47,7 +45,6 @@ import { listMaterialReaders, listReaders, listStudentReading } from "./reading/
 import { listRecentReading } from "./reading/list-recent-reading.ts";
 import {
   materialsReleasedSince,
-  positionsOfActivities,
   readingOfCourse,
   readingOfStudent,
   startedReading,
@@ -142,7 +139,7 @@ export const materialsSlice = {
   ],
   tables: materialsTables,
   things: materialsThings,
-  subscribers: [onAssignments, onModulesShown],
+  subscribers: [onActivities, onModulesShown],
   jobs: [readDocument, transcribeRecording],
   schedules: [releaseDue, keepDocuments],
   course: materialsLife,
@@ -165,10 +162,6 @@ export const materialsSlice = {
       started: startedReading,
     }),
     materialsToStudy,
-    activityPlaces({
-      positions: positionsOfActivities,
-      hidden: async (database, courseId) => (await hiddenActivities(database, [courseId])).keys(),
-    }),
     copyChoice({
       name: "materials",
       isDefault: true,

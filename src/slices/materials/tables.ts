@@ -206,37 +206,6 @@ export const materialsTables = declareTables({
     personal: [],
   }),
 
-  /** Assignments known from the event log, so that they can be placed and required. */
-  course_assignments: table({
-    columns: {
-      assignment_id: text,
-      course_id: text,
-      published: flag,
-      /** Whether it appears in the course's contents. */
-      placed: flag,
-      module_id: text,
-      place: integer,
-    },
-    key: ["assignment_id"],
-    indexes: { course_assignments_by_module: ["course_id", "module_id", "place", "assignment_id"] },
-    personal: [],
-  }),
-
-  /** Who has submitted what, as known from the event log. */
-  assignments_submitted: table({
-    columns: {
-      person_id: text,
-      course_id: text,
-      assignment_id: text,
-      /** True while the assignment is graded anonymously, so that graders can't find out that this person submitted it. */
-      names_hidden: flag.withDefault(false),
-    },
-    key: ["person_id", "course_id", "assignment_id"],
-    indexes: { assignments_submitted_by_assignment: ["course_id", "assignment_id"] },
-    personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: { never: "included in more detail in the submissions" } },
-  }),
-
   material_readings: table({
     columns: {
       material_id: text,

@@ -54,7 +54,7 @@ export async function describe(
   const visible = own.filter(({ id }) => seen.get(id) !== undefined);
   const due = await lookUp(
     Map.groupBy(visible, ({ declared }) => declared.dueFor),
-    (dueFor, ids) => dueFor?.(database, personOf(actor).personId, ids),
+    (dueFor, ids) => dueFor?.({ ...viewing, slices }, personOf(actor).personId, ids),
   );
   return rows.map(({ declared: { about }, course_id: courseId, subject_id: id, ...row }) => {
     const found = seen.get(row.id);

@@ -1,17 +1,17 @@
 /** Reminds students who haven't submitted yet, a day before their due date. Once for each date. */
+
 import { z } from "zod";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { notification } from "#contributions/notifications.ts";
+import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { draftCourseIds, membersOfCourse } from "#slices/courses/api.ts";
+import { membersOfCourse, runningAmong } from "#slices/courses/api.ts";
 import { newsOf } from "./kinds.ts";
 import { job, schedule } from "./tables.ts";
 import { tellFromJob } from "./tell.ts";
 
 /** How long before the due date. */
 const remindBeforeMs = dayMs;
-/** Dates that one run checks, of each kind. */
-const datesPerRun = 400;
 /** Dates that one run starts to process, to keep the transaction small. */
 const takenPerRun = 100;
 const peoplePerStep = 200;
@@ -26,15 +26,17 @@ export const remindOfDueDates = schedule({
   name: "notifications.remindOfDueDates",
   everyMs: 5 * minuteMs,
   async run({ read, write, now, services }) {
-    const window = { from: now, to: now + remindBeforeMs, limit: datesPerRun };
+    const window = { from: now, to: now + remindBeforeMs };
     const dates = await read(async (db) => {
-      const all = await gather(remindersOf(services.slices), ({ when }) => when.dates(db, window));
-      const drafts = await draftCourseIds(
+      const all = await gather(remindersOf(services.slices), ({ when }) =>
+        when.dates({ database: db, slices: services.slices, now }, window),
+      );
+      const running = await runningAmong(
         db,
         all.map(({ courseId }) => courseId),
       );
       // Each date is handled once, so it has to wait until students can open its course.
-      return all.filter(({ courseId }) => !drafts.has(courseId));
+      return all.filter(({ courseId }) => running.has(courseId));
     });
     if (dates.length === 0) return false;
     return write(async ({ tx, now: remindedAt, enqueue }) => {
@@ -74,7 +76,9 @@ export const remindStudents = job({
       );
       if (page.personIds.length === 0) break;
       for (const { kind, when } of remindersOf(services.slices)) {
-        const owing = await read((db) => when.owing(db, { id, courseId, dueAt }, page.personIds));
+        // Just before the date, however late the job runs.
+        const looking = (database: Database) => ({ database, slices: services.slices, now: dueAt - 1 });
+        const owing = await read((db) => when.owing(looking(db), { id, courseId, dueAt }, page.personIds));
         const news = newsOf(kind, { courseId, id, oncePer: dueAt });
         told += await tellFromJob(run, news, owing);
       }

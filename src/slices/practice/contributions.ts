@@ -1,8 +1,8 @@
 /** How practice takes part in mastery, progress and the tutor. */
 
 import { learningEvidence } from "#contributions/evidence.ts";
+import { lastActive } from "#contributions/last-active.ts";
 import { practiceOffers } from "#contributions/practice.ts";
-import { lastActive } from "#contributions/work.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import { on } from "#kernel/declare/event.ts";

@@ -2,9 +2,9 @@
 
 import type { AttendedCourse } from "#contributions/membership.ts";
 import type { NewThing } from "#contributions/news.ts";
+import type { OwnWork } from "#slices/activities/api.ts";
 import { bucketOf } from "./due.ts";
-import { DueBucket, type DueItem, dueMax, type NewsItem } from "./schema.ts";
-import { type Sources, type Work, workOfPerson } from "./sources.ts";
+import { DueBucket, type DueItem, dueMax, type NewsItem, newsMax } from "./schema.ts";
 
 export type Courses = ReadonlyMap<string, AttendedCourse>;
 
@@ -19,28 +19,38 @@ export function newsItemOf(
   return { ...courseLabelOf(courses, courseId), kind, subjectId: id, title, at, path };
 }
 
-/** A person's work in these courses that belongs in a list by date. Days are those of `timeZone`. */
-export async function dueItems(
-  sources: Sources,
+/** The grades that a student has been given since then, latest first, without columns that they can't see. */
+export function newGrades(all: readonly OwnWork[], courses: Courses, since: number): NewsItem[] {
+  return all
+    .flatMap(({ releasedAt: at, isPosted, ...work }) =>
+      isPosted && at !== null && at > since ? { ...work, at } : [],
+    )
+    .sort((one, other) => other.at - one.at)
+    .slice(0, newsMax)
+    .map((work) => newsItemOf(courses, { ...work, kind: "grade" }));
+}
+
+/** The part of a person's work that belongs in a list by date. Days are those of `timeZone`. */
+export function dueItems(
+  all: readonly OwnWork[],
   courses: Courses,
-  {
-    timeZone,
-    isShown = () => true,
-    ...whose
-  }: {
-    readonly personId: string;
-    readonly courseIds: readonly string[];
-    readonly now: number;
-    readonly timeZone: string;
-    readonly isShown?: (work: Work) => boolean;
-  },
-): Promise<DueItem[]> {
-  const { now } = whose;
-  const items = (await workOfPerson(sources, whose)).filter(isShown).flatMap((work): DueItem[] => {
-    const isDone = work.receivedAt !== null || work.state === "graded";
-    const bucket = work.state === "upcoming" ? null : bucketOf({ ...work, isDone }, { now, timeZone });
-    if (bucket === null || (bucket === "overdue" && work.state !== "missing")) return [];
-    const { id: assignmentId, kind, path, title, state, dueAt, untilAt, isOwnDate, courseId } = work;
+  { now, timeZone }: { readonly now: number; readonly timeZone: string },
+): DueItem[] {
+  const items = all.flatMap((work): DueItem[] => {
+    const {
+      id: assignmentId,
+      kind,
+      path,
+      title,
+      state,
+      isDone,
+      dueAt,
+      closesAt: untilAt,
+      isExtended: isOwnDate,
+      courseId,
+    } = work;
+    const bucket = state === "upcoming" ? null : bucketOf({ dueAt, untilAt, isDone }, { now, timeZone });
+    if (bucket === null || (bucket === "overdue" && state !== "missing")) return [];
     const zone = courses.get(courseId)?.timeZone ?? "UTC";
     const facts = { assignmentId, title, bucket, state, isDone, dueAt, untilAt, isOwnDate, timeZone: zone };
     return [{ ...courseLabelOf(courses, courseId), ...facts, kind, path }];

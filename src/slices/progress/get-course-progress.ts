@@ -1,10 +1,11 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { ContentsPosition } from "#contributions/contents.ts";
-import { gradeKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import type { OwnWork } from "#slices/activities/api.ts";
+import { countsAsProgress, withoutDraft, workOfStudent } from "#slices/activities/api.ts";
 import {
   courseIdField,
   courseName,
@@ -18,14 +19,7 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { countOf, nextStepOf } from "./counting.ts";
 import { seesProgress } from "./policy.ts";
 import { CourseProgress, type ProgressItem, type ProgressModule, studentIdField } from "./schema.ts";
-import {
-  excusedIn,
-  positionsIn,
-  readingOfStudent,
-  type Sources,
-  type Work,
-  workOfPerson,
-} from "./sources.ts";
+import { readingOfStudent } from "./sources.ts";
 import { operation, type ProgressTables } from "./tables.ts";
 
 type Db = Kysely<ProgressTables>;
@@ -53,24 +47,29 @@ export const getCourseProgress = operation({
     if ((await roleOf(db, courseId, studentId)) !== "student")
       throw new Refusal("not_found", "This course doesn't have this student.");
     const people = await peopleByIds(db, [studentId]);
-    const due = await workOfPerson(sources, { personId: studentId, courseIds: [courseId], now });
-    const work = due.filter(({ isProgress }) => isProgress);
+
     // Graders must not see anonymous work next to a name.
     const isStaff = studentId !== personId && teaches(await loadCourseAccess(db, actor, courseId));
     const isForGraders = isStaff || isLookedAs(actor);
     const reading = await readingOfStudent(sources, { courseId, studentId, isForGraders, now });
+    const asked = {
+      personId: studentId,
+      courseIds: [courseId],
+      reader: isForGraders ? "staff_as_student" : "own",
+    } as const;
+    const work = (await workOfStudent({ database: db, slices, now }, asked)).filter(
+      ({ isProgress }) => isProgress,
+    );
     const isObserver = studentId !== personId && !isStaff;
     const named = work
-      .filter(({ hidesNames }) => !hidesNames || !isForGraders)
-      // Observers don't see drafts.
-      .map((each) => (isObserver && each.state === "draft" ? { ...each, state: "to_do" as const } : each));
-    const excused = await excusedIn(sources, courseId, studentId);
+      .filter(({ isConcealed }) => !isConcealed)
+      .map((each) => (isObserver ? withoutDraft(each) : each));
     const modules = await modulesOf(db, courseId, [
       ...reading.map(({ position, locks, ...item }) => ({
         ...position,
         item: { ...item, locks: [...locks], isDone: item.state === "read", dueAt: null },
       })),
-      ...(await placedWork(sources, { courseId, studentId, work: named, excused })),
+      ...named.map(placed),
     ]);
     const items = modules.flatMap((each) => each.items);
     return {
@@ -80,7 +79,7 @@ export const getCourseProgress = operation({
       count: countOf(items),
       next: nextStepOf(items, {
         now,
-        untilOf: new Map(work.map((each) => [each.id, each.untilAt])),
+        untilOf: new Map(work.map((each) => [each.id, each.closesAt])),
       }),
       modules,
       unnamed: work.length - named.length,
@@ -92,42 +91,26 @@ interface Placed extends ContentsPosition {
   readonly item: ProgressItem;
 }
 
-/** Assignments that aren't among the materials come last. */
-async function placedWork(
-  sources: Sources,
-  {
-    courseId,
-    studentId,
-    work,
-    excused,
-  }: {
-    readonly courseId: string;
-    readonly studentId: string;
-    readonly work: readonly Work[];
-    readonly excused: ReadonlySet<string>;
-  },
-): Promise<Placed[]> {
-  const positions = await positionsIn(sources, courseId);
-  return work.map((each) => {
-    const { kind, id, path, title, dueAt } = each;
-    const isExcused = excused.has(gradeKey(id, studentId));
-    const isDone = each.receivedAt !== null;
-    const found = positions.get(id);
-    return {
-      moduleId: found?.moduleId ?? "",
-      order: found?.order ?? Number.MAX_SAFE_INTEGER,
-      item: {
-        kind,
-        id,
-        title,
-        path,
-        state: isExcused && !isDone ? "excused" : each.state,
-        isDone,
-        isCounted: !isExcused,
-        ...{ locks: [], dueAt, place: null },
-      },
-    };
-  });
+/** Work that isn't among the materials comes last. */
+function placed(work: OwnWork): Placed {
+  const { kind, id, path, title, dueAt, state, position } = work;
+  const isDone = work.isDone && state !== "excused";
+  return {
+    moduleId: position?.moduleId ?? "",
+    order: position?.order ?? Number.MAX_SAFE_INTEGER,
+    item: {
+      kind,
+      id,
+      title,
+      path,
+      state,
+      isDone,
+      isCounted: countsAsProgress(work),
+      locks: [],
+      dueAt,
+      place: null,
+    },
+  };
 }
 
 /** The items by module, in the order of the course. Items without a module come first, as on the course page. */

@@ -1,27 +1,20 @@
 import { z } from "zod";
 import type { AttendedCourse } from "#contributions/membership.ts";
-import { isLookedAs } from "#kernel/access/view.ts";
 import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import type { OwnWork } from "#slices/activities/api.ts";
+import { ownReader, waitingWork, workOfStudent } from "#slices/activities/api.ts";
 import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
-import { type Courses, courseLabelOf, dueItems, newsItemOf } from "./due-items.ts";
+import { type Courses, courseLabelOf, dueItems, newGrades, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
-import {
-  liveThings,
-  newGrades,
-  newThings,
-  type Sources,
-  startedReading,
-  waitingQuestions,
-  waitingWork,
-} from "./sources.ts";
+import { liveThings, newThings, type Sources, startedReading, waitingQuestions } from "./sources.ts";
 import { operation } from "./tables.ts";
 import { isNewVisit, newsSince } from "./visits.ts";
 
 /**
  * Returns the home page: what is due, what is new, where you left off, and what instructors have to do. Reads one
- * snapshot with a fixed number of queries and a few per course. It changes nothing; `recordVisit` records the visit.
+ * snapshot with a fixed number of queries . It changes nothing; `recordVisit` records the visit.
  * Archived courses are left out.
  */
 export const getToday = operation({
@@ -59,7 +52,10 @@ export const getToday = operation({
       limit: recentMax,
       now,
     });
-    const grading = await waitingWork(sources, all, waitingMax);
+    const looking = { database: db, slices, now };
+    const grading = (await waitingWork(looking, all)).slice(0, waitingMax);
+    const asked = { personId: person.personId, courseIds: studied, reader: ownReader(actor) };
+    const work = (await workOfStudent(looking, asked)).filter(({ isConcealed }) => !isConcealed);
     const threads = await waitingQuestions(sources, taught, waitingMax);
     return {
       studies: studied.length > 0,
@@ -71,11 +67,8 @@ export const getToday = operation({
         path,
         ...courseLabelOf(courses, courseId),
       })),
-      due: await dueItems(sources, courses, {
-        ...{ personId: person.personId, courseIds: studied, now, timeZone },
-        isShown: ({ hidesNames }) => !hidesNames || !isLookedAs(actor),
-      }),
-      news: await newsItems(sources, person, courses, { studied, since, now }),
+      due: dueItems(work, courses, { now, timeZone }),
+      news: await newsItems(sources, person, courses, { studied, since, now, work }),
       newsSince: since,
       recordsVisit: person.view === undefined && isNewVisit(visit, now),
       reading: reading.map(({ id, ...one }) => ({
@@ -111,9 +104,14 @@ async function newsItems(
     studied: courseIds,
     since,
     now,
-  }: { readonly studied: readonly string[]; readonly since: number; readonly now: number },
+    work,
+  }: {
+    readonly studied: readonly string[];
+    readonly since: number;
+    readonly now: number;
+    readonly work: readonly OwnWork[];
+  },
 ): Promise<NewsItem[]> {
-  const { personId } = person;
   const limit = newsMax;
   const attended = [...courses.values()].filter(({ courseId }) => courseIds.includes(courseId));
   const things = await newThings(sources.slices, {
@@ -124,9 +122,7 @@ async function newsItems(
     limit,
     now,
   });
-  const grades = await newGrades(sources, { personId, courseIds, since, limit, now });
-  return [...things, ...grades.filter(({ hidesNames }) => !hidesNames || !isLookedAs(person))]
-    .map((thing) => newsItemOf(courses, thing))
+  return [...things.map((thing) => newsItemOf(courses, thing)), ...newGrades(work, courses, since)]
     .sort((one, other) => other.at - one.at || (one.subjectId < other.subjectId ? -1 : 1))
     .slice(0, newsMax);
 }

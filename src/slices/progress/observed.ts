@@ -4,10 +4,11 @@ import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { isAdministration } from "#kernel/declare/policy.ts";
+import { withoutDraft, workOfStudent } from "#slices/activities/api.ts";
 import { coursesOf, coursesStudiedBy } from "#slices/courses/api.ts";
-import { type Courses, dueItems, newsItemOf } from "./due-items.ts";
-import { type DueItem, type NewsItem, newGradesMs, newsMax } from "./schema.ts";
-import { newGrades, type Sources } from "./sources.ts";
+import { type Courses, dueItems, newGrades } from "./due-items.ts";
+import { type DueItem, type NewsItem, newGradesMs } from "./schema.ts";
+import type { Sources } from "./sources.ts";
 
 export interface ObservedNow {
   /** Includes archived courses, where nothing is due. */
@@ -35,26 +36,14 @@ export async function observedNow(
   );
   const courseIds = [...open.keys()];
   const teaches = await coursesGradedBy(sources.db, observer);
-  const isShown = ({ courseId, hidesNames }: { readonly courseId: string; readonly hidesNames: boolean }) =>
-    !hidesNames || !teaches(courseId);
-  const items = await dueItems(sources, open, {
-    ...{ personId: studentId, courseIds, now, timeZone },
-    isShown,
-  });
-  // Drafts are private.
-  const due = items.map((item) => (item.state === "draft" ? { ...item, state: "to_do" as const } : item));
-  const since = now - newGradesMs;
-  const grades = await newGrades(sources, {
-    now,
-    personId: studentId,
-    courseIds,
-    since,
-    limit: newsMax,
-  });
+  const looking = { database: sources.db, slices: sources.slices, now };
+  const work = (await workOfStudent(looking, { personId: studentId, courseIds, reader: "own" }))
+    .filter(({ courseId, hidesNames }) => !hidesNames || !teaches(courseId))
+    .map(withoutDraft);
   return {
     courses: all,
-    due,
-    newGrades: grades.filter(isShown).map((grade) => newsItemOf(open, grade)),
+    due: dueItems(work, open, { now, timeZone }),
+    newGrades: newGrades(work, open, now - newGradesMs),
   };
 }
 

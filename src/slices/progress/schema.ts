@@ -1,10 +1,11 @@
 /** The API's types for progress, and all limits. */
+
 import { z } from "zod";
 import { news } from "#contributions/news.ts";
 import { courseReading, MaterialLock, readingStates } from "#contributions/reading.ts";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
-import { dueWork, WorkState } from "#contributions/work.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
+import { activityKind, WorkState } from "#slices/activities/api.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const studentIdField = idField("the student");
@@ -134,11 +135,11 @@ export const Today = z
 export const ProgressItem = z
   .object({
     kind: declaredKinds((slices) =>
-      [...courseReading.of(slices), ...dueWork.of(slices)].map(({ about }) => about.kind),
+      [...courseReading.of(slices), ...activityKind.of(slices)].map(({ about }) => about.kind),
     ),
     id: z.string(),
     title: z.string(),
-    state: z.enum([...readingStates, ...WorkState.options, "excused"]),
+    state: z.enum([...readingStates, ...WorkState.options]),
     isDone: z.boolean(),
     isCounted: z.boolean().meta({
       description:

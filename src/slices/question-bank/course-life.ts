@@ -1,14 +1,34 @@
 /** Copies the newest version of each item with a course, and deletes its files with it. */
 
+import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
+import type { CopySource } from "#kernel/declare/course-life.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { itemImages } from "./bank/images.ts";
+import { loadItemUses } from "./bank/keys.ts";
 import { itemVersions } from "./bank/look-ups.ts";
-import { insertVersion } from "./bank/rows.ts";
+import { poolHasAny } from "./bank/pools.ts";
+import { insertVersion, listedItemOf } from "./bank/rows.ts";
 import { itemImporter } from "./imports/importer.ts";
 import type { QuestionBankTables } from "./tables.ts";
 
 const part = coursePartFor<QuestionBankTables>();
+
+/** All items of the course, or those that one activity asks or can draw. */
+async function itemsToCopy({ db, courseId, only }: CopySource<Kysely<QuestionBankTables>>) {
+  const rows = await db
+    .selectFrom("items")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .orderBy("id")
+    .execute();
+  if (only === undefined) return rows;
+  const uses = await loadItemUses({ database: db, slices: only.slices, now: only.now }, courseId);
+  const pools = uses.flatMap(({ id, pools }) => (only.activityIds.includes(id) ? pools : []));
+  return rows.filter(
+    (row) => only.mentioned.includes(row.id) || pools.some((pool) => poolHasAny(pool, [listedItemOf(row)])),
+  );
+}
 
 /** Archived items stay archived. They're copied because a quiz may still ask them. */
 const items = part({
@@ -16,8 +36,8 @@ const items = part({
   isItem: true,
   // Only two rows, but they can be large.
   rowsEach: 16,
-  read: ({ db, courseId }) =>
-    db.selectFrom("items").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+  withActivity: "if_mentioned",
+  read: itemsToCopy,
   idOf: (row) => row.id,
   async write({ tx, now, courseId, by, newIdOf, relinked }, rows) {
     for (const row of rows) {
@@ -38,10 +58,21 @@ const items = part({
 
 const images = part({
   choice: "question_bank",
-  read: ({ db, courseId }) => itemImages.list(db, { course_id: courseId, expires_at: null }),
+  withActivity: "if_mentioned",
+  async read(source) {
+    const rows = await itemImages.list(source.db, { course_id: source.courseId, expires_at: null });
+    if (source.only === undefined || rows.length === 0) return rows;
+    const versions = (await itemsToCopy(source)).map(({ id, version }) => ({ itemId: id, version }));
+    const shown = JSON.stringify(await itemVersions(source.db, versions));
+    return rows.filter(({ image_id }) => shown.includes(image_id));
+  },
   idOf: () => null,
   async write(step, rows) {
-    for (const row of rows) await itemImages.insert(step, { ...row, course_id: step.courseId });
+    for (const row of rows) {
+      // An earlier copy of an activity may have brought it along.
+      const known = await itemImages.list(step.tx, { course_id: step.courseId, image_id: row.image_id });
+      if (known.length === 0) await itemImages.insert(step, { ...row, course_id: step.courseId });
+    }
   },
 });
 

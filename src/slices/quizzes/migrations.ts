@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("quizzes/0001-initial", [
@@ -169,5 +169,44 @@ export const migrations = [
     },
     { createIndex: "quiz_grade_history_by_course", on: "quiz_grade_history", columns: ["course_id"] },
     { createIndex: "quiz_grade_history_by_answer", on: "quiz_grade_history", columns: ["answer_id"] },
+  ]),
+  migration("quizzes/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, opens_at, closes_at, time_limit_minutes, graded, points_max_hundredths,
+          released_at, grade_release, is_exam)
+        select own.id, own.course_id, 'quiz', own.title, own.published, own.version, own.updated_by,
+          own.updated_at, '', own.opens_at, own.closes_at, own.time_limit_minutes, own.graded,
+          own.points_max_hundredths, own.released_at, own.review_grade, case when own.graded = 1 and
+          (own.time_limit_minutes is not null or own.password is not null or own.review_grade =
+          'on_release' or own.requires_exam_browser = 1 or own.requires_school_network = 1) then 1 else
+          0 end
+        from quizzes as own`,
+    },
+    {
+      moveRows: `insert into extensions (id, course_id, scope_id, owner_id, opens_at, closes_at, time_percent,
+          extra_minutes, extra_attempts, reason, version, updated_by, updated_at)
+        select id, course_id, scope_id, student_id, opens_at, closes_at, time_percent,
+          extra_minutes, extra_attempts, '', 1, updated_by, updated_at
+        from quiz_accommodations`,
+    },
+    { dropIndex: "quiz_accommodations_by_student" },
+    { dropIndex: "quiz_accommodations_by_course" },
+    { dropTable: "quiz_accommodations" },
+    { dropIndex: "quizzes_by_closing" },
+    ...dropColumns("quizzes", [
+      "title",
+      "graded",
+      "opens_at",
+      "closes_at",
+      "time_limit_minutes",
+      "review_grade",
+      "points_max_hundredths",
+      "published",
+      "released_at",
+      "version",
+      "updated_by",
+      "updated_at",
+    ]),
   ]),
 ];

@@ -1,43 +1,28 @@
 /** Who may see, take and change quizzes. For students, drafts and quizzes in a hidden module don't exist. Observers of a course see no quizzes. */
 
 import type { CourseAccess } from "#contributions/membership.ts";
-import type { Viewing } from "#contributions/subject.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { allowIf, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
+import { activityRows } from "#slices/activities/api.ts";
 import {
   coursePolicy,
-  courseRow,
   type FoundRow,
   manages,
   only,
-  onlyAssigned,
   studies,
   takesPart,
   teaches,
 } from "#slices/courses/api.ts";
-import { loadVisibility } from "#slices/materials/api.ts";
 import type { QuizzesTable, QuizzesTables } from "./tables.ts";
 
 /** The quizzes of a course, including drafts. */
-export const quizRows = courseRow<QuizzesTables>()({ table: "quizzes", noun: "quiz", idField: "quizId" });
+export const quizRows = activityRows<QuizzesTables>()({ table: "quizzes", noun: "quiz", idField: "quizId" });
 
 const observersDoNot = "Observers of a course can't see its quizzes.";
 
 /** Whether someone may know of a quiz: its title and dates. */
 const knowsOf = (access: CourseAccess, isVisible: boolean) =>
   teaches(access) || (studies(access) && isVisible);
-
-/** The quizzes that someone may know of, given their access to each course. Everything that lists quizzes asks here. */
-export async function knownQuizzes(
-  reader: Omit<Viewing, "now">,
-  quizzes: readonly QuizzesTable[],
-  accessTo: (courseId: string) => CourseAccess | undefined,
-): Promise<QuizzesTable[]> {
-  const isVisible = await loadVisibility(reader.database, quizzes);
-  return (await onlyAssigned(reader, quizzes)).filter((quiz) =>
-    knowsOf(accessTo(quiz.course_id) ?? { kind: "outsider" }, isVisible(quiz)),
-  );
-}
 
 function quizRule(claim: (access: CourseAccess, isVisible: boolean) => boolean, otherwise: string) {
   return ({ row, access }: FoundRow<QuizzesTable>): Decision => {

@@ -2,6 +2,8 @@
 
 import { copyChoice } from "#contributions/course-setup.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import type { ExtensionRow } from "#slices/activities/api.ts";
+import { activityThing } from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { addStudentTime } from "./accommodations/add-student-time.ts";
 import { addTime, reopenJob } from "./accommodations/add-time.ts";
@@ -14,21 +16,14 @@ import { getAnswerFile } from "./attempts/get-answer-file.ts";
 import { attemptOperations } from "./attempts/operations.ts";
 import { previewQuiz } from "./attempts/preview-quiz.ts";
 import { reviewAttempt } from "./attempts/review-attempt.ts";
-import { quizParts } from "./contributions/course-parts.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
-import { quizColumns } from "./contributions/grades.ts";
+import { lastAttempts, quizKind } from "./contributions/kind.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
-import {
-  datedQuizzes,
-  indexedQuizzes,
-  launchableQuizzes,
-  quizzesInContents,
-} from "./contributions/places.ts";
+import { indexedQuizzes, launchableQuizzes } from "./contributions/places.ts";
 import { portableQuizzes } from "./contributions/portable.ts";
 import { quizzesToStudy } from "./contributions/study-items.ts";
-import { quizActs, quizThing } from "./contributions/things.ts";
+import { quizActs } from "./contributions/things.ts";
 import { quizWebhooks } from "./contributions/webhooks.ts";
-import { dueQuizzes, lastAttempts } from "./contributions/work.ts";
 import { quizzesLife } from "./course-life.ts";
 import { examEndpoints, getExamConfig } from "./exams/endpoints.ts";
 import { monitorExam } from "./exams/monitor-exam.ts";
@@ -52,6 +47,7 @@ import { previewRegrade } from "./results/preview-regrade.ts";
 import { regradeItem, regradeJob } from "./results/regrade-item.ts";
 import { releaseResults } from "./results/release-results.ts";
 import { getQuizStatistics } from "./statistics/get-quiz-statistics.ts";
+import { quizSubject } from "./subjects.ts";
 import { type QuizzesTable, quizzesTables } from "./tables.ts";
 
 export const quizzesSlice = {
@@ -123,38 +119,41 @@ export const quizzesSlice = {
     { reason: "The input names the student.", only: [setAccommodation, addStudentTime] },
     {
       reason: "One student's work.",
-      only: [reviewAttempt, getAnswerFile, gradeAnswer, removeAccommodation],
+      only: [reviewAttempt, getAnswerFile, gradeAnswer],
       students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
+    },
+    {
+      reason: "One student's accommodation.",
+      only: [removeAccommodation],
+      students: ({ row }: FoundRow<ExtensionRow>) => [row.owner_id],
     },
   ],
   tables: quizzesTables,
   course: quizzesLife,
   person: quizzesPerson,
-  things: [quizThing],
+  things: [activityThing(quizSubject)],
   rooms: [presenceRoom],
   endpoints: examEndpoints,
   schedules: [submitOverdue],
   jobs: [regradeJob, reopenJob],
   contributes: [
     ...quizWebhooks,
-    quizParts,
+
     ...quizNotifications,
     quizActs,
     examBrowserGuard,
     indexedQuizzes,
-    datedQuizzes,
-    quizzesInContents,
+
     launchableQuizzes,
     portableQuizzes,
     quizzesToStudy,
-    dueQuizzes,
     lastAttempts,
-    quizColumns,
+    quizKind,
     quizEvidence,
     copyChoice({
       name: "quizzes",
       isDefault: true,
-      needs: ["question_bank", "gradebook", "places", "work_modes", "images"],
+      needs: ["question_bank", "gradebook", "work_modes", "images"],
     }),
   ],
 } as const satisfies Slice;

@@ -2,10 +2,11 @@
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, json, type RowOf, real, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, type RowOf, real, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { ChosenLevel } from "#slices/assignments/api.ts";
 import { ItemResponse } from "#slices/question-bank/api.ts";
 import { Scoring } from "./attempts/schema.ts";
@@ -38,17 +39,12 @@ export const ungradedColumns: ManualGradeColumns = {
 };
 
 export const quizzesTables = declareTables({
-  /** A quiz. `QuizSettings` explains the columns of its settings. */
+  /** What a quiz has beyond its activity.  `QuizSettings` explains the columns of its settings. */
   quizzes: table({
     columns: {
       id: text,
       course_id: text,
-      title: text,
       instructions: text,
-      graded: flag,
-      opens_at: integer.orNull,
-      closes_at: integer.orNull,
-      time_limit_minutes: integer.orNull,
       attempts_max: integer.orNull,
       grade_method: text.as<QuizSettings["gradeMethod"]>(),
       /** Not hashed, because instructors read it out in the room, like a join code. */
@@ -58,16 +54,10 @@ export const quizzesTables = declareTables({
       tries_max: integer,
       try_penalty_percent: integer,
       asks_certainty: flag,
-      review_grade: text.as<ReviewTime>(),
       review_answers: text.as<ReviewTime>(),
       review_solutions: text.as<ReviewTime>(),
-      /** The totals of `parts`, so that lists needn't read those. */
+      /** The number of questions in `parts`. */
       item_count: integer,
-      points_max_hundredths: integer,
-      published: flag,
-      /** When an instructor released the results, or null. */
-      released_at: integer.orNull,
-      ...versioned,
       /** A `Correction` for each item that has one, by the item's id. */
       corrections: json(z.record(z.string(), Correction)),
       parts: json(z.array(QuizPart)),
@@ -77,33 +67,8 @@ export const quizzesTables = declareTables({
       quit_password: text.orNull,
     },
     key: ["id"],
-    indexes: { quizzes_by_course: ["course_id"], quizzes_by_closing: ["closes_at"] },
-    personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
-  }),
-
-  /** More time or attempts for one student. The reason isn't stored, because it's often medical. */
-  quiz_accommodations: table({
-    columns: {
-      id: text,
-      course_id: text,
-      /** The id of the quiz, or of the course if it applies to all its quizzes. */
-      scope_id: text,
-      student_id: text,
-      /** 150 is time and a half. Null if this row doesn't set it. */
-      time_percent: integer.orNull,
-      extra_minutes: integer,
-      extra_attempts: integer,
-      opens_at: integer.orNull,
-      closes_at: integer.orNull,
-      updated_by: text,
-      updated_at: integer,
-    },
-    key: ["id"],
-    unique: { quiz_accommodations_by_student: ["student_id", "scope_id"] },
-    indexes: { quiz_accommodations_by_course: ["course_id"] },
-    personal: ["student_id", "time_percent", "extra_minutes", "updated_by"],
-    person: { theirs: ["student_id"], shown: "Quiz accommodations", authored: ["updated_by"] },
+    indexes: { quizzes_by_course: ["course_id"] },
+    personal: [],
   }),
 
   /** A student's attempt. Its deadline isn't stored, so that extra time applies immediately. */
@@ -236,8 +201,8 @@ export const quizzesTables = declareTables({
 });
 
 export type QuizzesTables = RowsOf<typeof quizzesTables>;
-export type QuizzesTable = QuizzesTables["quizzes"];
-export type QuizAccommodationsTable = QuizzesTables["quiz_accommodations"];
+export type QuizzesTable = QuizzesTables["quizzes"] & ActivityRow;
+
 export type QuizAttemptsTable = QuizzesTables["quiz_attempts"];
 export type QuizAnswersTable = QuizzesTables["quiz_answers"];
 export type QuizAnswerFilesTable = QuizzesTables["quiz_answer_files"];

@@ -1,10 +1,10 @@
 /** What one student can study in a course, and what they have already opened. */
 
-import { activityPlaces } from "#contributions/contents.ts";
 import { studyItems } from "#contributions/study-items.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
+import { activityPositions } from "#slices/activities/api.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import type { Recommendation } from "./schema.ts";
 
@@ -31,9 +31,7 @@ export async function itemsOfStudent(
     ...modules,
     ...headings.flatMap((heading) => heading.modules),
   ];
-  const placed = new Map(
-    await gather(activityPlaces.of(slices), ({ positions }) => positions(database, courseId)),
-  );
+  const placed = await activityPositions(database, courseId);
   const items = await gather(studyItems.of(slices), async ({ about, inCourse, uses }) => {
     const all = await inCourse(database, courseId, now);
     if (all.length === 0) return [];

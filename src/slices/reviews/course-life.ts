@@ -1,27 +1,19 @@
 /** Copies the settings of peer review with their assignments, and deletes the files with the course. */
-import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+
+import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { activitiesByIds, activityPartFor } from "#slices/activities/api.ts";
 import { reviewFiles } from "./files/files.ts";
-import { roundsWith } from "./rounds/rounds.ts";
+import { roundSubject } from "./rounds/rounds.ts";
 import type { ReviewsTables } from "./tables.ts";
 
-const rounds = coursePartFor<ReviewsTables>()({
+const rounds = activityPartFor<ReviewsTables>()({
+  about: roundSubject,
   choice: "assignments",
-  read: ({ db, courseId }) => roundsWith(db, "course_id", [courseId]),
-  idOf: (row) => row.id,
-  async write({ tx, now, courseId, by, newIdOf }, rows) {
-    for (const { assignment, ...row } of rows)
-      await tx
-        .insertInto("review_rounds")
-        .values({
-          ...row,
-          id: newIdOf(row.id),
-          course_id: courseId,
-          assignment_id: newIdOf(assignment.row.id),
-          version: 1,
-          updated_by: by,
-          updated_at: now,
-        })
-        .execute();
+  table: "review_rounds",
+  isItem: false,
+  async change({ tx, newIdOf }, copy) {
+    const [assignment] = await activitiesByIds(tx, [newIdOf(copy.assignment_id)]);
+    return { assignment_id: newIdOf(copy.assignment_id), hides_names: assignment?.hides_names === true };
   },
 });
 

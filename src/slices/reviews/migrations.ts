@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("reviews/0001-initial", [
@@ -76,5 +76,25 @@ export const migrations = [
     },
     { createIndex: "review_files_by_course", on: "review_files", columns: ["course_id"] },
     { createIndex: "review_files_by_attempt", on: "review_files", columns: ["submission_id", "attempt"] },
+  ]),
+  migration("reviews/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, parent_id, due_after_ms, hides_names, graded, points_max_hundredths)
+        select own.id, own.course_id, 'review_round', own.title, own.enabled, own.version,
+          own.updated_by, own.updated_at, '', own.assignment_id, own.days * 86400000,
+          coalesce(parent.hides_names, 0), case when own.enabled = 1 and own.points_hundredths > 0 then
+          1 else 0 end, own.points_hundredths
+        from review_rounds as own left join activities as parent on parent.id = own.assignment_id`,
+    },
+    ...dropColumns("review_rounds", [
+      "title",
+      "enabled",
+      "days",
+      "points_hundredths",
+      "version",
+      "updated_by",
+      "updated_at",
+    ]),
   ]),
 ];

@@ -1,4 +1,5 @@
 /** A person's reviews are erased with them. The reviews of their work, and its copies, follow their submission. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { personLifeFor, personSectionFor } from "#kernel/declare/person-life.ts";
@@ -9,6 +10,7 @@ import { loadSubmitters, placeOfAttempt, submissionDeleted } from "#slices/assig
 import { coursesTakenBy } from "#slices/courses/api.ts";
 import { checkAt } from "./allocation/checks.ts";
 import { reviewFiles } from "./files/files.ts";
+import { recordReviews } from "./review/facts.ts";
 import { emptiedReview, receivedReviews, selectReviews } from "./review/reviews.ts";
 import { isRunning, roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTables } from "./tables.ts";
@@ -72,10 +74,11 @@ async function moveOrDelete(step: Step<ReviewsTables>, submissionId: string): Pr
     .select("course_id")
     .where("submission_id", "=", submissionId)
     .execute();
-  for (const { id, attempt, round_id, course_id, submitted_at } of reviews) {
+  for (const { id, attempt, round_id, course_id, submitted_at, reviewer_id } of reviews) {
     const changes = (await newPlaceOf(attempt)) ?? (submitted_at === null ? null : emptiedReview);
     if (changes === null) await tx.deleteFrom("peer_reviews").where("id", "=", id).execute();
     else await tx.updateTable("peer_reviews").set(changes).where("id", "=", id).execute();
+    await recordReviews(tx, round_id, [reviewer_id]);
     await checkAt(tx, { id: round_id, course_id }, now);
   }
 }

@@ -11,17 +11,17 @@ import {
   isPerson,
   type Question,
 } from "#kernel/declare/policy.ts";
+import { activityRows } from "#slices/activities/api.ts";
 import { loadSubmitters, type Submitter } from "#slices/assignments/api.ts";
-import { changedBy, courseRow, studies, teaches } from "#slices/courses/api.ts";
+import { changedBy, studies, teaches } from "#slices/courses/api.ts";
 import { isReceivedBy } from "./review/reviews.ts";
 import { isRunning, type LoadedRound, roundSubject, roundsWith } from "./rounds/rounds.ts";
 import type { ReviewsTable, ReviewsTables, RoundsTable } from "./tables.ts";
 
-export const roundRows = courseRow<ReviewsTables>()({
+export const roundRows = activityRows<ReviewsTables>()({
   table: "review_rounds",
   noun: "peer review",
   idField: "roundId",
-  partOf: (row) => row.assignment_id,
 });
 const reviewRows = roundRows.child({
   table: "peer_reviews",

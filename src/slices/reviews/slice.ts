@@ -1,11 +1,13 @@
 /** Peer review. See the README. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
+import { activityThing } from "#slices/activities/api.ts";
 import { loadAttempt } from "#slices/assignments/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { allocateReviews, noteChanges } from "./allocation/checks.ts";
+import { reviewKind } from "./contributions/kind.ts";
 import { moderatedReviews } from "./contributions/moderated.ts";
 import { reviewNotifications } from "./contributions/notifications.ts";
-import { dueReviews, reviewColumns, reviewDates, reviewParts } from "./contributions/work.ts";
 import { reviewsLife } from "./course-life.ts";
 import { downloadReviewedFile } from "./files/download-reviewed-file.ts";
 import { copyFile } from "./files/files.ts";
@@ -21,7 +23,7 @@ import { findReviewRound } from "./rounds/find-review-round.ts";
 import { getReviewOverview } from "./rounds/get-review-overview.ts";
 import { getReviewRound } from "./rounds/get-review-round.ts";
 import { listMyReviews } from "./rounds/list-my-reviews.ts";
-import { roundNames } from "./rounds/rounds.ts";
+import { roundSubject } from "./rounds/rounds.ts";
 import { setReviewRound } from "./rounds/set-review-round.ts";
 import { type ReviewsTable, reviewsTables } from "./tables.ts";
 
@@ -57,18 +59,11 @@ export const reviewsSlice = {
   ],
   migrations,
   tables: reviewsTables,
-  things: [roundNames],
+  things: [activityThing(roundSubject)],
   subscribers: [noteChanges, followSubmissions],
   schedules: [allocateReviews],
   jobs: [copyFile],
   course: reviewsLife,
   person: reviewsPerson,
-  contributes: [
-    ...reviewNotifications,
-    dueReviews,
-    reviewColumns,
-    reviewDates,
-    reviewParts,
-    moderatedReviews,
-  ],
+  contributes: [...reviewNotifications, reviewKind, moderatedReviews],
 } as const satisfies Slice;

@@ -1,35 +1,29 @@
 /** The tables of the reviews slice. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { ChosenLevel } from "#slices/assignments/api.ts";
 import { Note, Scores } from "./stored-values.ts";
 
 export const reviewsTables = declareTables({
-  /** The peer review of one assignment. */
+  /** The peer review of one assignment. Its activity belongs to the assignment's, and is published while it's turned on. */
   review_rounds: table({
     columns: {
       id: text,
       course_id: text,
       assignment_id: text,
-      title: text,
-      enabled: flag,
       reviews_each: integer,
-      /** How long students have for their reviews. */
-      days: integer,
       anonymous: flag,
-      /** For writing all reviews. 0 for no column in the gradebook. */
-      points_hundredths: integer,
-      ...versioned,
     },
     key: ["id"],
     unique: { review_rounds_by_assignment: ["assignment_id"] },
     indexes: { review_rounds_by_course: ["course_id"] },
-    personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    personal: [],
   }),
 
   /** When a round is next allocated, by its id. It's a table of its own because home pages watch the rounds. */
@@ -94,7 +88,7 @@ export const reviewsTables = declareTables({
 });
 
 export type ReviewsTables = RowsOf<typeof reviewsTables>;
-export type RoundsTable = ReviewsTables["review_rounds"];
+export type RoundsTable = ReviewsTables["review_rounds"] & ActivityRow;
 export type ReviewsTable = ReviewsTables["peer_reviews"];
 export type FilesTable = ReviewsTables["review_files"];
 

@@ -1,36 +1,26 @@
 /** Copies packages with a course, without anyone's progress, and deletes them with it. */
-import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { withHiddenModules } from "#slices/materials/api.ts";
-import { dropWithFiles, insertPackage, packagesIn } from "./package/packages.ts";
+
+import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { activityPartFor } from "#slices/activities/api.ts";
+import { dropWithFiles, holdFiles, selectPackages } from "./package/packages.ts";
+import { packageSubject } from "./subjects.ts";
 import type { ScormTables } from "./tables.ts";
 
-const packages = coursePartFor<ScormTables>()({
+const packages = activityPartFor<ScormTables>()({
+  about: packageSubject,
   choice: "materials",
-  isItem: true,
-  rowsEach: 5,
-  read: async ({ db, courseId }) => withHiddenModules(db, courseId, await packagesIn(db, courseId)),
-  idOf: (row) => row.id,
-  async write(step, rows) {
-    const { courseId, by, now, newIdOf, newIdIfCopied, relinked } = step;
-    for (const { hiddenModuleId, ...row } of rows)
-      await insertPackage(step, {
-        ...row,
-        id: newIdOf(row.id),
-        course_id: courseId,
-        description: relinked(row.description),
-        // It was hidden with its module, so it must not appear without it.
-        published: hiddenModuleId !== null && newIdIfCopied(hiddenModuleId) === null ? false : row.published,
-        version: 1,
-        updated_by: by,
-        updated_at: now,
-      });
+  table: "scorm_packages",
+  rowsEach: 6,
+  async change(step, copy) {
+    await holdFiles(step, copy);
+    return { description: step.relinked(copy.description) };
   },
 });
 
 export const scormLife = courseLifeFor<ScormTables>()({
   parts: [packages],
   async purge(step, courseId) {
-    const [row] = await packagesIn(step.tx, courseId);
+    const row = await selectPackages(step.tx).where("course_id", "=", courseId).limit(1).executeTakeFirst();
     if (row !== undefined) await dropWithFiles(step, row);
     return row !== undefined;
   },

@@ -1,10 +1,14 @@
 /** Packages for tests. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import { heldBlobs } from "#kernel/files/blob-holds.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import type { Kernel } from "#kernel/kernel.ts";
-import { insertPackage } from "./package/packages.ts";
+import { newActivity } from "#slices/activities/api.ts";
+import { holdFiles } from "./package/packages.ts";
+import { packageRows } from "./policy.ts";
 import type { Part } from "./schema.ts";
+import { packageSubject } from "./subjects.ts";
 import type { ScormTables } from "./tables.ts";
 
 export const samplePart: Part = {
@@ -43,30 +47,30 @@ export async function addSamplePackage(
 ): Promise<string> {
   const id = `01900000-0000-7000-8000-${String(sample.number).padStart(12, "0")}`;
   const { sha256, bytes } = await storeBytes(services, "system:test", Buffer.from("[]"));
-  await store.write(({ database }) =>
-    insertPackage(
-      { tx: tablesOf<ScormTables>(database), blobs: heldBlobs(database, 0) },
-      {
-        id,
-        course_id: sample.courseId,
-        title: sample.title,
-        description: "",
-        standard: "scorm_12",
-        is_graded: true,
-        parts: [...(sample.parts ?? [samplePart])],
-        points_max_hundredths: 1_000,
-        published: sample.isPublished,
-        file_name: "lesson.zip",
-        media_type: "application/zip",
-        bytes,
-        sha256,
-        index_sha256: sha256,
-        index_bytes: bytes,
-        version: 1,
-        updated_by: "system",
-        updated_at: 0,
-      },
-    ),
+  const row = newActivity(
+    { actor: { kind: "system", name: "test" }, now: 0 },
+    {
+      id,
+      kind: packageSubject.kind,
+      course_id: sample.courseId,
+      title: sample.title,
+      description: "",
+      standard: "scorm_12" as const,
+      graded: true,
+      parts: [...(sample.parts ?? [samplePart])],
+      points_max_hundredths: 1_000,
+      published: sample.isPublished,
+      file_name: "lesson.zip",
+      media_type: "application/zip",
+      bytes,
+      sha256,
+      index_sha256: sha256,
+      index_bytes: bytes,
+    },
   );
+  await store.write(async ({ database }) => {
+    await holdFiles({ blobs: heldBlobs(database, 0) }, row);
+    await packageRows.insert(tablesOf<ScormTables>(database), row);
+  });
   return id;
 }

@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("scorm/0001-initial", [
@@ -52,5 +52,24 @@ export const migrations = [
       isUnique: true,
     },
     { createIndex: "scorm_attempts_by_package", on: "scorm_attempts", columns: ["course_id", "package_id"] },
+  ]),
+  migration("scorm/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, graded, points_max_hundredths, in_total)
+        select own.id, own.course_id, 'scorm_package', own.title, own.published, own.version,
+          own.updated_by, own.updated_at, '', case when own.points_max_hundredths > 0 then 1 else 0 end,
+          own.points_max_hundredths, own.is_graded
+        from scorm_packages as own`,
+    },
+    ...dropColumns("scorm_packages", [
+      "title",
+      "points_max_hundredths",
+      "published",
+      "is_graded",
+      "version",
+      "updated_by",
+      "updated_at",
+    ]),
   ]),
 ];

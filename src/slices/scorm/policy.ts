@@ -1,26 +1,16 @@
 /** Who may open and change packages. For students, drafts and packages in a hidden module don't exist. */
 
 import type { CourseAccess } from "#contributions/membership.ts";
-import type { Database } from "#engines/store/port.ts";
 import { allowIf, denyNotFound } from "#kernel/declare/policy.ts";
-import { courseRow, studies, takesPart, teaches } from "#slices/courses/api.ts";
-import { isVisibleToStudents } from "#slices/materials/api.ts";
-import type { ScormPackagesTable, ScormTables } from "./tables.ts";
+import { activityRows } from "#slices/activities/api.ts";
+import { studies, takesPart, teaches } from "#slices/courses/api.ts";
+import type { ScormTables } from "./tables.ts";
 
-export const packageRows = courseRow<ScormTables>()({
+export const packageRows = activityRows<ScormTables>()({
   table: "scorm_packages",
   noun: "package",
   idField: "packageId",
 });
-
-/** Whether someone may know of a package. Everything that names packages asks here. */
-export async function knowsOf(
-  database: Database,
-  row: ScormPackagesTable,
-  access: CourseAccess,
-): Promise<boolean> {
-  return teaches(access) || (studies(access) && (await isVisibleToStudents(database, row)));
-}
 
 function packagePolicy(
   claim: string,
@@ -30,8 +20,10 @@ function packagePolicy(
 ) {
   return packageRows.policy(
     claim,
-    async ({ row, access }, { database }) =>
-      (await knowsOf(database, row, access)) ? allowIf(may(access), otherwise) : denyNotFound("package"),
+    ({ row, access }) =>
+      teaches(access) || (studies(access) && row.published)
+        ? allowIf(may(access), otherwise)
+        : denyNotFound("package"),
     { evenIfArchived },
   );
 }

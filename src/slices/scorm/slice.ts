@@ -1,10 +1,12 @@
 /** Everything that belongs to the scorm slice. */
+
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { activityThing } from "#slices/activities/api.ts";
 import { getScormAttempt } from "./attempts/get-scorm-attempt.ts";
 import { mergeAttempts } from "./attempts/merge-attempts.ts";
 import { saveScormAttempt } from "./attempts/save-scorm-attempt.ts";
-import { packageActs, packageColumns, packagesInContents, packageThing } from "./contributions.ts";
+import { packageActs, packageKind } from "./contributions.ts";
 import { scormLife } from "./course-life.ts";
 import { migrations } from "./migrations.ts";
 import { deleteScormPackage } from "./package/delete-scorm-package.ts";
@@ -12,6 +14,7 @@ import { getScormPackage } from "./package/get-scorm-package.ts";
 import { openScormPackage } from "./package/open-scorm-package.ts";
 import { portablePackages } from "./package/portable.ts";
 import { updateScormPackage } from "./package/update-scorm-package.ts";
+import { packageSubject } from "./subjects.ts";
 import { type ScormTables, scormTables } from "./tables.ts";
 
 export const scormSlice = {
@@ -35,10 +38,10 @@ export const scormSlice = {
     },
   ],
   tables: scormTables,
-  things: [packageThing],
+  things: [activityThing(packageSubject)],
   course: scormLife,
   person: personLifeFor<ScormTables>()({
     merge: mergeAttempts,
   }),
-  contributes: [packageActs, packagesInContents, packageColumns, portablePackages],
+  contributes: [packageActs, packageKind, portablePackages],
 } as const satisfies Slice;

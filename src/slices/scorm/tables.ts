@@ -2,35 +2,29 @@
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { Part, ScormValue, type Standard, type Status } from "./schema.ts";
 
 export const scormTables = declareTables({
-  /** A package. Its file is the ZIP archive as it was uploaded. */
+  /** What a package has beyond its activity.  Its file is the ZIP archive as it was uploaded. */
   scorm_packages: table({
     columns: {
       id: text,
       course_id: text,
-      title: text,
       description: text,
       standard: text.as<Standard>(),
       parts: json(z.array(Part)),
-      points_max_hundredths: integer,
-      published: flag,
       ...fileColumns,
       /** A second file, with the `PackageIndex` of the archive. */
       index_sha256: text,
       index_bytes: integer,
-      ...versioned,
-      /** Whether the instructor lets its points count. */
-      is_graded: flag.withDefault(true),
     },
     key: ["id"],
     indexes: { scorm_packages_by_course: ["course_id", "id"] },
-    personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    personal: [],
   }),
 
   /** How far a student is in one part of a package. */
@@ -62,7 +56,7 @@ export const scormTables = declareTables({
 });
 
 export type ScormTables = RowsOf<typeof scormTables>;
-export type ScormPackagesTable = ScormTables["scorm_packages"];
+export type ScormPackagesTable = ScormTables["scorm_packages"] & ActivityRow;
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ScormTables>();

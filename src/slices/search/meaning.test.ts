@@ -1,4 +1,5 @@
 /** Search and retrieval with the real embedding model. All tests share one, because each start takes a second. */
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -11,6 +12,7 @@ import { idleMs, openEmbedder, restMs } from "#engines/embedder/open.ts";
 import { gpuOf } from "#engines/llama/build.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { coursesTaughtBy } from "../courses/api.ts";
 import { buildCourse, type Persona } from "../courses/fixtures.ts";
 import { coursesSlice } from "../courses/slice.ts";
@@ -21,7 +23,13 @@ import { searchSlice } from "./slice.ts";
 
 const clock = new ManualClock();
 const embedder = openEmbedder(builtInModel, { clock, threads: 1 });
-const slices = [identitySlice({ coursesTaughtBy }), coursesSlice, materialsSlice, searchSlice];
+const slices = [
+  identitySlice({ coursesTaughtBy }),
+  coursesSlice,
+  activitiesSlice,
+  materialsSlice,
+  searchSlice,
+];
 const school = await openTestKernel({ slices, embedder });
 after(() => Promise.all([school.close(), embedder.close()]));
 const { kernel, must } = school;

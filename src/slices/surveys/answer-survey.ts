@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { recordFacts } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
+import { surveyFacts } from "./contributions.ts";
 import { answersSurvey, surveyRows } from "./policy.ts";
 import { addBallot } from "./responses.ts";
 import {
@@ -43,9 +45,12 @@ export const answerSurvey = operation({
   policy: answersSurvey,
   refusals: { stale_version: "conflict", already_answered: "conflict", not_open: "failed_precondition" },
   async handle(context) {
-    const { input, actor, tx, now } = context;
+    const { input, actor, tx, now, slices } = context;
     const { row } = context.found;
-    const { state, hasAnswered, isAnonymous } = await surveyFor({ database: tx, actor, now }, row);
+    const { state, hasAnswered, isAnonymous } = await surveyFor(
+      { database: tx, actor, now, slices },
+      context.found,
+    );
     if (hasAnswered) throw new Refusal("already_answered", "You've already answered this survey.");
     if (state !== "open") throw new Refusal("not_open", "This survey isn't open.");
     await surveyRows.requireVersion(tx, row, input.version);
@@ -59,6 +64,7 @@ export const answerSurvey = operation({
         answers: isAnonymous ? null : answers,
       })
       .execute();
+    await recordFacts(tx, surveyFacts, row.id, [personOf(actor).personId]);
     if (isAnonymous) await addBallot(context, row, answers);
     return {};
   },

@@ -1,9 +1,11 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { newActivity } from "#slices/activities/api.ts";
+import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { surveyRows } from "./policy.ts";
 import { Survey, surveysMax, titleField } from "./schema.ts";
-import { shownSurvey, surveysIn } from "./surveys.ts";
-import { operation, type SurveyRow } from "./tables.ts";
+import { shownSurvey, surveySubject, surveysIn } from "./surveys.ts";
+import { operation } from "./tables.ts";
 
 /** Anonymity is chosen here for good, so it can't be switched off while a student is answering, or afterward. */
 export const createSurvey = operation({
@@ -19,25 +21,21 @@ export const createSurvey = operation({
   policy: teachesCourse,
   refusals: { too_many_surveys: "failed_precondition" },
   async handle({ input: { courseId, title, isAnonymous }, actor, tx, now, newId }) {
-    if ((await surveysIn(tx, [courseId])).length >= surveysMax)
+    if ((await surveysIn(tx, courseId)).length >= surveysMax)
       throw new Refusal("too_many_surveys", `A course can have at most ${surveysMax} surveys.`);
-    const row: SurveyRow = {
-      id: newId(),
-      course_id: courseId,
-      title,
-      description: "",
-      questions: [],
-      anonymous: isAnonymous,
-      points_hundredths: 0,
-      published: false,
-      ended_at: null,
-      opens_at: null,
-      closes_at: null,
-      version: 1,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    await tx.insertInto("surveys").values(row).execute();
+    const row = newActivity(
+      { actor, now },
+      {
+        id: newId(),
+        course_id: courseId,
+        kind: surveySubject.kind,
+        title,
+        description: "",
+        questions: [],
+        anonymous: isAnonymous,
+      },
+    );
+    await surveyRows.insert(tx, row);
     return shownSurvey(row, now);
   },
 });

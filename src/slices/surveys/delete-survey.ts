@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { jobFor } from "#kernel/declare/job.ts";
-import { dropAssignTo, manages } from "#slices/courses/api.ts";
-import { runsSurvey } from "./policy.ts";
+import { manages } from "#slices/courses/api.ts";
+import { runsSurvey, surveyRows } from "./policy.ts";
 import { countResponses, dropSomeResponses } from "./responses.ts";
 import { surveyIdField } from "./schema.ts";
 import { operation, type SurveysTables } from "./tables.ts";
@@ -15,15 +15,19 @@ export const deleteSurvey = operation({
   input: z.strictObject({ surveyId: surveyIdField }),
   output: z.object({}),
   policy: runsSurvey,
-  async handle({ found: { row, access }, tx, enqueue }) {
+  async handle(context) {
+    const {
+      found: { row, access },
+      tx,
+      enqueue,
+    } = context;
     // The limits of assistants only protect work with points, and a survey may be about the assistant.
     if (!manages(access) && (await countResponses(tx, row)) > 0)
       throw new Refusal(
         "forbidden",
         "Students have answered this survey, so only an instructor can delete it.",
       );
-    await tx.deleteFrom("surveys").where("id", "=", row.id).execute();
-    await dropAssignTo(tx, row.id);
+    await surveyRows.remove(context, row);
     await enqueue(dropResponsesJob, { surveyId: row.id });
     return {};
   },

@@ -28,8 +28,9 @@ export const getSurvey = operation({
   }),
   policy: seesSurvey,
   recheckMs: ({ opensAt, closesAt }, now) => msUntilNext([opensAt, closesAt], now),
-  async handle({ found: { row, access, courseId }, db, actor, now }) {
-    const survey = await surveyFor({ database: db, actor, now }, row);
+  async handle({ found, db, actor, now, slices }) {
+    const { row, access, courseId } = found;
+    const survey = await surveyFor({ database: db, actor, now, slices }, found);
     const answerCount = teaches(access) && !isLimited(access) ? await countResponses(db, row) : null;
     return {
       ...survey,

@@ -12,7 +12,11 @@ export const listSurveys = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({ items: z.array(Survey) }),
   policy: belongsToCourse,
-  handle: async ({ input, db, actor, now }) => ({
-    items: await surveysSeenBy({ database: db, actor, now }, await surveysIn(db, [input.courseId])),
+  handle: async ({ found, db, actor, now, slices }) => ({
+    items: await surveysSeenBy(
+      { database: db, actor, now, slices },
+      found,
+      await surveysIn(db, found.courseId),
+    ),
   }),
 });

@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("surveys/0001-initial", [
@@ -35,5 +35,26 @@ export const migrations = [
       columns: { survey_id: "text not null", position: "integer not null", answers: "json not null" },
       key: ["survey_id", "position"],
     },
+  ]),
+  migration("surveys/0002-move-to-activities", [
+    {
+      moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
+          facts_cursor, opens_at, closes_at, ended_at, graded, points_max_hundredths)
+        select own.id, own.course_id, 'survey', own.title, own.published, own.version, own.updated_by,
+          own.updated_at, '', own.opens_at, own.closes_at, own.ended_at, case when own.points_hundredths
+          > 0 then 1 else 0 end, own.points_hundredths
+        from surveys as own`,
+    },
+    ...dropColumns("surveys", [
+      "title",
+      "points_hundredths",
+      "published",
+      "ended_at",
+      "opens_at",
+      "closes_at",
+      "version",
+      "updated_by",
+      "updated_at",
+    ]),
   ]),
 ];

@@ -1,11 +1,12 @@
 /** Who may see, answer and run surveys. */
+
 import { allow, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
-import { courseRow, type InCourse, only, onlyStaff, studies } from "#slices/courses/api.ts";
-import { knowsOf } from "./surveys.ts";
+import { activityRows } from "#slices/activities/api.ts";
+import { type InCourse, only, onlyStaff, studies, teaches } from "#slices/courses/api.ts";
 import type { SurveysTables } from "./tables.ts";
 
 /** The surveys of a course. */
-export const surveyRows = courseRow<SurveysTables>()({
+export const surveyRows = activityRows<SurveysTables>()({
   table: "surveys",
   noun: "survey",
   idField: "surveyId",
@@ -13,7 +14,9 @@ export const surveyRows = courseRow<SurveysTables>()({
 
 const surveyPolicy = (claim: string, decide: (found: InCourse) => Decision) =>
   surveyRows.policy(claim, (found) =>
-    knowsOf(found.access, found.row) ? decide(found) : denyNotFound("survey"),
+    teaches(found.access) || (studies(found.access) && found.row.published)
+      ? decide(found)
+      : denyNotFound("survey"),
   );
 
 /** Staff, and once it's published, the students it's for. */

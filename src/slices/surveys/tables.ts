@@ -1,35 +1,26 @@
 /** The tables of the surveys slice. Those with responses have no time and no generated id, which would contain one. */
 
 import { z } from "zod";
-import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { SurveyQuestion } from "./schema.ts";
 
 export const surveysTables = declareTables({
-  /** A survey. Answering never changes this row. */
+  /** What a survey has beyond its activity.  Answering never changes this row. */
   surveys: table({
     columns: {
       id: text,
       course_id: text,
-      title: text,
       description: text,
       questions: json(z.array(SurveyQuestion)),
       /** Never changes. */
       anonymous: flag,
-      /** For taking part. */
-      points_hundredths: integer,
-      published: flag,
-      /** When staff ended it, whatever anyone's dates say. */
-      ended_at: integer.orNull,
-      opens_at: integer.orNull,
-      closes_at: integer.orNull,
-      ...versioned,
     },
     key: ["id"],
     indexes: { surveys_by_course: ["course_id"] },
-    personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    personal: [],
   }),
 
   /** Who has taken part. `answers` has the values for each question. It's null in an anonymous survey. */
@@ -54,7 +45,7 @@ export const surveysTables = declareTables({
 });
 
 export type SurveysTables = RowsOf<typeof surveysTables>;
-export type SurveyRow = SurveysTables["surveys"];
+export type SurveyRow = SurveysTables["surveys"] & ActivityRow;
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<SurveysTables>();

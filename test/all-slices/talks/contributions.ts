@@ -1,7 +1,7 @@
 /** How talks take part in notifications, search, the calendar and the gradebook. */
 
 import { calendarDates } from "#contributions/calendar.ts";
-import { gradedWork, gradeKey, ungraded } from "#contributions/grades.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { notification } from "#contributions/notifications.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";

@@ -4,12 +4,12 @@ import { createHash } from "node:crypto";
 import type { Kysely } from "kysely";
 import { canonicalJson } from "#base/json.ts";
 import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
-import { gradedWork } from "#contributions/grades.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { findJob, withdrawJob } from "#kernel/jobs/job-admin.ts";
 import type { JobProgress } from "#kernel/jobs/progress.ts";
+import { activityKind } from "#slices/activities/api.ts";
 import { trialVerdict } from "../grader/agreement.ts";
 import type { GradingTask } from "../grader/task.ts";
 import type { Trial } from "../schema.ts";
@@ -32,7 +32,7 @@ export interface Task {
 
 /** The task from the slice that has it. Refuses if none does. */
 export async function ownerOf(db: Db, slices: Contributors, address: TaskAddress): Promise<GradableTask> {
-  for (const { gradableTask } of gradedWork.of(slices)) {
+  for (const { gradableTask } of activityKind.of(slices)) {
     const task = await gradableTask?.(db, address);
     if (task) return task;
   }

@@ -1,6 +1,10 @@
 /** Reads the rows of assignments and submissions for the operations of this slice. */
+
 import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
+import type { Standing } from "#slices/activities/api.ts";
+import { withActivities } from "#slices/activities/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate, windowStarts } from "../deadlines/dates.ts";
 import { feedbackFileOf, loadFeedbackFiles } from "../grading/feedback-files.ts";
@@ -10,17 +14,32 @@ import { fromHundredths } from "../grading/points.ts";
 import { type NameView, openNames, withoutLateness } from "../grading/pseudonyms.ts";
 import type { Visibility } from "../policy.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
-import type { Assignment } from "../schema.ts";
+import type { Assignment, MyState } from "../schema.ts";
 import type { Grade } from "../submissions/submission-schema.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
 import { settingsOf } from "./settings.ts";
 
 /** The row of an assignment that is known to exist, such as that of a submission. */
-export function assignmentRow(
+export async function assignmentRow(
   db: Kysely<AssignmentsTables>,
   assignmentId: string,
 ): Promise<AssignmentsTable> {
-  return db.selectFrom("assignments").selectAll().where("id", "=", assignmentId).executeTakeFirstOrThrow();
+  const rows = await db.selectFrom("assignments").selectAll().where("id", "=", assignmentId).execute();
+  return present((await withActivities(db, rows, { inTrash: true }))[0], "the assignment exists");
+}
+
+/** The part of a student's standing that an assignment's page shows. Null if it's concealed from the reader. */
+export function myStateOf(own: Standing): MyState | null {
+  const {
+    state,
+    dueAt,
+    closesAt: untilAt,
+    isExtended: isOwnDate,
+    isInProgress: hasDraft,
+    submittedAt: receivedAt,
+    isLate,
+  } = own;
+  return own.isConcealed ? null : { state, dueAt, untilAt, isOwnDate, hasDraft, receivedAt, isLate };
 }
 
 /** The assignment for the API, as far as its reader may see it. */
@@ -50,13 +69,13 @@ export function assignmentOf(
   };
 }
 
-/** What we need to show grades: the names of graders, the chosen levels and the feedback files. */
 /** The time until one of these assignments opens, is due or closes, for everyone or for the reader. */
 export function msUntilNextWindow(assignments: readonly Assignment[], now: number): number | null {
   const dates = assignments.flatMap((each) => [each, { ...each, ...each.mine }]);
   return msUntilNext(dates.flatMap(windowStarts), now);
 }
 
+/** What we need to show grades: the names of graders, the chosen levels and the feedback files. */
 export interface GradeLookups {
   readonly people: ReadonlyMap<string, Person>;
   readonly levels: (row: GradesTable) => ChosenLevel[];

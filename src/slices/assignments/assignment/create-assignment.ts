@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { activitiesIn, categoryIdField, newActivity, saveCategory } from "#slices/activities/api.ts";
 import {
   AssignTo,
   changedBy,
@@ -15,8 +16,10 @@ import { attachmentIdField } from "../attachments/attachment-policy.ts";
 import { sendAttachments } from "../attachments/unsent-attachments.ts";
 import { assignmentCreated, assignmentPublished } from "../events.ts";
 import { hideNames } from "../grading/grading-settings.ts";
+import { assignmentRows } from "../policy.ts";
 import { rubricField, withRubric } from "../rubrics/set-rubric.ts";
 import { Assignment, assignmentsMax, attachmentsMax } from "../schema.ts";
+import { assignmentSubject } from "../subjects.ts";
 import { requireGroupSet } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
@@ -34,6 +37,7 @@ export const createAssignment = operation({
     ...newSettingsFields,
     published: publishedField.default(false),
     rubric: rubricField,
+    categoryId: categoryIdField,
     attachmentIds: z
       .array(attachmentIdField)
       .max(attachmentsMax)
@@ -54,7 +58,7 @@ export const createAssignment = operation({
   },
   async handle(context) {
     const { tx, now, slices } = context;
-    const { rubric, moduleId, attachmentIds, ...input } = context.input;
+    const { rubric, moduleId, attachmentIds, categoryId, assignTo, ...input } = context.input;
     const row = await withRubric(context, await insertAssignment(context, input), rubric);
     await sendAttachments(tx, row, attachmentIds);
     if (moduleId !== undefined)
@@ -62,7 +66,8 @@ export const createAssignment = operation({
         { tx, slices, courseId: input.courseId },
         { id: row.id, moduleId: moduleId || null },
       );
-    await saveAssignTo(context, activityOf(row), input.assignTo);
+    await saveAssignTo(context, activityOf(row), assignTo);
+    await saveCategory(context, row, categoryId);
     return assignmentOf(row, {
       now,
       timeZone: await courseTimeZone(tx, input.courseId),
@@ -81,27 +86,24 @@ export async function insertAssignment(
   }: SettingsInput & { readonly courseId: string; readonly published: boolean },
   id = newId(),
 ): Promise<AssignmentsTable> {
-  const { count } = await tx
-    .selectFrom("assignments")
-    .select((each) => each.fn.countAll<number>().as("count"))
-    .where("course_id", "=", courseId)
-    .executeTakeFirstOrThrow();
-  if (Number(count) >= assignmentsMax)
+  if ((await activitiesIn(tx, [courseId], assignmentSubject.kind)).length >= assignmentsMax)
     throw new Refusal("course_assignments_full", `A course can have at most ${assignmentsMax} assignments.`);
   await requireGroupSet(tx, courseId, settings.groupSetId);
   const by = changedBy(actor);
-  const row = {
-    id,
-    course_id: courseId,
-    ...columnsOf(settings),
-    published,
-    version: 1,
-    created_by: by,
-    created_at: now,
-    updated_by: by,
-    updated_at: now,
-  } as const;
-  await tx.insertInto("assignments").values(row).execute();
+  const row = newActivity(
+    { actor, now },
+    {
+      id,
+      course_id: courseId,
+      kind: assignmentSubject.kind,
+      ...columnsOf(settings),
+      graded: true,
+      published,
+      created_by: by,
+      created_at: now,
+    },
+  );
+  await assignmentRows.insert(tx, row);
   if (row.anonymous) await hideNames(tx, row, { by, now, random });
   emit(assignmentCreated, { assignmentId: row.id, courseId });
   if (published) emit(assignmentPublished, { assignmentId: row.id, courseId });

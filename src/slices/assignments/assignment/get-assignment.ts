@@ -1,12 +1,11 @@
 import { z } from "zod";
+import { countWork, ownStandings } from "#slices/activities/api.ts";
 import { courseTimeZone, loadStaffDates, studies, teaches } from "#slices/courses/api.ts";
 import { attachmentsOf } from "../attachments/attachments.ts";
 import { seesAssignment } from "../policy.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
-import { countsOf } from "../submissions/work-counts.ts";
-import { ownStatesOf } from "../submissions/work-states.ts";
 import { operation } from "../tables.ts";
-import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
+import { assignmentOf, msUntilNextWindow, myStateOf } from "./assignments.ts";
 import { asAssignedTo, visibilityOfRow } from "./seen-assignments.ts";
 import { activityOf } from "./settings.ts";
 
@@ -19,19 +18,18 @@ export const getAssignment = operation({
   output: Assignment,
   recheckMs: (assignment, now) => msUntilNextWindow([assignment], now),
   policy: seesAssignment,
-  async handle({ found, actor, db, now }) {
+  async handle({ found, actor, db, now, slices }) {
     const { access } = found;
     const row = (await asAssignedTo({ database: db, actor }, found))(found.row);
     const timeZone = await courseTimeZone(db, row.course_id);
     const isTeacher = teaches(access);
     const visibility = visibilityOfRow(access, row, now);
-    const states = studies(access)
-      ? await ownStatesOf(db, [row], { courseId: row.course_id, actor, now })
-      : null;
-    const counts = isTeacher ? await countsOf(db, { courseId: row.course_id, access }, [row], now) : null;
+    const asking = { database: db, actor, now, slices };
+    const standingIn = studies(access) ? await ownStandings(asking, [found.row]) : null;
+    const counts = isTeacher ? await countWork(asking, found, [row]) : null;
     return {
       ...assignmentOf(row, { now, timeZone, visibility }),
-      mine: states?.get(row.id) ?? null,
+      mine: standingIn && myStateOf(standingIn(row)),
       counts: counts?.get(row.id) ?? null,
       assignedDates: (await loadStaffDates(db, [found]))(row, activityOf(row).dates),
       attachments: visibility === "everything" ? await attachmentsOf(db, row.id) : [],

@@ -1,22 +1,22 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import type { WorkState } from "#contributions/work.ts";
+import { timeOfId } from "#base/ids.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import {
-  courseIdField,
-  courseTimeZone,
-  loadStaffDates,
-  onlyAssigned,
-  studies,
-  teaches,
-} from "#slices/courses/api.ts";
-import { visibleToStudents } from "#slices/materials/api.ts";
+  activitiesIn,
+  countWork,
+  dueKey,
+  knownTo,
+  ownStandings,
+  type WorkState,
+} from "#slices/activities/api.ts";
+import { courseIdField, courseTimeZone, loadStaffDates, studies, teaches } from "#slices/courses/api.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { Assignment, AssignmentFilter, AssignmentSort } from "../schema.ts";
-import { countsOf } from "../submissions/work-counts.ts";
-import { type AssignmentFacts, factColumns, ownStatesOf } from "../submissions/work-states.ts";
+import { assignmentSubject } from "../subjects.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
-import { assignmentOf, msUntilNextWindow } from "./assignments.ts";
+import { assignmentOf, msUntilNextWindow, myStateOf } from "./assignments.ts";
 import { asAssignedTo, visibilityOfRow } from "./seen-assignments.ts";
 import { activityOf } from "./settings.ts";
 
@@ -38,27 +38,24 @@ export const listAssignments = operation({
   output: pageOf(Assignment),
   recheckMs: ({ items }, now) => msUntilNextWindow(items, now),
   policy: takesPartInCourse,
-  async handle({ input, found: { access }, actor, db, now }) {
+  async handle({ input, found: { access }, actor, db, now, slices }) {
     const { courseId, filter } = input;
     const isTeacher = teaches(access);
     const timeZone = await courseTimeZone(db, courseId);
-    const reader = { database: db, actor };
-    const all = (await onlyAssigned(reader, await factsOf(db, courseId, isTeacher))).map(
-      await asAssignedTo(reader, { courseId, access }),
-    );
-    const statesFor = async (rows: readonly AssignmentFacts[]) =>
-      studies(access) ? ownStatesOf(db, rows, { courseId, actor, now }) : new Map<string, never>();
-    const countsFor = async (rows: readonly AssignmentFacts[]) =>
-      isTeacher ? countsOf(db, { courseId, access }, rows, now) : new Map<string, never>();
+    const asking = { database: db, actor, now, slices };
+    const known = await knownTo(asking, await activitiesIn(db, [courseId], assignmentSubject.kind));
+    const all = known.map(await asAssignedTo(asking, { courseId, access }));
+    const standingIn = studies(access) ? await ownStandings(asking, known) : null;
+    const stateOf = (row: ActivityRow) => standingIn && myStateOf(standingIn(row));
+    const countsFor = (rows: readonly ActivityRow[]) =>
+      countWork(asking, { courseId, access }, isTeacher ? rows : []);
     let fits = all;
     if (filter === "unpublished") fits = all.filter(({ published }) => !published);
     else if (filter === "to_grade") {
       const counts = await countsFor(all);
       fits = all.filter(({ id }) => (counts.get(id)?.toGrade ?? 0) > 0);
-    } else if (filter !== "all") {
-      const states = await statesFor(all);
-      fits = all.filter(({ id }) => statesOfFilter[filter].includes(states.get(id)?.state ?? "to_do"));
-    }
+    } else if (filter !== "all")
+      fits = all.filter((row) => statesOfFilter[filter].includes(stateOf(row)?.state ?? "to_do"));
     const keyed = fits
       .map((row) => ({ row, key: keyOf(row, input.sort) }))
       .sort((one, other) => compare(one, other));
@@ -68,17 +65,14 @@ export const listAssignments = operation({
       ({ row, key }) => [key, row.id],
       ({ row }) => row,
     );
-    const states = await statesFor(page.items);
+
     const counts = await countsFor(page.items);
     const staffDatesOf = await loadStaffDates(db, [{ courseId, access }]);
-    const texts = await instructionsOf(db, page.items);
+    const items = await withOwnColumns(db, page.items);
     return {
-      items: page.items.map((row) => ({
-        ...assignmentOf(
-          { ...row, instructions: texts.get(row.id) ?? "" },
-          { now, timeZone, visibility: visibilityOfRow(access, row, now) },
-        ),
-        mine: states.get(row.id) ?? null,
+      items: items.map((row) => ({
+        ...assignmentOf(row, { now, timeZone, visibility: visibilityOfRow(access, row, now) }),
+        mine: stateOf(row),
         counts: counts.get(row.id) ?? null,
         assignedDates: staffDatesOf(row, activityOf(row).dates),
       })),
@@ -94,40 +88,24 @@ const statesOfFilter: Readonly<Record<"to_do" | "submitted" | "graded" | "missin
   missing: ["missing"],
 };
 
-/** All assignments that the actor can see, without their texts. */
-async function factsOf(
-  db: Kysely<AssignmentsTables>,
-  courseId: string,
-  isTeacher: boolean,
-): Promise<AssignmentFacts[]> {
-  const rows = await db
-    .selectFrom("assignments")
-    .select(factColumns)
-    .where("course_id", "=", courseId)
-    .execute();
-  return isTeacher ? rows : visibleToStudents(db, rows);
-}
-
-async function instructionsOf(db: Kysely<AssignmentsTables>, rows: readonly AssignmentFacts[]) {
-  if (rows.length === 0) return new Map<string, string>();
-  const ids = rows.map(({ id }) => id);
-  const texts = await db
-    .selectFrom("assignments")
-    .select(["id", "instructions"])
-    .where("id", "in", ids)
-    .execute();
-  return new Map(texts.map(({ id, instructions }) => [id, instructions]));
+async function withOwnColumns(db: Kysely<AssignmentsTables>, activities: readonly ActivityRow[]) {
+  const ids = activities.map(({ id }) => id);
+  const rows =
+    ids.length === 0 ? [] : await db.selectFrom("assignments").selectAll().where("id", "in", ids).execute();
+  return activities.flatMap((activity) =>
+    rows.filter(({ id }) => id === activity.id).map((row) => ({ ...row, ...activity })),
+  );
 }
 
 type Sort = z.output<typeof AssignmentSort>;
 interface Keyed {
-  readonly row: AssignmentFacts;
+  readonly row: ActivityRow;
   readonly key: string | number;
 }
 
-function keyOf(row: AssignmentFacts, sort: Sort): string | number {
+function keyOf(row: ActivityRow, sort: Sort): string | number {
   if (sort === "title") return row.title.toLocaleLowerCase("en");
-  return sort === "due" ? row.due_key : -row.created_at;
+  return sort === "due" ? dueKey(row.due_at) : -timeOfId(row.id);
 }
 
 /** By the key, then by age, because ids grow. */

@@ -1,12 +1,15 @@
 /** Assignments in imports and exports: their instructions and settings, never anyone's work. Rubrics are only imported. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { activitiesIn, selectExtensions } from "#slices/activities/api.ts";
 import { changedBy, courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
 import { assignmentDeleted } from "../events.ts";
 import { CriterionInput, criteriaMax } from "../grading/grading-schema.ts";
 import { toHundredths } from "../grading/points.ts";
+import { assignmentRows } from "../policy.ts";
 import { fitRubric } from "../rubrics/fit-rubric.ts";
 import { requireSound } from "../rubrics/rubric.ts";
 import { putRubric } from "../rubrics/rubric-change.ts";
@@ -48,7 +51,7 @@ const reasonsToKeep = [
   ["submissions", "Students have submitted work for it."],
   ["submission_drafts", "Students have started to work on it."],
   ["submission_draft_files", "Students have started to work on it."],
-  ["assignment_extensions", "Someone has an extension for it."],
+
   ["assignment_attachments", "Files were added to it since."],
 ] as const;
 
@@ -78,28 +81,27 @@ export const portableAssignments = portableKindFor<AssignmentsTables>()({
     if (criteria.length > 0)
       await putRubric(tx, { assignment, criteria, seen: 0, takesPoints: false, by: changedBy(actor), now });
   },
-  async remove({ tx, emit, courseId }, assignmentId) {
+  async remove(step, assignmentId) {
+    const { tx, emit, courseId } = step;
     for (const [table, reason] of reasonsToKeep) {
       const rows = tx.selectFrom(table).select("assignment_id").where("assignment_id", "=", assignmentId);
       if (await rows.limit(1).executeTakeFirst()) throw new Refusal("failed_precondition", reason);
     }
+    if (await selectExtensions(tx).where("scope_id", "=", assignmentId).executeTakeFirst())
+      throw new Refusal("failed_precondition", "Someone has an extension for it.");
     if (await hasLaterRubric(tx, assignmentId))
       throw new Refusal("failed_precondition", "Its rubric was added or changed since.");
     for (const table of ["rubrics", "assignment_graders", "assignment_grading"] as const)
       await tx.deleteFrom(table).where("assignment_id", "=", assignmentId).execute();
-    await tx.deleteFrom("assignments").where("id", "=", assignmentId).execute();
+    await assignmentRows.remove(step, { id: assignmentId, course_id: courseId });
     emit(assignmentDeleted, { assignmentId, courseId });
   },
-  existing: (db, courseId) =>
-    db.selectFrom("assignments").select("id").where("course_id", "=", courseId).execute(),
+  existing: (db, courseId) => activitiesIn(db, [courseId], assignmentSubject.kind),
   async list(db, courseId) {
     const withImages = await courseImageExporter(db, courseId);
-    const rows = await db
-      .selectFrom("assignments")
-      .selectAll()
-      .where("course_id", "=", courseId)
-      .orderBy("id")
-      .execute();
+    const rows = (await assignmentRows.inCourses(db, [courseId])).sort((one, other) =>
+      one.id < other.id ? -1 : 1,
+    );
     return rows.map((row) => {
       const { title, instructions, groupSetId: _, ...settings } = settingsOf(row);
       return {

@@ -2,14 +2,13 @@
 
 import type { CourseAccess } from "#contributions/membership.ts";
 import type { Viewing } from "#contributions/subject.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Database } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
+import { activitiesByIds, allActivitiesIn, commonDates, loadVisibility } from "#slices/activities/api.ts";
 import { changedBy, type InCourse, loadAccessByCourse, loadAssigned, teaches } from "#slices/courses/api.ts";
-import { loadVisibility } from "#slices/materials/api.ts";
-import { datedColumns, datesOf } from "../deadlines/extensions.ts";
 import { type Visibility, visibilityOf } from "../policy.ts";
-import type { AssignmentFacts } from "../submissions/work-states.ts";
-import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+import type { AssignmentsTable } from "../tables.ts";
 
 export interface SeenAssignment {
   readonly courseId: string;
@@ -24,11 +23,7 @@ export async function assignmentsSeenBy(
   { assignmentIds, now }: { readonly assignmentIds: readonly string[]; readonly now: number },
 ): Promise<ReadonlyMap<string, SeenAssignment>> {
   if (assignmentIds.length === 0) return new Map();
-  const rows = await tablesOf<AssignmentsTables>(database)
-    .selectFrom("assignments")
-    .select([...datedColumns, "title", "published"])
-    .where("id", "in", assignmentIds)
-    .execute();
+  const rows = await activitiesByIds(database, assignmentIds, "assignment");
   const accessByCourse = await loadAccessByCourse(
     database,
     actor,
@@ -43,7 +38,10 @@ export async function assignmentsSeenBy(
       const own = assigned.of(row.id, personId);
       const visibility = visibilityOf(
         access,
-        { ...datesOf(row, own), published: isVisible(row) && own.length > 0 },
+        {
+          availableFrom: assigned.datesOf(row.id, personId, commonDates(row)).opensAt,
+          published: isVisible(row) && own.length > 0,
+        },
         now,
       );
       return visibility === "nothing"
@@ -59,16 +57,12 @@ export async function hiddenTaskIds(
   courseIds: readonly string[],
 ): Promise<string[]> {
   if (courseIds.length === 0) return [];
-  const rows = await tablesOf<AssignmentsTables>(database)
-    .selectFrom("assignments")
-    .select([...datedColumns, "published"])
-    .where("course_id", "in", courseIds)
-    .execute();
+  const rows = (await allActivitiesIn(database, courseIds)).filter(({ kind }) => kind === "assignment");
   const isVisible = await loadVisibility(database, rows);
   const personId = changedBy(actor);
   const assigned = await loadAssigned(database, courseIds, [personId]);
   const unread = rows.filter(
-    (row) => !isVisible(row) || now < (datesOf(row, assigned.of(row.id, personId)).availableFrom ?? 0),
+    (row) => !isVisible(row) || now < (assigned.datesOf(row.id, personId, commonDates(row)).opensAt ?? 0),
   );
   return [...unread.map(({ id }) => id), ...assigned.hiddenFrom(personId)];
 }
@@ -80,23 +74,17 @@ export async function asAssignedTo(
 ) {
   const personId = changedBy(actor);
   const assigned = await loadAssigned(database, teaches(access) ? [] : [courseId], [personId]);
-  return <Row extends AssignmentFacts>(row: Row): Row => {
-    const { availableFrom, dueAt, untilAt } = datesOf(row, assigned.of(row.id, personId));
-    return {
-      ...row,
-      available_from: availableFrom,
-      due_at: dueAt,
-      due_key: dueAt ?? row.due_key,
-      until_at: untilAt,
-    };
+  return <Row extends ActivityRow>(row: Row): Row => {
+    const { opensAt, dueAt, closesAt } = assigned.datesOf(row.id, personId, commonDates(row));
+    return { ...row, opens_at: opensAt, due_at: dueAt, closes_at: closesAt };
   };
 }
 
 /** How much someone may read of an assignment that `asAssignedTo` returned. */
 export function visibilityOfRow(
   access: CourseAccess,
-  row: Pick<AssignmentsTable, "published" | "available_from">,
+  row: Pick<AssignmentsTable, "published" | "opens_at">,
   now: number,
 ): Visibility {
-  return visibilityOf(access, { published: row.published, availableFrom: row.available_from }, now);
+  return visibilityOf(access, { published: row.published, availableFrom: row.opens_at }, now);
 }

@@ -6,21 +6,8 @@ import { fromHundredths, toHundredths } from "../grading/points.ts";
 import type { AssignmentsTable } from "../tables.ts";
 import type { SettingsInput } from "./settings-schema.ts";
 
-/** After all real due dates, so that assignments without one come last. */
-const neverDueKey = Number.MAX_SAFE_INTEGER;
-
-/** The sort key of a due date in lists. */
-export function dueKey(dueAt: number | null): number {
-  return dueAt ?? neverDueKey;
-}
-
-export type SettingsColumns = Omit<
-  AssignmentsTable,
-  "id" | "course_id" | "published" | "version" | "created_by" | "created_at" | "updated_by" | "updated_at"
->;
-
 /** The settings as columns. Refuses settings that contradict each other. */
-export function columnsOf(settings: SettingsInput): SettingsColumns {
+export function columnsOf(settings: SettingsInput) {
   requireConsistentDates(settings);
   requireSensible(settings);
   const isPerDay = settings.latePolicy === "per_day";
@@ -28,10 +15,10 @@ export function columnsOf(settings: SettingsInput): SettingsColumns {
     title: cleanLine(settings.title),
     instructions: settings.instructions,
     points_max_hundredths: toHundredths(settings.pointsMax),
-    available_from: settings.availableFrom,
+    opens_at: settings.availableFrom,
     due_at: settings.dueAt,
-    due_key: dueKey(settings.dueAt),
-    until_at: settings.untilAt,
+
+    closes_at: settings.untilAt,
     late_policy: settings.latePolicy,
     late_percent: settings.latePolicy === "none" ? 0 : settings.latePercent,
     late_floor_percent: isPerDay ? settings.lateFloorPercent : 0,
@@ -45,7 +32,7 @@ export function columnsOf(settings: SettingsInput): SettingsColumns {
     withdrawal: settings.withdrawal,
     group_set_id: settings.groupSetId,
     anonymous: settings.isAnonymous,
-  };
+  } satisfies Partial<AssignmentsTable>;
 }
 
 /** The settings for the API. */
@@ -54,9 +41,9 @@ export function settingsOf(row: AssignmentsTable) {
     title: row.title,
     instructions: row.instructions,
     pointsMax: fromHundredths(row.points_max_hundredths),
-    availableFrom: row.available_from,
+    availableFrom: row.opens_at,
     dueAt: row.due_at,
-    untilAt: row.until_at,
+    untilAt: row.closes_at,
     latePolicy: row.late_policy,
     latePercent: row.late_percent,
     lateFloorPercent: row.late_floor_percent,
@@ -108,8 +95,8 @@ function requireSensible(settings: SettingsInput): void {
 
 /** The assignment for `saveAssignTo`. */
 export function activityOf(
-  row: Pick<AssignmentsTable, "id" | "course_id" | "group_set_id" | "available_from" | "due_at" | "until_at">,
+  row: Pick<AssignmentsTable, "id" | "course_id" | "group_set_id" | "opens_at" | "due_at" | "closes_at">,
 ) {
-  const dates = { opensAt: row.available_from, dueAt: row.due_at, closesAt: row.until_at };
+  const dates = { opensAt: row.opens_at, dueAt: row.due_at, closesAt: row.closes_at };
   return { courseId: row.course_id, id: row.id, dates, groupSetId: row.group_set_id };
 }

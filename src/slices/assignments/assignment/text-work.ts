@@ -48,11 +48,7 @@ export async function replaceTask(
 ): Promise<void> {
   const { actor, now, emit } = command;
   const tx = tablesOf<AssignmentsTables>(command.tx);
-  const row = await tx
-    .selectFrom("assignments")
-    .selectAll()
-    .where("id", "=", assignmentId)
-    .executeTakeFirst();
+  const [row] = await assignmentRows.byIds(tx, [assignmentId]);
   if (row === undefined || before === after) return;
   const rest = `${row.instructions.trim()}\n`.replace(`\n\n${before.trim()}\n`, "\n");
   const instructions = `${rest}\n${after}`.slice(0, instructionsLengthMax);

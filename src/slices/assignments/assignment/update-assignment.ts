@@ -1,6 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { ActivityCommand } from "#slices/activities/api.ts";
+import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
 import { AssignTo, changedBy, courseTimeZone, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import {
   assignmentAssigned,
@@ -22,6 +25,16 @@ import { assignmentOf } from "./assignments.ts";
 import { activityOf, columnsOf, settingsOf, withChanges } from "./settings.ts";
 import { changedSettingsFields, publishedField } from "./settings-schema.ts";
 
+const Input = z.strictObject({
+  assignmentId: assignmentIdField,
+  version: versionField("the assignment"),
+  assignTo: AssignTo.optional(),
+  ...changedSettingsFields,
+  published: publishedField.optional(),
+  rubric: rubricField,
+  categoryId: categoryIdField,
+});
+
 /**
  * Changes the given fields. Refuses if someone else has changed the assignment, to unpublish it after students have
  * submitted, and to set fewer points than someone has. What was late stays late.
@@ -30,14 +43,7 @@ export const updateAssignment = operation({
   name: "assignments.updateAssignment",
   summary: "Updates or publishes an assignment.",
   kind: "command",
-  input: z.strictObject({
-    assignmentId: assignmentIdField,
-    version: versionField("the assignment"),
-    assignTo: AssignTo.optional(),
-    ...changedSettingsFields,
-    published: publishedField.optional(),
-    rubric: rubricField,
-  }),
+  input: Input,
   output: Assignment,
   policy: teachesAssignment,
   refusals: {
@@ -49,53 +55,68 @@ export const updateAssignment = operation({
     names_hidden: "failed_precondition",
   },
   async handle(context) {
-    const { input, found, actor, tx, now, random, emit } = context;
-    const { assignmentId, version, published, rubric, assignTo, ...changed } = input;
+    const { found, tx, now } = context;
+    const { assignmentId: _, version, rubric, categoryId, ...changes } = context.input;
     await assignmentRows.requireVersion(tx, found.row, version);
-    const row = await withRubric(context, found.row, rubric);
-    const isPublished = published ?? row.published;
-    if (row.published && !isPublished) await requireNoWork(tx, row.id);
-    const columns = columnsOf(withChanges(settingsOf(row), changed));
-    if (columns.points_max_hundredths < row.points_max_hundredths)
-      await requireNoGradeAbove(tx, row.id, columns.points_max_hundredths);
-    if (columns.points_max_hundredths !== row.points_max_hundredths)
-      await requireRubricGives(tx, row.id, columns.points_max_hundredths);
-    const by = changedBy(actor);
-    if (columns.anonymous !== row.anonymous) {
-      if (columns.anonymous) {
-        await hideNames(tx, row, { by, now, random });
-        emit(namesHidden, { assignmentId: row.id, courseId: row.course_id });
-      } else {
-        await requireNoHiddenWork(tx, row.id);
-        await giveUpHiding(tx, row, { by, now });
-      }
-    }
-    await requireNoWorkOfOthers(tx, row, columns.group_set_id);
-    const updated = await assignmentRows.update({ tx, actor, now }, row, {
-      ...columns,
-      published: isPublished,
-    });
-    const facts = { assignmentId: row.id, courseId: row.course_id };
-    emit(assignmentUpdated, facts);
-    const isForMore = await saveAssignTo(context, activityOf(updated), assignTo);
-    if (isForMore && row.published) emit(assignmentAssigned, facts);
-    // No one relied on the dates of a draft.
-    if (row.published && (hasMoved(row, updated) || assignTo !== undefined))
-      emit(assignmentDueChanged, facts);
-    if (updated.published !== row.published)
-      emit(isPublished ? assignmentPublished : assignmentUnpublished, facts);
-    const timeZone = await courseTimeZone(tx, row.course_id);
+    const updated = await changeAssignment(context, await withRubric(context, found.row, rubric), changes);
+    await saveCategory(context, updated, categoryId);
+    const timeZone = await courseTimeZone(tx, updated.course_id);
     return assignmentOf(updated, { now, timeZone, visibility: "everything" });
   },
 });
 
-type Dates = Pick<AssignmentsTable, "available_from" | "due_at" | "until_at">;
+/** Saves the changes with their events, and returns the new row. */
+export async function changeAssignment(
+  context: ActivityCommand,
+  row: AssignmentsTable,
+  {
+    published,
+    assignTo,
+    ...changed
+  }: Omit<z.output<typeof Input>, "assignmentId" | "version" | "rubric" | "categoryId">,
+): Promise<AssignmentsTable> {
+  const { actor, now, random, emit } = context;
+  const tx = tablesOf<AssignmentsTables>(context.tx);
+  const isPublished = published ?? row.published;
+  if (row.published && !isPublished) await requireNoWork(tx, row.id);
+  const columns = columnsOf(withChanges(settingsOf(row), changed));
+  if (columns.points_max_hundredths < row.points_max_hundredths)
+    await requireNoGradeAbove(tx, row.id, columns.points_max_hundredths);
+  if (columns.points_max_hundredths !== row.points_max_hundredths)
+    await requireRubricGives(tx, row.id, columns.points_max_hundredths);
+  const by = changedBy(actor);
+  if (columns.anonymous !== row.anonymous) {
+    if (columns.anonymous) {
+      await hideNames(tx, row, { by, now, random });
+      emit(namesHidden, { assignmentId: row.id, courseId: row.course_id });
+    } else {
+      await requireNoHiddenWork(tx, row.id);
+      await giveUpHiding(tx, row, { by, now });
+    }
+  }
+  await requireNoWorkOfOthers(tx, row, columns.group_set_id);
+  const updated = await assignmentRows.update({ tx, actor, now }, row, {
+    ...columns,
+    published: isPublished,
+  });
+  const facts = { assignmentId: row.id, courseId: row.course_id };
+  emit(assignmentUpdated, facts);
+  const isForMore = await saveAssignTo(context, activityOf(updated), assignTo);
+  if (isForMore && row.published) emit(assignmentAssigned, facts);
+  // No one relied on the dates of a draft.
+  if (row.published && (hasMoved(row, updated) || assignTo !== undefined)) emit(assignmentDueChanged, facts);
+  if (updated.published !== row.published)
+    emit(isPublished ? assignmentPublished : assignmentUnpublished, facts);
+  return updated;
+}
+
+type Dates = Pick<AssignmentsTable, "opens_at" | "due_at" | "closes_at">;
 
 function hasMoved(before: Dates, after: Dates): boolean {
   return (
-    before.available_from !== after.available_from ||
+    before.opens_at !== after.opens_at ||
     before.due_at !== after.due_at ||
-    before.until_at !== after.until_at
+    before.closes_at !== after.closes_at
   );
 }
 

@@ -1,5 +1,7 @@
 /** Who to notify about submissions and extensions. */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { activitiesByIds, selectExtensions } from "#slices/activities/api.ts";
 import { membersOfGroup } from "#slices/courses/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
@@ -26,13 +28,9 @@ export async function peopleOfAttempt(
 
 /** The student with the extension, or the group's current members. No one if it was revoked. */
 export async function peopleOfExtension(database: Database, extensionId: string): Promise<readonly string[]> {
-  const row = await tablesOf<AssignmentsTables>(database)
-    .selectFrom("assignment_extensions")
-    .innerJoin("assignments", "assignments.id", "assignment_extensions.assignment_id")
-    .select(["owner_key as ownerKey", "group_set_id as groupSetId", "published"])
-    .where("assignment_extensions.id", "=", extensionId)
-    .executeTakeFirst();
+  const row = await selectExtensions(database).where("id", "=", extensionId).executeTakeFirst();
+  const [assignment] = await activitiesByIds(database, row === undefined ? [] : [row.scope_id]);
   // No one hears about a draft. Once it is published, the date is shown with it.
-  if (row === undefined || row.published === false) return [];
-  return row.groupSetId === null ? [row.ownerKey] : membersOfGroup(database, row.ownerKey);
+  if (row === undefined || assignment?.published !== true) return [];
+  return assignment.group_set_id === null ? [row.owner_id] : membersOfGroup(database, row.owner_id);
 }

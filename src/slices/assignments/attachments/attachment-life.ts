@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { copiedIds } from "#slices/activities/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { attachmentVersions } from "./attachments.ts";
 import { unsent } from "./unsent-attachments.ts";
@@ -10,7 +11,8 @@ import { unsent } from "./unsent-attachments.ts";
 /** The newest version of each file that wasn't removed. The copy starts with version 1. */
 export const attachmentRows = coursePartFor<AssignmentsTables>()({
   choice: "assignments",
-  read: ({ db, courseId }) =>
+  withActivity: "always",
+  read: async ({ db, courseId, only }) =>
     db
       .selectFrom("assignments")
       .innerJoin("assignment_attachments", "assignment_attachments.assignment_id", "assignments.id")
@@ -22,6 +24,7 @@ export const attachmentRows = coursePartFor<AssignmentsTables>()({
       .selectAll("assignment_attachment_versions")
       .select("assignments.id as assignment_id")
       .where("assignments.course_id", "=", courseId)
+      .where("assignments.id", "in", await copiedIds({ db, courseId, only }))
       .where("assignment_attachments.removed_at", "is", null)
       .orderBy("assignment_attachments.id")
       .execute(),

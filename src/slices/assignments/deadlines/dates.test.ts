@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type Command, runTranscript } from "#base/data-driven.ts";
-import { type AssignmentDates, dateProblems, effectiveDates, windowAt } from "./dates.ts";
+import { type AssignmentDates, dateProblems, windowAt } from "./dates.ts";
 
 test("when an assignment is open, due and closed", () => {
   let dates: AssignmentDates = { availableFrom: null, dueAt: null, untilAt: null, attemptsMax: null };

@@ -3,9 +3,7 @@
  * so that no one is told one date and graded by another.
  */
 
-import type { Dates } from "#contributions/assigned.ts";
 import { type Problem, Refusal } from "#kernel/declare/errors.ts";
-import { decideDates } from "#slices/courses/api.ts";
 
 /** The dates for everyone. Milliseconds UTC, or null if not set. */
 export interface AssignmentDates {
@@ -18,32 +16,17 @@ export interface AssignmentDates {
 }
 
 /** What one student or group was granted. Null where the date for everyone applies. */
-export interface Extension {
+export interface ExtraTime {
   readonly dueAt: number | null;
   readonly untilAt: number | null;
   readonly extraAttempts: number;
 }
 
-/** `decideDates` in the terms of assignments, with attempts. */
-export function effectiveDates(
-  dates: AssignmentDates,
-  extension: Extension | null,
-  assigned: readonly Dates[] = [],
-): AssignmentDates {
-  const { opensAt, dueAt, closesAt } = decideDates(
-    { opensAt: dates.availableFrom, dueAt: dates.dueAt, closesAt: dates.untilAt },
-    assigned,
-    extension === null ? {} : { dueAt: extension.dueAt, closesAt: extension.untilAt },
-  );
-  const attemptsMax = dates.attemptsMax === null ? null : dates.attemptsMax + (extension?.extraAttempts ?? 0);
-  return { availableFrom: opensAt, dueAt, untilAt: closesAt, attemptsMax };
-}
-
 /** What an extension still adds to the current dates. Null for each date that gains no time. */
 export function datesGained(
   dates: Pick<AssignmentDates, "dueAt" | "untilAt">,
-  extension: Pick<Extension, "dueAt" | "untilAt">,
-): Pick<Extension, "dueAt" | "untilAt"> {
+  extension: Pick<ExtraTime, "dueAt" | "untilAt">,
+): Pick<ExtraTime, "dueAt" | "untilAt"> {
   const gained = (everybodys: number | null, own: number | null) =>
     everybodys !== null && own !== null && own > everybodys ? own : null;
   return {

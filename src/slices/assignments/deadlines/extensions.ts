@@ -1,37 +1,28 @@
 /** Loads the dates that apply to students and groups: those that they were assigned, with their extensions. */
+
 import { type Kysely, sql } from "kysely";
 import type { Dates } from "#contributions/assigned.ts";
 import { gradeKey } from "#contributions/grades.ts";
+import type { DatedActivity, ExtensionRow, Timing } from "#slices/activities/api.ts";
+import { selectExtensions, termsOf } from "#slices/activities/api.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
-import type {
-  AssignmentExtensionsTable,
-  AssignmentsTable,
-  AssignmentsTables,
-  SubmissionsTable,
-} from "../tables.ts";
-import { type AssignmentDates, effectiveDates, missingAfter } from "./dates.ts";
+import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import type { AssignmentDates } from "./dates.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
-export const datedColumns = [
-  "id",
-  "course_id",
-  "available_from",
-  "due_at",
-  "until_at",
-  "attempts_max",
-] as const;
-export type DatedRow = Pick<AssignmentsTable, (typeof datedColumns)[number]>;
+export const assignmentTiming: Timing = { dates: ["opensAt", "dueAt", "closesAt"] };
+
+export type DatedRow = DatedActivity & Pick<AssignmentsTable, "attempts_max">;
 
 /** One assignment, for one student or group. */
 export interface Deadline {
   readonly isAssigned: boolean;
-  /** When a change of sections gave it to them, or 0. */
-  readonly assignedAt: number;
+
   readonly dates: AssignmentDates;
   /** Their dates without the extension. */
   readonly assignedDates: AssignmentDates;
-  readonly extension: AssignmentExtensionsTable | undefined;
+  readonly extension: ExtensionRow | undefined;
 }
 
 export interface Deadlines {
@@ -44,20 +35,16 @@ export interface Deadlines {
 export function datesOf(
   row: DatedRow,
   assigned: readonly Dates[] = [],
-  extension?: AssignmentExtensionsTable,
+  extension?: ExtensionRow,
 ): AssignmentDates {
-  return effectiveDates(
-    {
-      availableFrom: row.available_from,
-      dueAt: row.due_at,
-      untilAt: row.until_at,
-      attemptsMax: row.attempts_max,
-    },
-    extension === undefined
-      ? null
-      : { dueAt: extension.due_at, untilAt: extension.until_at, extraAttempts: extension.extra_attempts },
+  const { dates, extraAttempts } = termsOf(
+    assignmentTiming,
+    row,
     assigned,
+    extension === undefined ? [] : [extension],
   );
+  const attemptsMax = row.attempts_max === null ? null : row.attempts_max + extraAttempts;
+  return { availableFrom: dates.opensAt, dueAt: dates.dueAt, untilAt: dates.closesAt, attemptsMax };
 }
 
 /** Loads the deadlines of these students and groups, or of everyone, in a fixed number of queries. */
@@ -71,17 +58,14 @@ export async function loadDeadlines(
     rows.map((row) => row.course_id),
     ownerKeys,
   );
-  let select = db
-    .selectFrom("assignment_extensions")
-    .selectAll()
-    .where(
-      "assignment_id",
-      "in",
-      rows.map(({ id }) => id),
-    );
-  if (ownerKeys !== undefined) select = select.where("owner_key", "in", ownerKeys);
+  let select = selectExtensions(db).where(
+    "scope_id",
+    "in",
+    rows.map(({ id }) => id),
+  );
+  if (ownerKeys !== undefined) select = select.where("owner_id", "in", ownerKeys);
   const granted = rows.length === 0 || ownerKeys?.length === 0 ? [] : await select.execute();
-  const extensions = new Map(granted.map((row) => [gradeKey(row.assignment_id, row.owner_key), row]));
+  const extensions = new Map(granted.map((row) => [gradeKey(row.scope_id, row.owner_id), row]));
   // Reports ask for every student and assignment, and most have the same dates.
   const common = new Map(rows.filter(({ id }) => !assigned.ids.has(id)).map((row) => [row, datesOf(row)]));
   function deadlineOf(row: DatedRow, ownerKey: string): Deadline {
@@ -90,14 +74,14 @@ export async function loadDeadlines(
     const extension = extensions.get(gradeKey(row.id, ownerKey));
     return {
       isAssigned: own.length > 0,
-      assignedAt: assigned.since(row.id, ownerKey),
+
       dates: extension === undefined ? assignedDates : datesOf(row, own, extension),
       assignedDates,
       extension,
     };
   }
   return Object.assign(deadlineOf, {
-    ownerKeys: () => [...new Set([...assigned.ownerIds(), ...granted.map((row) => row.owner_key)])],
+    ownerKeys: () => [...new Set([...assigned.ownerIds(), ...granted.map((row) => row.owner_id)])],
   });
 }
 
@@ -120,17 +104,6 @@ export async function datesOfWork(
 /** Whether an extension gives them more time. */
 export function isExtended({ dates, assignedDates }: Deadline): boolean {
   return dates.dueAt !== assignedDates.dueAt || dates.untilAt !== assignedDates.untilAt;
-}
-
-/**
- * Whether a student could have submitted in time. Work that they couldn't submit is never missing: what is for others,
- * what was due before they joined the course or section, and group work while they have no group.
- */
-export function isExpectedOf(
-  { since, lacksGroup }: { readonly since: number; readonly lacksGroup: boolean },
-  { isAssigned, assignedAt, dates }: Deadline,
-): boolean {
-  return isAssigned && !lacksGroup && Math.max(since, assignedAt) <= (missingAfter(dates) ?? Infinity);
 }
 
 /** The due date of the submission that a query calls `work`, to filter and sort late work. */

@@ -1,14 +1,16 @@
-import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, groupsByIds, idField, nextVersion } from "#slices/courses/api.ts";
+import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
+import { requireOwner, saveExtension } from "#slices/activities/api.ts";
+import { idField } from "#slices/courses/api.ts";
 import { dueAtField, untilAtField } from "../assignment/settings-schema.ts";
 import { extensionGranted } from "../events.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
-import { studentsOf } from "../submissions/work-states.ts";
-import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
+import { type AssignmentsTable, operation } from "../tables.ts";
+import type { ExtraTime } from "./dates.ts";
 import { type AssignmentDates, datesGained } from "./dates.ts";
 import { Extension, extensionReasonField, extraAttemptsMax } from "./extension-schema.ts";
 import { loadDeadline } from "./extensions.ts";
@@ -41,38 +43,44 @@ export const grantExtension = operation({
   output: Extension,
   policy: teachesAssignment,
   refusals: { stale_version: "conflict" },
-  async handle({ input, found: { row: assignment }, actor, tx, now, newId, emit }) {
-    const ownerKey = await requireOwner(tx, assignment, input);
-    const { assignedDates, extension: before } = await loadDeadline(tx, assignment, ownerKey);
-    requireNotEarlier(assignedDates, input);
-    const given = { ...datesGained(assignedDates, input), extraAttempts: input.extraAttempts };
-    if (given.dueAt === null && given.untilAt === null && given.extraAttempts === 0)
-      throw invalidField("dueAt", "This extension changes nothing. Choose a later date or more attempts.");
-    if ((before?.version ?? 0) !== input.version)
-      throw new Refusal(
-        "stale_version",
-        "Someone else changed this extension in the meantime. Nothing was saved. Check the latest version, then try again.",
-      );
-    const changes = {
-      due_at: given.dueAt,
-      until_at: given.untilAt,
-      extra_attempts: given.extraAttempts,
-      reason: input.reason,
-      ...nextVersion(input, changedBy(actor), now),
-    };
-    const place = { course_id: assignment.course_id, assignment_id: assignment.id, owner_key: ownerKey };
-    const row = { id: before?.id ?? newId(), ...place, ...changes };
-    if (before === undefined) await tx.insertInto("assignment_extensions").values(row).execute();
-    else await tx.updateTable("assignment_extensions").set(changes).where("id", "=", row.id).execute();
-    emit(extensionGranted, {
-      assignmentId: assignment.id,
-      courseId: assignment.course_id,
-      extensionId: row.id,
-    });
+  async handle(context) {
+    const {
+      input,
+      found: { row: assignment },
+      tx,
+    } = context;
+    const row = await grant(context, assignment, await requireOwner(tx, assignment, input), input);
     const [extension] = await extensionsAsSeen(tx, assignment, [row]);
     return present(extension, "one row makes one extension");
   },
 });
+
+/** Saves the extension of a student or group, with its event. With a `version`, it must still be the current one. */
+export async function grant(
+  command: ActivityCommand,
+  assignment: AssignmentsTable,
+  ownerId: string,
+  wish: ExtraTime & { readonly reason: string; readonly version?: number },
+): Promise<ExtensionRow> {
+  const { assignedDates, extension: before } = await loadDeadline(tablesOf(command.tx), assignment, ownerId);
+  requireNotEarlier(assignedDates, wish);
+  const { dueAt, untilAt } = datesGained(assignedDates, wish);
+  if (dueAt === null && untilAt === null && wish.extraAttempts === 0)
+    throw invalidField("dueAt", "This extension changes nothing. Choose a later date or more attempts.");
+  if (wish.version !== undefined && (before?.version ?? 0) !== wish.version)
+    throw new Refusal(
+      "stale_version",
+      "Someone else changed this extension in the meantime. Nothing was saved. Check the latest version, then try again.",
+    );
+  const { id: assignmentId, course_id: courseId } = assignment;
+  const row = await saveExtension(
+    command,
+    { course_id: courseId, scope_id: assignmentId, owner_id: ownerId },
+    { due_at: dueAt, closes_at: untilAt, extra_attempts: wish.extraAttempts, reason: wish.reason },
+  );
+  command.emit(extensionGranted, { assignmentId, courseId, extensionId: row.id });
+  return row;
+}
 
 /** An extension only adds time. A date before everyone's would have no effect. */
 function requireNotEarlier(
@@ -89,25 +97,4 @@ function requireNotEarlier(
           : "This is earlier than the assignment's date. An extension can only give more time.",
       );
   }
-}
-
-/** Who it is for: a student in the course, or a group of the assignment's group set. */
-async function requireOwner(
-  tx: Kysely<AssignmentsTables>,
-  assignment: AssignmentsTable,
-  { studentId, groupId }: { readonly studentId?: string | undefined; readonly groupId?: string | undefined },
-): Promise<string> {
-  if (assignment.group_set_id === null) {
-    if (studentId === undefined || groupId !== undefined)
-      throw invalidField("studentId", "Students submit individually. Choose a student.");
-    if (!(await studentsOf(tx, assignment.course_id)).includes(studentId))
-      throw invalidField("studentId", "This person isn't a student of the course.");
-    return studentId;
-  }
-  if (groupId === undefined || studentId !== undefined)
-    throw invalidField("groupId", "Groups submit together. Choose a group.");
-  const group = (await groupsByIds(tx, [groupId])).get(groupId);
-  if (group?.groupSetId !== assignment.group_set_id)
-    throw invalidField("groupId", "This group doesn't submit work for this assignment.");
-  return groupId;
 }

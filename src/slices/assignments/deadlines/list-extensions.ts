@@ -1,17 +1,14 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import type { ExtensionRow } from "#slices/activities/api.ts";
+import { selectExtensions } from "#slices/activities/api.ts";
 import { groupsByIds, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { ownerKeysAmong } from "../submissions/owners.ts";
-import {
-  type AssignmentExtensionsTable,
-  type AssignmentsTable,
-  type AssignmentsTables,
-  operation,
-} from "../tables.ts";
+import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { datesGained } from "./dates.ts";
 import { Extension } from "./extension-schema.ts";
 import { loadDeadlines } from "./extensions.ts";
@@ -26,11 +23,9 @@ export const listExtensions = operation({
   policy: teachesAssignment,
   async handle({ input, found: { row: assignment, courseId, access }, db }) {
     const owners = await ownerKeysAmong(db, assignment, await visibleStudents(db, { courseId, access }));
-    const select = db
-      .selectFrom("assignment_extensions")
-      .selectAll()
-      .where("assignment_id", "=", input.assignmentId)
-      .where(isAmong("owner_key", owners));
+    const select = selectExtensions(db)
+      .where("scope_id", "=", input.assignmentId)
+      .where(isAmong("owner_id", owners));
     const page = await pageById(select, input, "oldest first");
     return { ...page, items: await extensionsAsSeen(db, assignment, page.items) };
   },
@@ -43,10 +38,10 @@ export const listExtensions = operation({
 export async function extensionsAsSeen(
   db: Kysely<AssignmentsTables>,
   assignment: AssignmentsTable,
-  rows: readonly AssignmentExtensionsTable[],
+  rows: readonly ExtensionRow[],
 ): Promise<Extension[]> {
   const isOfGroups = assignment.group_set_id !== null;
-  const owners = rows.map(({ owner_key }) => owner_key);
+  const owners = rows.map(({ owner_id }) => owner_id);
   const deadlineOf = await loadDeadlines(db, [assignment], owners);
   const groups = await groupsByIds(db, isOfGroups ? owners : []);
   const people = await peopleByIds(db, [
@@ -57,13 +52,13 @@ export async function extensionsAsSeen(
   return rows.map((row) => {
     return {
       extensionId: row.id,
-      assignmentId: row.assignment_id,
-      studentId: isOfGroups ? null : row.owner_key,
-      groupId: isOfGroups ? row.owner_key : null,
-      name: names.get(row.owner_key)?.name ?? "",
-      ...datesGained(deadlineOf(assignment, row.owner_key).assignedDates, {
+      assignmentId: row.scope_id,
+      studentId: isOfGroups ? null : row.owner_id,
+      groupId: isOfGroups ? row.owner_id : null,
+      name: names.get(row.owner_id)?.name ?? "",
+      ...datesGained(deadlineOf(assignment, row.owner_id).assignedDates, {
         dueAt: row.due_at,
-        untilAt: row.until_at,
+        untilAt: row.closes_at,
       }),
       extraAttempts: row.extra_attempts,
       reason: row.reason,

@@ -41,7 +41,7 @@ export const previewDates = operation({
   policy: teachesAssignment,
   async handle({ input, found: { row: assignment, courseId, access }, db }) {
     const { dueAt, untilAt } = input;
-    requireConsistentDates({ availableFrom: assignment.available_from, dueAt, untilAt });
+    requireConsistentDates({ availableFrom: assignment.opens_at, dueAt, untilAt });
     const work = await db
       .selectFrom("submissions")
       .innerJoin("submission_attempts", (join) =>
@@ -60,7 +60,7 @@ export const previewDates = operation({
       .orderBy("submissions.id")
       .execute();
     const deadlineOf = await loadDeadlines(db, [assignment], work.map(ownerKey));
-    const moved = { ...assignment, due_at: dueAt, until_at: untilAt };
+    const moved = { ...assignment, due_at: dueAt, closes_at: untilAt };
     const late: string[] = [];
     const onTime: string[] = [];
     for (const row of work) {

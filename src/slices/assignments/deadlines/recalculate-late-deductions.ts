@@ -8,6 +8,7 @@ import { addChange, type GradeContext } from "../grading/grade-writer.ts";
 import { assignmentRows, teachesAssignment } from "../policy.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { assignmentIdField } from "../schema.ts";
+import { recordWork } from "../submissions/facts.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
 import { outdatedDeductions } from "./late-deductions.ts";
 
@@ -104,6 +105,11 @@ async function recalculate(
     });
     if (grade.released_at !== null) emit(gradeChanged, await gradeFacts(tx, grade));
   }
+  await recordWork(
+    tx,
+    assignmentId,
+    step.map(({ grade }) => grade.student_id),
+  );
   // Graders who have the old grade open notice that it has changed.
   const touched = [...new Set(step.map(({ grade }) => grade.submission_id))];
   if (touched.length > 0)

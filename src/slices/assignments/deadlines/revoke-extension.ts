@@ -1,4 +1,6 @@
 import { z } from "zod";
+import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
+import { dropExtension } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { extensionRevoked } from "../events.ts";
 import { extensionRows, teachesExtension } from "../policy.ts";
@@ -14,10 +16,16 @@ export const revokeExtension = operation({
   output: z.object({ extensionId: z.string() }).meta({ id: "RevokedExtension" }),
   policy: teachesExtension,
   refusals: { stale_version: "conflict" },
-  async handle({ input: { extensionId, version }, found: { row }, tx, emit }) {
-    await extensionRows.requireVersion(tx, row, version);
-    await tx.deleteFrom("assignment_extensions").where("id", "=", extensionId).execute();
-    emit(extensionRevoked, { assignmentId: row.assignment_id, courseId: row.course_id, extensionId });
+  async handle(context) {
+    const { extensionId, version } = context.input;
+    await extensionRows.requireVersion(context.tx, context.found.row, version);
+    await revoke(context, context.found.row);
     return { extensionId };
   },
 });
+
+/** Deletes it, with its event. */
+export async function revoke({ tx, emit }: ActivityCommand, row: ExtensionRow): Promise<void> {
+  await dropExtension(tx, row.id);
+  emit(extensionRevoked, { assignmentId: row.scope_id, courseId: row.course_id, extensionId: row.id });
+}

@@ -2,11 +2,13 @@
  * What a student or group is about to submit: a text and files, kept on the server. The version only ever grows, so a
  * page that was open elsewhere can't overwrite what it hasn't seen.
  */
+
 import type { Kysely } from "kysely";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
+import { recordWork } from "../submissions/facts.ts";
 import type { Draft } from "../submissions/submission-schema.ts";
 import type { SubmissionContext } from "../submissions/submitting.ts";
 import type { AssignmentsTables, SubmissionDraftFilesTable, SubmissionDraftsTable } from "../tables.ts";
@@ -81,4 +83,5 @@ export async function touchDraft(
     })
     .onConflict((conflict) => conflict.columns(["assignment_id", "owner_key"]).doUpdateSet(changes))
     .execute();
+  await recordWork(tx, assignment.id, [owner.key]);
 }

@@ -3,10 +3,12 @@ import { gradeKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
 import { courseIdField, idField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
+import { assignmentSubject } from "../subjects.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import { GradeEntry } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
@@ -27,11 +29,13 @@ export const getGrades = operation({
   policy: takesPartInCourse,
   async handle({ input, found: { access }, actor, db }) {
     const { courseId, assignmentId, studentId } = input;
+    const assignments = new Map(
+      (await activitiesIn(db, [courseId], assignmentSubject.kind)).map((row) => [row.id, row]),
+    );
     let select = db
       .selectFrom("grades")
-      .innerJoin("assignments", "assignments.id", "grades.assignment_id")
-      .selectAll("grades")
-      .select(["assignments.title as title", "assignments.points_max_hundredths as hundredthsMax"])
+      .selectAll()
+      .where("grades.assignment_id", "in", ["", ...assignments.keys()])
       .where("grades.course_id", "=", courseId)
       .where(isAmong("grades.student_id", await visibleStudents(db, { courseId, access })))
       .orderBy("grades.submission_id")
@@ -93,20 +97,25 @@ export const getGrades = operation({
       rows,
       input.limit,
       (row) => [row.submission_id, row.student_id],
-      ({ title, hundredthsMax, ...row }) => ({
+      (row) => ({
         assignmentId: row.assignment_id,
-        assignmentTitle: title,
+        assignmentTitle: assignments.get(row.assignment_id)?.title ?? "",
         submissionId: row.submission_id,
         studentId: namesOf(row.assignment_id).idOf(row.student_id),
         studentName: namesOf(row.assignment_id).nameOf(row.student_id),
-        grade: gradeOf(row, hundredthsMax, lookups, namesOf(row.assignment_id)),
+        grade: gradeOf(
+          row,
+          assignments.get(row.assignment_id)?.points_max_hundredths ?? 0,
+          lookups,
+          namesOf(row.assignment_id),
+        ),
       }),
     );
     if (isStaff) return page;
     // Someone who has moved to another group can have two grades for an assignment. Only one counts.
     const { personId } = personOf(actor);
-    const assignments = [...new Set(page.items.map((each) => each.assignmentId))];
-    const counted = await workThatCounts(db, { assignments, studentIds: [personId] });
+    const ids = [...new Set(page.items.map((each) => each.assignmentId))];
+    const counted = await workThatCounts(db, { assignments: ids, studentIds: [personId] });
     const isCounted = (each: GradeEntry) =>
       counted.get(gradeKey(each.assignmentId, personId))?.submissionId === each.submissionId;
     return { ...page, items: page.items.filter(isCounted) };

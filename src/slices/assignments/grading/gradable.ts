@@ -11,9 +11,9 @@ import type {
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
+import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { isVisibleToStudents } from "#slices/materials/api.ts";
-import { mayGradeSubmission, submitsAssignment } from "../policy.ts";
+import { assignmentRows, mayGradeSubmission, submitsAssignment } from "../policy.ts";
 import { choicesOf, currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";
 import { filesOfAttempts } from "../submissions/attempts.ts";
@@ -32,11 +32,7 @@ export async function gradableAssignment(
   { courseId, workId, partId }: TaskAddress,
 ): Promise<GradableTask | null> {
   const db = tablesOf<AssignmentsTables>(database);
-  const assignment = await db
-    .selectFrom("assignments")
-    .selectAll()
-    .where("id", "=", workId)
-    .executeTakeFirst();
+  const [assignment] = await assignmentRows.byIds(db, [workId]);
   if (assignment?.course_id !== courseId || partId !== "") return null;
   const rubric = await currentRubric(db, workId);
   return {

@@ -1,4 +1,5 @@
 /** Writes grades: one row for everyone the submission counts for, with the late deduction and the history. */
+
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -15,7 +16,9 @@ import {
 import { gradeChanged, submissionGraded } from "../events.ts";
 import { type Choice, pointsOfChoices } from "../rubrics/rubric.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
+import { recordWork } from "../submissions/facts.ts";
 import { grade } from "../submissions/submission.ts";
+import { countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { gradeFacts } from "./grade-facts.ts";
 import type { GradeChangesTable } from "./grading-tables.ts";
@@ -96,19 +99,6 @@ function requireWithin(hundredths: number, hundredthsMax: number): number {
   return present(grade(fresh, { hundredths, hundredthsMax }).grade, "it was just given").hundredths;
 }
 
-/** Everyone the latest attempt counts for: the student, or all who were in the group. */
-export async function membersOf(db: Db, work: SubmissionsTable): Promise<readonly string[]> {
-  if (work.group_id === null) return [work.student_id];
-  const rows = await db
-    .selectFrom("submission_members")
-    .select("student_id")
-    .where("submission_id", "=", work.id)
-    .where("attempt", "=", work.attempt)
-    .orderBy("student_id")
-    .execute();
-  return rows.length === 0 ? [work.student_id] : rows.map((row) => row.student_id);
-}
-
 /** The late deduction by today's policy and dates, and the due date it is based on. */
 export async function latenessOf(
   db: Db,
@@ -164,11 +154,11 @@ export async function adjustedBy(
       "adjustments",
       "You can give members different points once names are shown. Until then, you don't see who is in the group.",
     );
-  const members = new Set(await membersOf(db, work));
+  const members = new Set(await countedMembers(db, work));
   return new Map(
     given.map(({ studentId, points }, at) => {
       if (!members.has(studentId))
-        throw invalidField(`adjustments.${at}.studentId`, "This person didn't take part in this submission.");
+        throw invalidField(`adjustments.${at}.studentId`, "This submission doesn't count for this person.");
       return [studentId, requireWithin(toHundredths(points), hundredthsMax)];
     }),
   );
@@ -189,7 +179,7 @@ export interface PlannedGrade {
 export async function putGrades(context: GradeContext, planned: PlannedGrade): Promise<void> {
   const { tx, now, by, emit } = context;
   const { assignment, work, grade } = planned;
-  const members = await membersOf(tx, work);
+  const members = [...new Set([...(await countedMembers(tx, work)), work.student_id])];
   const late = await latenessOf(tx, assignment, work);
   const percent = planned.waivesLateness ? 0 : late.percent;
   const before = await gradesOf(tx, work.id);
@@ -238,6 +228,7 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
     if (earlier !== undefined && earlier.released_at !== null)
       emit(gradeChanged, await gradeFacts(tx, earlier));
   }
+  await recordWork(tx, work.assignment_id, members);
 }
 
 /** Changes only the feedback, so that late deductions and each member's points stay as they are. */

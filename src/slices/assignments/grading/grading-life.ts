@@ -1,17 +1,22 @@
 /** Copies rubrics and grading settings with a course, never grades. */
+
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { copiedIds, withActivities } from "#slices/activities/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { putGradingRow } from "./grading-settings.ts";
 import { newPseudonymKey } from "./pseudonyms.ts";
 
 /** The current rubrics. Ids of criteria and levels are only unique within an assignment, so they can stay. */
 export const rubricRows = coursePartFor<AssignmentsTables>()({
   choice: "assignments",
   rowsEach: 1,
-  read: ({ db, courseId }) =>
+  withActivity: "always",
+  read: async ({ db, courseId, only }) =>
     db
       .selectFrom("rubrics")
       .selectAll()
       .where("course_id", "=", courseId)
+      .where("assignment_id", "in", await copiedIds({ db, courseId, only }))
       .where("state", "=", "current")
       .orderBy("assignment_id")
       .orderBy("version")
@@ -40,41 +45,42 @@ export const rubricRows = coursePartFor<AssignmentsTables>()({
 export const gradingRows = coursePartFor<AssignmentsTables>()({
   choice: "assignments",
   rowsEach: 1,
-  read: ({ db, courseId }) =>
-    db
-      .selectFrom("assignment_grading")
-      .innerJoin("assignments", "assignments.id", "assignment_grading.assignment_id")
-      .selectAll("assignment_grading")
-      .select((each) => [
-        "assignments.title as title",
-        each
-          .selectFrom("assignment_graders")
-          .select(({ fn }) => fn.countAll<number>().as("graders"))
-          .whereRef("assignment_graders.assignment_id", "=", "assignment_grading.assignment_id")
-          .as("graders"),
-      ])
-      .where("assignment_grading.course_id", "=", courseId)
-      .orderBy("assignment_grading.assignment_id")
-      .execute(),
+  withActivity: "always",
+  read: async ({ db, courseId, only }) =>
+    withActivities(
+      db,
+      await db
+        .selectFrom("assignment_grading")
+        .selectAll("assignment_grading")
+        .select((each) => [
+          "assignment_id as id",
+          each
+            .selectFrom("assignment_graders")
+            .select(({ fn }) => fn.countAll<number>().as("graders"))
+            .whereRef("assignment_graders.assignment_id", "=", "assignment_grading.assignment_id")
+            .as("graders"),
+        ])
+        .where("assignment_grading.course_id", "=", courseId)
+        .where("assignment_id", "in", await copiedIds({ db, courseId, only }))
+        .orderBy("assignment_grading.assignment_id")
+        .execute(),
+    ),
   idOf: () => null,
   notes: ({ title, graders }) => (Number(graders) > 0 ? [{ kind: "graders_dropped", title }] : []),
   async write({ tx, now, courseId, by, newIdOf, random }, rows) {
     for (const row of rows)
-      await tx
-        .insertInto("assignment_grading")
-        .values({
-          assignment_id: newIdOf(row.assignment_id),
-          course_id: courseId,
-          workflow: row.workflow,
-          regrade_request_days: row.regrade_request_days,
-          pseudonym_key: row.pseudonym_key === null ? null : newPseudonymKey(random),
-          names_shown_at: null,
-          names_shown_by: null,
-          names_shown_reason: null,
-          version: 1,
-          updated_by: by,
-          updated_at: now,
-        })
-        .execute();
+      await putGradingRow(tx, {
+        assignment_id: newIdOf(row.assignment_id),
+        course_id: courseId,
+        workflow: row.workflow,
+        regrade_request_days: row.regrade_request_days,
+        pseudonym_key: row.pseudonym_key === null ? null : newPseudonymKey(random),
+        names_shown_at: null,
+        names_shown_by: null,
+        names_shown_reason: null,
+        version: 1,
+        updated_by: by,
+        updated_at: now,
+      });
   },
 });

@@ -1,6 +1,7 @@
 /** Grading settings of an assignment, with the defaults if there is no row. */
 
 import type { Kysely } from "kysely";
+import { setHidesNames } from "#slices/activities/api.ts";
 import { nextVersion } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
@@ -47,6 +48,7 @@ export async function putGradingRow(tx: Db, row: AssignmentGradingTable): Promis
     .values(row)
     .onConflict((conflict) => conflict.column("assignment_id").doUpdateSet(rest))
     .execute();
+  await setHidesNames(tx, row.assignment_id, hidesNames(row));
 }
 
 export interface Graders {

@@ -1,7 +1,10 @@
 /** Someone's work in the export of their data: all attempts with their files, and released grades. */
+
 import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
 import type { Serializable } from "#base/json.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
+import { anyActivitiesById } from "#slices/activities/api.ts";
 import { annotationsForStudent } from "../annotations/annotations.ts";
 import { loadFeedbackFiles } from "../grading/feedback-files.ts";
 import { fromHundredths } from "../grading/points.ts";
@@ -81,24 +84,27 @@ export const gradesSection = section({
   name: "grades",
   title: "Released grades and feedback",
   async page({ db, personId }, { limit, offset }) {
-    const rows = await db
+    const grades = await db
       .selectFrom("grades")
-      .innerJoin("assignments", "assignments.id", "grades.assignment_id")
-      .select(["title", "grades.course_id as course_id", "submission_id", "attempt", "points_hundredths"])
-      .select([
-        "points_max_hundredths",
-        "grades.late_percent as late_percent",
-        "feedback",
-        "levels",
-        "graded_at",
-        "released_at",
-      ])
+      .select(["assignment_id", "course_id", "submission_id", "attempt", "points_hundredths"])
+      .select(["grades.late_percent as late_percent", "feedback", "levels", "graded_at", "released_at"])
       .where("student_id", "=", personId)
       .where("released_at", "is not", null)
       .orderBy("submission_id")
       .limit(limit)
       .offset(offset)
       .execute();
+    const assignments = await anyActivitiesById(
+      db,
+      grades.map((row) => row.assignment_id),
+    );
+    const rows = grades.map(({ assignment_id, ...row }) => {
+      const { title, points_max_hundredths } = present(
+        assignments.get(assignment_id),
+        "a grade has its assignment",
+      );
+      return { ...row, title, points_max_hundredths };
+    });
     const filesOf = await loadFeedbackFiles(db, rows);
     const files = rows.flatMap(({ submission_id }) => filesOf({ submission_id, student_id: personId }));
     const annotations = new Map<string, Serializable[]>();
@@ -188,11 +194,9 @@ async function titlesOf(
   db: Kysely<AssignmentsTables>,
   works: readonly SubmissionsTable[],
 ): Promise<ReadonlyMap<string, string>> {
-  if (works.length === 0) return new Map();
-  const rows = await db
-    .selectFrom("assignments")
-    .select(["id", "title"])
-    .where("id", "in", [...new Set(works.map(({ assignment_id }) => assignment_id))])
-    .execute();
-  return new Map(rows.map(({ id, title }) => [id, title]));
+  const rows = await anyActivitiesById(
+    db,
+    works.map(({ assignment_id }) => assignment_id),
+  );
+  return new Map([...rows].map(([id, { title }]) => [id, title]));
 }

@@ -1,7 +1,9 @@
 /** Merges two accounts of one person where it takes more than a new id in the rows. */
+
 import type { Kysely } from "kysely";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { anyActivitiesById } from "#slices/activities/api.ts";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { gradeThatCounts } from "./merge-grading.ts";
@@ -16,7 +18,7 @@ export async function mergeInAssignments(
   step: Step<AssignmentsTables>,
   merge: AccountMerge,
 ): Promise<boolean> {
-  return (await mergeDrafts(step, merge)) || (await mergeExtensions(step, merge)) || mergeWork(step, merge);
+  return (await mergeDrafts(step, merge)) || mergeWork(step, merge);
 }
 
 /** Both texts, one below the other. The student can delete what they don't need. Files move on their own. */
@@ -60,64 +62,14 @@ export function unitedText([older, newer]: readonly [string, string]): string {
   return united.length <= textAnswerLengthMax ? united : newer;
 }
 
-/** The better extension of the two accounts applies. */
-async function mergeExtensions(
-  { tx }: Step<AssignmentsTables>,
-  { from, into }: AccountMerge,
-): Promise<boolean> {
-  const theirs = await tx
-    .selectFrom("assignment_extensions")
-    .selectAll()
-    .where("owner_key", "=", from)
-    .where("assignment_id", "in", (sub) =>
-      sub
-        .selectFrom("assignment_extensions as kept")
-        .select("kept.assignment_id")
-        .where("kept.owner_key", "=", into),
-    )
-    .limit(rowsPerStep)
-    .execute();
-  for (const row of theirs) {
-    const kept = await tx
-      .selectFrom("assignment_extensions")
-      .selectAll()
-      .where("assignment_id", "=", row.assignment_id)
-      .where("owner_key", "=", into)
-      .executeTakeFirstOrThrow();
-    await tx.deleteFrom("assignment_extensions").where("id", "=", row.id).execute();
-    await tx
-      .updateTable("assignment_extensions")
-      .set({
-        due_at: later(kept.due_at, row.due_at),
-        until_at: later(kept.until_at, row.until_at),
-        extra_attempts: Math.max(kept.extra_attempts, row.extra_attempts),
-        reason: kept.reason === "" ? row.reason : kept.reason,
-        version: kept.version + 1,
-      })
-      .where("id", "=", kept.id)
-      .execute();
-  }
-  return theirs.length === rowsPerStep;
-}
-
-/** Null means the date for everyone, which an extension can only postpone. */
-function later(one: number | null, other: number | null): number | null {
-  return one === null || other === null ? (one ?? other) : Math.max(one, other);
-}
-
 /** Submissions that both accounts have, with their grades. */
 export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promise<MergeConflict[]> {
   const pairs = await bothSubmitted(db, merge, conflictsShownMax);
   if (pairs.length === 0) return [];
-  const assignments = await db
-    .selectFrom("assignments")
-    .select(["id", "title"])
-    .where(
-      "id",
-      "in",
-      pairs.map(({ into }) => into.assignment_id),
-    )
-    .execute();
+  const assignments = await anyActivitiesById(
+    db,
+    pairs.map(({ into }) => into.assignment_id),
+  );
   const grades = await db
     .selectFrom("grades")
     .selectAll()
@@ -130,7 +82,7 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
   const gradeOf = ({ id }: { readonly id: string }) =>
     grades.find(({ submission_id }) => submission_id === id);
   return pairs.flatMap(({ from, into }) => {
-    const about = assignments.find(({ id }) => id === into.assignment_id)?.title ?? "";
+    const about = assignments.get(into.assignment_id)?.title ?? "";
     const work = {
       code: "both_submitted",
       about,

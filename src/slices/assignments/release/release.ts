@@ -1,8 +1,10 @@
 /** Releases or hides grades in small steps that can be repeated. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { setHidesNames } from "#slices/activities/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { gradeHidden, gradeReleased, namesShown } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
@@ -10,6 +12,8 @@ import { addChange, type GradeContext } from "../grading/grade-writer.ts";
 import { type GradeRelease, undoMs } from "../grading/grading-schema.ts";
 import type { GradeReleasesTable } from "../grading/grading-tables.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import { recordWork } from "../submissions/facts.ts";
+import { countsForAnyone } from "../submissions/take-part.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -136,6 +140,11 @@ async function releaseStep(context: GradeContext, release: GradeReleasesTable): 
     .execute();
   if (release.kind === "release") await showGrades(context, release, rows);
   else await hideGradesOf(context, release, rows);
+  await recordWork(
+    tx,
+    release.assignment_id,
+    rows.map((row) => row.student_id),
+  );
   const isLast = rows.length < releaseStepMax || release.done + rows.length >= release.total;
   await countDone(tx, release, { done: rows.length, isLast, now });
   if (isLast && release.kind === "release") await showNamesWhenAllSee(context, release);
@@ -170,6 +179,7 @@ async function showNamesWhenAllSee(
     .where("submissions.assignment_id", "=", assignmentId)
     .where("submissions.withdrawn_at", "is", null)
     .where("grades.released_at", "is", null)
+    .where(countsForAnyone(tx, assignmentId, "submissions"))
     .limit(1)
     .executeTakeFirst();
   if (waiting !== undefined) return;
@@ -185,7 +195,9 @@ async function showNamesWhenAllSee(
     .where("names_shown_at", "is", null)
     .returning("assignment_id")
     .execute();
-  if (shown.length > 0) emit(namesShown, { assignmentId, courseId });
+  if (shown.length === 0) return;
+  await setHidesNames(tx, assignmentId, false);
+  emit(namesShown, { assignmentId, courseId });
 }
 
 function releaseRow(db: Db, releaseId: string): Promise<GradeReleasesTable> {

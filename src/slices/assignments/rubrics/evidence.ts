@@ -3,8 +3,11 @@
 import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
+import { activitiesIn, withActivities } from "#slices/activities/api.ts";
 import {
+  assignmentDeleted,
   assignmentPublished,
+  assignmentRestored,
   gradeChanged,
   gradeHidden,
   gradeReleased,
@@ -27,7 +30,7 @@ export const rubricEvidence = learningEvidence({
       courseId,
       studentIds: [studentId],
     })),
-    on([namesShown, rubricChanged], ({ courseId }) => ({ courseId })),
+    on([namesShown, rubricChanged, assignmentDeleted, assignmentRestored], ({ courseId }) => ({ courseId })),
   ],
   async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<AssignmentsTables>(database);
@@ -53,36 +56,39 @@ export const rubricEvidence = learningEvidence({
       .execute();
     // Graders see mastery by name, which would tell them whose anonymous work this is.
     const anonymous = new Set(settings.filter(hidesNames).map((row) => row.assignment_id));
-    return grades.flatMap((grade) =>
-      levelsOf(grade)
-        .filter(({ pointsMax }) => pointsMax > 0)
-        .map(({ criterionId, points, pointsMax }): CourseEvidence => {
-          const taskId = taskIdOf(grade.assignment_id, criterionId);
-          return {
-            courseId: grade.course_id,
-            studentId: grade.student_id,
-            id: taskId,
-            taskId,
-            at: grade.received_at,
-            credit: Math.max(0, points / pointsMax),
-            shownFrom: anonymous.has(grade.assignment_id) ? Infinity : (grade.released_at ?? Infinity),
-            subjectId: grade.assignment_id,
-          };
-        }),
-    );
+    const current = new Set((await activitiesIn(db, courseIds)).map(({ id }) => id));
+    return grades
+      .filter((grade) => current.has(grade.assignment_id))
+      .flatMap((grade) =>
+        levelsOf(grade)
+          .filter(({ pointsMax }) => pointsMax > 0)
+          .map(({ criterionId, points, pointsMax }): CourseEvidence => {
+            const taskId = taskIdOf(grade.assignment_id, criterionId);
+            return {
+              courseId: grade.course_id,
+              studentId: grade.student_id,
+              id: taskId,
+              taskId,
+              at: grade.received_at,
+              credit: Math.max(0, points / pointsMax),
+              shownFrom: anonymous.has(grade.assignment_id) ? Infinity : (grade.released_at ?? Infinity),
+              subjectId: grade.assignment_id,
+            };
+          }),
+      );
   },
   criteria: {
     changedBy: [assignmentPublished, rubricChanged, gradeReleased],
     async inCourse(database, courseId) {
-      const rows = await tablesOf<AssignmentsTables>(database)
-        .selectFrom("assignments")
-        .innerJoin("rubrics", "rubrics.assignment_id", "assignments.id")
-        .selectAll("rubrics")
-        .select("assignments.title")
-        .where("assignments.course_id", "=", courseId)
+      const rubrics = await tablesOf<AssignmentsTables>(database)
+        .selectFrom("rubrics")
+        .selectAll()
+        .select("assignment_id as id")
+        .where("course_id", "=", courseId)
         .where("state", "=", "current")
-        .orderBy("assignments.id")
+        .orderBy("assignment_id")
         .execute();
+      const rows = await withActivities(database, rubrics);
       return rows.flatMap((row) =>
         storedRubric(row).criteria.map(({ criterionId, title, description, levels }) => ({
           id: taskIdOf(row.assignment_id, criterionId),

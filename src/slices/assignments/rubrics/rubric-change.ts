@@ -1,6 +1,8 @@
 /** Replaces a rubric: immediately if nothing was graded with the old one, otherwise as a proposal to confirm. */
+
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { setActivity } from "#slices/activities/api.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -82,14 +84,7 @@ export async function takePoints(
   { best, by, now }: { readonly best: number; readonly by: string; readonly now: number },
 ): Promise<void> {
   if (best === assignment.points_max_hundredths) return;
-  await tx
-    .updateTable("assignments")
-    .set({
-      points_max_hundredths: best,
-      ...nextVersion(assignment, by, now),
-    })
-    .where("id", "=", assignment.id)
-    .execute();
+  await setActivity(tx, assignment.id, { points_max_hundredths: best, ...nextVersion(assignment, by, now) });
 }
 
 /** The number of grades given with a rubric, including those of graders who haven't agreed yet. */

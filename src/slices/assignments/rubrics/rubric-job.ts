@@ -1,4 +1,5 @@
 /** Moves the grades of an assignment to a changed rubric, in steps in the background. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
@@ -8,6 +9,7 @@ import { gradeChanged, rubricChanged } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import { addChange, afterLateness } from "../grading/grade-writer.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
+import { recordWork } from "../submissions/facts.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
 import { type Criterion, moveGrade } from "./rubric.ts";
 import { retire, takePoints } from "./rubric-change.ts";
@@ -126,6 +128,11 @@ async function moveGrades(
       .where("student_id", "=", row.student_id)
       .execute();
   }
+  await recordWork(
+    tx,
+    job.assignmentId,
+    rows.map((row) => row.student_id),
+  );
   // People who have the old grade open are told that it has changed.
   const touched = [...new Set(rows.map((row) => row.submission_id))];
   if (touched.length > 0)

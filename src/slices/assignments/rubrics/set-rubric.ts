@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
 import { CriterionInput, criteriaMax, Rubric } from "../grading/grading-schema.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -70,11 +71,7 @@ export async function withRubric(
 ): Promise<AssignmentsTable> {
   if (rubric === undefined) return assignment;
   await saveRubric(step, assignment, rubric);
-  return step.tx
-    .selectFrom("assignments")
-    .selectAll()
-    .where("id", "=", assignment.id)
-    .executeTakeFirstOrThrow();
+  return assignmentRow(step.tx, assignment.id);
 }
 
 /** Criteria by id, with all levels of the current rubric and a proposal. */

@@ -1,12 +1,13 @@
 /**
- * Who a submission belongs to. It is the student who submitted it or, for group work, everyone who was in the group
- * when the latest attempt came in. People who join the group later have no part in it and get no grade. People who
- * leave keep both, even if their next group submits the same assignment. Everything that reports on a student's work asks here: the assignment page, grades, progress,
- * observers and reminders.
+ * Which submission counts for a student: their own or, for group work, one that they took part in. People who join the
+ * group later have no part in it. For a student who changes groups, it's decided when they take part in the new group's
+ * work (`take-part.ts`), and never by the order of grading.
  */
+
 import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
-import type { AssignmentsTables } from "../tables.ts";
+import { anyActivitiesById } from "#slices/activities/api.ts";
+import type { AssignmentsTables, GradesTable } from "../tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -20,24 +21,60 @@ export interface CountedWork {
   readonly receivedAt: number;
   /** It was withdrawn and nothing has replaced it. */
   readonly isWithdrawn: boolean;
+  /** Whether they took part in its latest attempt, and have no grade for that. */
+  readonly isToGrade: boolean;
+  readonly grade: Pick<GradesTable, "points_hundredths" | "graded_at" | "graded_by" | "released_at"> | null;
+}
+
+interface WorkQuestion {
+  readonly assignments: readonly string[];
+  /** Everyone if absent. */
+  readonly studentIds?: readonly string[];
 }
 
 /** The submission that counts for each student in each assignment, by `gradeKey`. Students without one are missing. */
 export async function workThatCounts(
   db: Db,
-  {
-    assignments,
-    studentIds,
-  }: {
-    readonly assignments: readonly string[] | { readonly courseId: string };
-    /** Everyone if absent. */
-    readonly studentIds?: readonly string[];
-  },
+  question: WorkQuestion,
 ): Promise<ReadonlyMap<string, CountedWork>> {
-  const counted = new Map<string, CountedWork>();
-  if (studentIds?.length === 0 || ("length" in assignments && assignments.length === 0)) return counted;
-  const { assignmentIds, courseIds } = await idsOf(db, assignments);
-  if (assignmentIds.length === 0 || courseIds.length === 0) return counted;
+  const parts = await partsOf(db, question);
+  const torn = [...parts.values()].flatMap((all) => (all.length > 1 ? all : []));
+  const decided =
+    torn.length === 0
+      ? []
+      : await db
+          .selectFrom("counted_submissions")
+          .selectAll()
+          .where("assignment_id", "in", [...new Set(torn.map((part) => part.assignmentId))])
+          .where("student_id", "in", [...new Set(torn.map((part) => part.studentId))])
+          .execute();
+  const decidedIds = new Map(
+    decided.map((row) => [gradeKey(row.assignment_id, row.student_id), row.submission_id]),
+  );
+  // Only merged accounts can have several parts and no decision.
+  return new Map(
+    [...parts].map(([key, all]) => [
+      key,
+      all.find((part) => part.submissionId === decidedIds.get(key)) ?? byTimes(all),
+    ]),
+  );
+}
+
+/** The part that counts if the student took part in these one after the other. A grade that they have seen stays with them. */
+export function byTimes(parts: readonly CountedWork[]): CountedWork {
+  return parts
+    .toSorted((one, other) => one.receivedAt - other.receivedAt)
+    .reduce((earlier, later) =>
+      (earlier.grade?.released_at ?? Infinity) <= later.receivedAt ? earlier : later,
+    );
+}
+
+/** The submissions that each student has a part in, by `gradeKey`. */
+export async function partsOf(
+  db: Db,
+  { assignments: assignmentIds, studentIds }: WorkQuestion,
+): Promise<Map<string, CountedWork[]>> {
+  if (studentIds?.length === 0 || assignmentIds.length === 0) return new Map();
   const latest = db
     .selectFrom("submissions")
     .innerJoin("submission_attempts", (join) =>
@@ -50,8 +87,13 @@ export async function workThatCounts(
       "submissions.id as submissionId",
       "submissions.group_id as groupId",
       "submissions.withdrawn_at as withdrawnAt",
+      "submissions.attempt as attempt",
       "submission_attempts.received_at as receivedAt",
     ]);
+  const courseIds =
+    studentIds?.length === 1
+      ? [...(await anyActivitiesById(db, assignmentIds)).values()].map((row) => row.course_id)
+      : [];
   const isSome = studentIds !== undefined;
   const ids = studentIds ?? [];
   // Each query names the student in the table that it starts from, so that classmates' work doesn't repeat the read.
@@ -79,68 +121,48 @@ export async function workThatCounts(
     )
     .select([
       "grades.student_id as studentId",
-      "grades.released_at as releasedAt",
+      "grades.attempt as gradedAttempt",
       "graded.received_at as gradedReceivedAt",
-    ]);
+    ])
+    .select(["points_hundredths", "graded_at", "graded_by", "released_at"]);
   const parts = [
     ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
     ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
-  ].map((row) => ({ ...row, grade: null }));
+  ];
   const grades = await graded
+    .where("grades.assignment_id", "in", assignmentIds)
     .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
-    // One student's grades are found by their course. Given the assignments too, SQLite would read the whole class's.
-    .$if(isSome, (each) => each.where("grades.course_id", "in", courseIds))
-    .$if(ids.length !== 1, (each) => each.where("submissions.assignment_id", "in", assignmentIds))
+    // One student's grades are found by their course. Otherwise SQLite would read the whole class's.
+    .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", ["", ...courseIds]))
     .execute();
-  const asked = new Set(assignmentIds);
-  const work = new Map<string, Part>(parts.map((part) => [partKey(part), part]));
-  for (const { gradedReceivedAt: receivedAt, releasedAt, ...row } of grades) {
-    if (!asked.has(row.assignmentId)) continue;
-    const grade = { releasedAt, receivedAt };
-    work.set(partKey(row), { ...(work.get(partKey(row)) ?? { ...row, receivedAt }), grade });
+  const work = new Map(
+    parts.map((part) => [gradeKey(part.submissionId, part.studentId), ungradedPart(part)]),
+  );
+  for (const {
+    gradedAttempt,
+    gradedReceivedAt: receivedAt,
+    points_hundredths,
+    graded_at,
+    graded_by,
+    released_at,
+    ...row
+  } of grades) {
+    const key = gradeKey(row.submissionId, row.studentId);
+    const known = work.get(key);
+    work.set(key, {
+      ...(known ?? ungradedPart({ ...row, receivedAt })),
+      isToGrade: known?.isToGrade === true && gradedAttempt < row.attempt,
+      grade: { points_hundredths, graded_at, graded_by, released_at },
+    });
   }
-  const chosen = new Map<string, Part>();
-  for (const part of work.values()) {
-    const key = gradeKey(part.assignmentId, part.studentId);
-    const known = chosen.get(key);
-    if (known === undefined || counts(part, known)) chosen.set(key, part);
-  }
-  for (const [key, { withdrawnAt, grade: _, ...row }] of chosen)
-    counted.set(key, { ...row, isWithdrawn: withdrawnAt !== null });
-  return counted;
+  return Map.groupBy(work.values(), (part) => gradeKey(part.assignmentId, part.studentId));
 }
 
-async function idsOf(db: Db, assignments: readonly string[] | { readonly courseId: string }) {
-  const all = db.selectFrom("assignments");
-  if ("length" in assignments) {
-    const rows = await all.select("course_id").distinct().where("id", "in", assignments).execute();
-    return { assignmentIds: assignments, courseIds: rows.map((row) => row.course_id) };
-  }
-  const rows = await all.select("id").where("course_id", "=", assignments.courseId).execute();
-  return { assignmentIds: rows.map(({ id }) => id), courseIds: [assignments.courseId] };
-}
-
-/** A student's part in one submission. */
-interface Part extends Omit<CountedWork, "isWithdrawn"> {
+function ungradedPart({
+  withdrawnAt,
+  ...row
+}: Omit<CountedWork, "isWithdrawn" | "isToGrade" | "grade"> & {
   readonly withdrawnAt: number | null;
-  /** The student's grade: when it was released, and when the graded attempt came in. */
-  readonly grade: { readonly releasedAt: number | null; readonly receivedAt: number } | null;
-}
-
-function partKey({ studentId, submissionId }: Pick<Part, "studentId" | "submissionId">): string {
-  return `${submissionId} ${studentId}`;
-}
-
-/**
- * Whether `one` counts rather than `other`. A grade stays with the student: the one that they saw first, or the one for
- * the earlier attempt. Without grades, a current submission wins over a withdrawn one, then the later one wins.
- */
-function counts(one: Part, other: Part): boolean {
-  if (one.grade !== null && other.grade !== null) {
-    const [shown, otherShown] = [one.grade.releasedAt ?? Infinity, other.grade.releasedAt ?? Infinity];
-    return shown === otherShown ? one.grade.receivedAt < other.grade.receivedAt : shown < otherShown;
-  }
-  if (one.grade !== null || other.grade !== null) return one.grade !== null;
-  if ((one.withdrawnAt === null) !== (other.withdrawnAt === null)) return one.withdrawnAt === null;
-  return one.receivedAt > other.receivedAt;
+}): CountedWork {
+  return { ...row, isWithdrawn: withdrawnAt !== null, isToGrade: withdrawnAt === null, grade: null };
 }

@@ -47,11 +47,11 @@ export const downloadSubmissions = operation({
   output: Archive,
   policy: teachesAssignment,
   refusals: { archive_too_long: "failed_precondition" },
-  async handle({ input, found: { row: assignment, courseId, access }, db, now }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db, slices, now }) {
     const key = await pseudonymKeyOf(db, assignment.id);
     const names = key === null ? openNames(new Map()) : hiddenNames(key);
     const { filter, sort, search } = input;
-    const entries = await submissionListPage(db, assignment, {
+    const entries = await submissionListPage({ database: db, slices }, assignment, {
       filter,
       sort,
       search,

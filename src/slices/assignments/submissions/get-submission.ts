@@ -4,7 +4,7 @@ import { courseTimeZone } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
-import { latenessOf, membersOf } from "../grading/grade-writer.ts";
+import { latenessOf } from "../grading/grade-writer.ts";
 import {
   FeedbackFile,
   GradingSettings,
@@ -24,6 +24,7 @@ import { operation } from "../tables.ts";
 import { submissionListFields } from "./list-submissions.ts";
 import { listedStudents, neighboursOf } from "./submission-list.ts";
 import { SubmittedWork, submissionIdField } from "./submission-schema.ts";
+import { countedMembers } from "./take-part.ts";
 import { workOf } from "./work.ts";
 
 /** Returns a submission with its rubric, grades, regradeRequests and feedback files, and the ones before and after it. */
@@ -64,7 +65,7 @@ export const getSubmission = operation({
     })
     .meta({ id: "SubmissionToGrade" }),
   policy: gradesSubmission,
-  async handle({ input, found: { row, courseId, access }, actor, db, now }) {
+  async handle({ input, found: { row, courseId, access }, actor, db, slices, now }) {
     const assignment = await assignmentRow(db, row.assignment_id);
     const settings = await gradingRow(db, assignment);
     const rubric = await currentRubric(db, assignment.id);
@@ -85,7 +86,7 @@ export const getSubmission = operation({
       db,
       provisionalGrades.map((provisional) => provisional.grader_id),
     );
-    const members = await membersOf(db, row);
+    const members = await countedMembers(db, row);
     const names = await nameView(db, assignment.id, members);
     const memberGrades = await db
       .selectFrom("grades")
@@ -133,7 +134,7 @@ export const getSubmission = operation({
       gradesGiven: provisionalGrades.filter((provisional) => provisional.attempt === row.attempt).length,
       feedbackFiles: (await feedbackFiles.list(db, { submission_id: row.id })).map(feedbackFileOf),
       regradeRequests: await regradeRequestsForGraders(db, regradeRequests),
-      ...(await neighboursOf(db, assignment, row.id, {
+      ...(await neighboursOf({ database: db, slices }, assignment, row.id, {
         filter: input.filter,
         sort: input.sort,
         search: input.search,

@@ -2,16 +2,21 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import {
+  activitiesIn,
+  dueKey,
+  loadStandings,
+  visibleToStudents,
+  withoutDraft,
+} from "#slices/activities/api.ts";
 import { courseIdField, idField, loadAssigned, loadCourseAccess, teaches } from "#slices/courses/api.ts";
-import { hiddenActivities } from "#slices/materials/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
-import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
+import { gradeLookups, gradeOf, myStateOf } from "../assignment/assignments.ts";
 import { fromHundredths } from "../grading/points.ts";
-import { hiddenAssignments } from "../grading/pseudonyms.ts";
+import { assignmentSubject } from "../subjects.ts";
 import { type AssignmentsTables, type GradesTable, operation } from "../tables.ts";
 import { workThatCounts } from "./belonging.ts";
 import { ObservedWork } from "./submission-schema.ts";
-import { factColumns, statesOf } from "./work-states.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -27,36 +32,26 @@ export const listObservedWork = operation({
   input: z.strictObject({ courseId: courseIdField, studentId: idField("the student"), ...pageFields }),
   output: pageOf(ObservedWork),
   policy: observesStudentInCourse,
-  async handle({ input, actor, db, now }) {
+  async handle({ input, actor, db, now, slices }) {
     const { courseId, studentId, limit } = input;
     const isStaff = teaches(await loadCourseAccess(db, personOf(actor), courseId));
-    let select = db
-      .selectFrom("assignments")
-      .select(factColumns)
-      .where("course_id", "=", courseId)
-      .where("published", "=", true);
     const assigned = await loadAssigned(db, [courseId], [studentId]);
-    const hidden = [...(await hiddenActivities(db, [courseId])).keys(), ...assigned.hiddenFrom(studentId)];
-    if (hidden.length > 0) select = select.where("id", "not in", hidden);
-    if (isStaff) select = select.where("id", "not in", hiddenAssignments(db, courseId));
-    if (input.cursor !== undefined) {
-      const [key, id] = decodeCursor(input.cursor, ["integer", "text"]);
-      select = select.where((each) =>
-        each.or([each("due_key", ">", key), each.and([each("due_key", "=", key), each("id", ">", id)])]),
-      );
-    }
-    const rows = await select
-      .orderBy("due_key")
-      .orderBy("id")
-      .limit(limit + 1)
-      .execute();
+    const [afterKey, afterId] =
+      input.cursor === undefined ? [-Infinity, ""] : decodeCursor(input.cursor, ["integer", "text"]);
+    const rows = (await visibleToStudents(db, await activitiesIn(db, [courseId], assignmentSubject.kind)))
+      .filter((row) => assigned.isFor(row.id, studentId) && !(isStaff && row.hides_names))
+      .filter((row) => dueKey(row.due_at) > afterKey || (dueKey(row.due_at) === afterKey && row.id > afterId))
+      .sort((one, other) => dueKey(one.due_at) - dueKey(other.due_at) || (one.id < other.id ? -1 : 1));
     const page = cutPage(
       rows,
       limit,
-      (row) => [row.due_key, row.id],
+      (row) => [dueKey(row.due_at), row.id],
       (row) => row,
     );
-    const states = await statesOf(db, page.items, { courseId, personId: studentId, now });
+    const standings = await loadStandings({ database: db, slices, now }, page.items, {
+      studentIds: [studentId],
+      reader: "own",
+    });
     const grades = await releasedGrades(db, {
       studentId,
       assignmentIds: page.items.map(({ id }) => id),
@@ -65,8 +60,8 @@ export const listObservedWork = operation({
     return {
       nextCursor: page.nextCursor,
       items: page.items.flatMap(({ id, title, points_max_hundredths }) => {
-        const state = states.get(id);
-        if (state === undefined) return [];
+        const state = myStateOf(withoutDraft(standings({ id }, studentId)));
+        if (state === null) return [];
         const grade = grades.get(id);
         const { hasDraft: _, ...shown } = state;
         return [
@@ -75,8 +70,7 @@ export const listObservedWork = operation({
             title,
             pointsMax: fromHundredths(points_max_hundredths),
             ...shown,
-            // Drafts are private.
-            state: state.state === "draft" ? ("to_do" as const) : state.state,
+
             grade: grade === undefined ? null : gradeOf(grade, points_max_hundredths, lookups),
           },
         ];

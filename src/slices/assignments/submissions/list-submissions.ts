@@ -50,14 +50,14 @@ export const listSubmissions = operation({
     })
     .meta({ id: "SubmissionList" }),
   policy: teachesAssignment,
-  async handle({ input, found: { row: assignment, courseId, access }, db, now }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db, slices, now }) {
     const { filter, sort, search, limit } = input;
     const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
     const options = { filter, sort, search, among };
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
-    const { of, ...counts } = await submissionListCounts(db, assignment, among);
+    const { of, ...counts } = await submissionListCounts({ database: db, slices }, assignment, among);
     const page = cutPage(
-      await submissionListPage(db, assignment, { ...options, after, limit: limit + 1 }),
+      await submissionListPage({ database: db, slices }, assignment, { ...options, after, limit: limit + 1 }),
       limit,
       ({ place }) => place,
       ({ line }) => line,
@@ -67,7 +67,8 @@ export const listSubmissions = operation({
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
       hidesNames: (await pseudonymKeyOf(db, assignment.id)) !== null,
       counts,
-      matching: search === "" ? of(filter) : await countMatching(db, assignment, options),
+      matching:
+        search === "" ? of(filter) : await countMatching({ database: db, slices }, assignment, options),
       ...page,
     };
   },

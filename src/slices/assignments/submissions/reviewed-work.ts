@@ -2,12 +2,11 @@
 
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { joinedAt } from "#slices/courses/api.ts";
-import { loadVisibility } from "#slices/materials/api.ts";
+import { loadVisibility } from "#slices/activities/api.ts";
 import { missingAfter } from "../deadlines/dates.ts";
-import { datesOf, isExpectedOf, loadDeadlines } from "../deadlines/extensions.ts";
+import { datesOf, loadDeadlines } from "../deadlines/extensions.ts";
 import type { Rubric } from "../grading/grading-schema.ts";
-import { pseudonymKeys } from "../grading/pseudonyms.ts";
+import { assignmentRows } from "../policy.ts";
 import { currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { attemptRows, filesOf, furtherFiles } from "./attempts.ts";
@@ -31,9 +30,9 @@ export async function reviewedAssignments(
   ids: readonly string[],
 ): Promise<ReadonlyMap<string, ReviewedAssignment>> {
   if (ids.length === 0) return new Map();
-  const rows = await tables(database).selectFrom("assignments").selectAll().where("id", "in", ids).execute();
+  const rows = await assignmentRows.byIds(database, ids);
   const isVisible = await loadVisibility(database, rows);
-  const keys = await pseudonymKeys(tables(database), ids);
+
   return new Map(
     rows.map((row) => [
       row.id,
@@ -41,7 +40,7 @@ export async function reviewedAssignments(
         row,
         deadline: missingAfter(datesOf(row)),
         isVisible: isVisible(row),
-        hidesNames: keys.has(row.id),
+        hidesNames: row.hides_names,
       },
     ]),
   );
@@ -54,8 +53,6 @@ export interface Submitter {
   readonly deadline: number | null;
   /** The submission that counts for them, unless it's withdrawn. */
   readonly submissionId: string | null;
-  /** Whether they could have submitted in time. */
-  readonly isExpected: boolean;
 }
 
 /** One entry for each of these students, unless the assignment isn't for them. */
@@ -66,7 +63,7 @@ export async function loadSubmitters(
 ): Promise<Submitter[]> {
   const db = tables(database);
   const counted = await workThatCounts(db, { assignments: [row.id], studentIds });
-  const since = await joinedAt(db, { courseIds: [row.course_id], personIds: studentIds });
+
   const { groupIds, ownerKeyOf } = await loadOwners(db, [row]);
   const deadlineOf = await loadDeadlines(db, [row], [...studentIds, ...groupIds]);
   return studentIds.flatMap((studentId) => {
@@ -78,10 +75,6 @@ export async function loadSubmitters(
       studentId,
       deadline: missingAfter(own.dates),
       submissionId: work?.isWithdrawn === false ? work.submissionId : null,
-      isExpected: isExpectedOf(
-        { since: since(row.course_id, studentId), lacksGroup: owner === undefined },
-        own,
-      ),
     };
   });
 }

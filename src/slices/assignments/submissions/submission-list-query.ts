@@ -3,11 +3,17 @@
  * grading. The database filters, counts and sorts, so the cost of a page depends on one assignment, not on the size of
  * the school.
  */
+
 import { type Kysely, type RawBuilder, sql } from "kysely";
+import type { GradebookCell } from "#contributions/gradebook.ts";
+import type { School } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { cellsOfActivity } from "#slices/activities/api.ts";
 import { everyoneElse, isAmong, studentsQuery } from "#slices/courses/api.ts";
 import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import type { SubmissionListState } from "./submission-list-schema.ts";
+import { countsForAnyone } from "./take-part.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type Flag = 0 | 1;
@@ -19,6 +25,7 @@ export interface SubmissionListRow {
   readonly attempt: number;
   readonly receivedAt: number | null;
   readonly isWithdrawn: Flag;
+  readonly isCounted: Flag;
   readonly isEnrolled: Flag;
   readonly isLate: Flag;
   readonly hasRegradeRequest: Flag;
@@ -40,11 +47,18 @@ export interface StatedRow extends SubmissionListRow {
  * departures, so that neither a row nor the order reveals whose work it is.
  */
 export async function submissionListLines(
-  db: Db,
+  school: School,
   assignment: AssignmentsTable,
   { hidesNames }: { readonly hidesNames: boolean },
 ) {
+  const db = tablesOf<AssignmentsTables>(school.database);
   const deadlineOf = await loadDeadlines(db, [assignment]);
+  // A cell has a name, so it would tell whose pseudonym it is.
+  const cells = hidesNames ? [] : await cellsOfActivity(school, assignment);
+  const isOneOf = (some: readonly GradebookCell[]) =>
+    isAmong("studentId", new Set(some.map((cell) => cell.student_id)));
+  const entered = isOneOf(cells.filter((cell) => cell.hundredths !== null));
+  const excused = isOneOf(cells.filter((cell) => cell.excused));
   return db
     .selectFrom(
       workLines(db, assignment, hidesNames, deadlineOf)
@@ -56,9 +70,13 @@ export async function submissionListLines(
       each
         .case()
         .when("submissionId", "is", null)
-        .then(sql<SubmissionListState>`case when "hasDraft" = 1 then 'draft' else 'missing' end`)
+        .then(
+          sql<SubmissionListState>`case when ${entered} then 'entered' when ${excused} then 'excused' when "hasDraft" = 1 then 'draft' else 'missing' end`,
+        )
         .when("isWithdrawn", "=", 1)
         .then(sql<SubmissionListState>`case when "hasDraft" = 1 then 'draft' else 'withdrawn' end`)
+        .when(each.and([each("isCounted", "=", 0), each("gradeAttempt", "is", null)]))
+        .then(sql<SubmissionListState>`'replaced'`)
         .when(
           each.or([
             each("gradeAttempt", "is", null),
@@ -98,6 +116,7 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
       "work.attempt as attempt",
       unlessHidden(sql<number | null>`"latest"."received_at"`, sql`cast(null as bigint)`).as("receivedAt"),
       sql<Flag>`case when "work"."withdrawn_at" is null then 0 else 1 end`.as("isWithdrawn"),
+      sql<Flag>`case when ${countsForAnyone(db, assignment.id, "work")} then 1 else 0 end`.as("isCounted"),
       unlessHidden(sql<Flag>`coalesce("students"."isEnrolled", 0)`, sql`1`).as("isEnrolled"),
       unlessHidden(
         sql<Flag>`case
@@ -183,18 +202,9 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
       )
       .where("students.personId", "not in", (each) =>
         each
-          .selectFrom("submission_members as member")
-          .innerJoin("submissions as joint", (join) =>
-            join.onRef("joint.id", "=", "member.submission_id").onRef("joint.attempt", "=", "member.attempt"),
-          )
-          .select("member.student_id")
-          .where("member.assignment_id", "=", assignment.id),
-      )
-      .where("students.personId", "not in", (each) =>
-        each
-          .selectFrom("grades as given")
-          .select("given.student_id")
-          .where("given.assignment_id", "=", assignment.id),
+          .selectFrom("counted_submissions as counted")
+          .select("counted.student_id")
+          .where("counted.assignment_id", "=", assignment.id),
       )
       .select((each) => [
         sql<string | null>`null`.as("submissionId"),
@@ -202,6 +212,7 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
         sql<number>`0`.as("attempt"),
         sql<number | null>`null`.as("receivedAt"),
         sql<Flag>`0`.as("isWithdrawn"),
+        sql<Flag>`1`.as("isCounted"),
         sql<Flag>`1`.as("isEnrolled"),
         sql<Flag>`0`.as("isLate"),
         sql<Flag>`0`.as("hasRegradeRequest"),

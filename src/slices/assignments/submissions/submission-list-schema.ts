@@ -2,11 +2,23 @@
 import { z } from "zod";
 
 export const SubmissionListState = z
-  .enum(["missing", "draft", "withdrawn", "submitted", "one_grade", "to_agree", "graded", "released"])
+  .enum([
+    "missing",
+    "draft",
+    "withdrawn",
+    "submitted",
+    "one_grade",
+    "to_agree",
+    "graded",
+    "released",
+    "replaced",
+    "excused",
+    "entered",
+  ])
   .meta({
     id: "RosterState",
     description:
-      "The state of the work. `one_grade` and `to_agree` are for work with two graders. Students see a grade when it's `released`, not when it's `graded`.",
+      "The state of the work. `one_grade` and `to_agree` are for work with two graders. Students see a grade when it's `released`, not when it's `graded`. `replaced`: a group's work that no longer counts for anyone. `entered`: graded in the gradebook, without a submission.",
   });
 export type SubmissionListState = z.output<typeof SubmissionListState>;
 

@@ -2,6 +2,7 @@
 
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { foldText } from "#base/folding.ts";
+import type { School } from "#contributions/subject.ts";
 import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { fromHundredths } from "../grading/points.ts";
@@ -17,6 +18,9 @@ import type {
 } from "./submission-list-schema.ts";
 
 type Db = Kysely<AssignmentsTables>;
+
+/** The slices are for the gradebook, whose cells settle work that was never submitted. */
+type ListSource = School & { readonly database: Db };
 
 /** Which rows to return, and in which order. */
 export interface SubmissionListOptions {
@@ -66,6 +70,9 @@ const states: readonly SubmissionListState[] = [
   "draft",
   "withdrawn",
   "missing",
+  "entered",
+  "excused",
+  "replaced",
 ];
 const toGrade: readonly SubmissionListState[] = ["submitted", "one_grade", "to_agree"];
 const work: readonly SubmissionListState[] = [...toGrade, "graded", "released"];
@@ -80,13 +87,14 @@ function statesFor(
 
 /** The number of rows of each kind, regardless of the filter. */
 export async function submissionListCounts(
-  db: Db,
+  school: ListSource,
   assignment: AssignmentsTable,
   among: ReadonlySet<string> | undefined,
 ): Promise<SubmissionListCounts & { readonly of: (filter: SubmissionListFilter) => number }> {
-  const hidesNames = (await pseudonymKeyOf(db, assignment.id)) !== null;
-  const rows = await db
-    .selectFrom((await submissionListLines(db, assignment, { hidesNames })).as("lines"))
+  const rows = await school.database
+    .selectFrom(
+      (await submissionListLines(school, assignment, { hidesNames: assignment.hides_names })).as("lines"),
+    )
     .select(({ fn }) => [
       "state",
       fn.countAll<number>().as("count"),
@@ -119,7 +127,7 @@ export async function submissionListCounts(
 
 /** The matching rows after `after`, in order. */
 export async function submissionListPage(
-  db: Db,
+  school: ListSource,
   assignment: AssignmentsTable,
   {
     after,
@@ -133,21 +141,21 @@ export async function submissionListPage(
     readonly onlyWork?: boolean;
   },
 ): Promise<PlacedLine[]> {
-  let select = filtered(await namedLines(db, assignment, options.sort), options);
+  let select = filtered(await namedLines(school, assignment, options.sort), options);
   if (onlyWork) select = select.where("state", "in", work);
   if (after !== null) select = beyond(select, after);
   select = inOrder(select);
   const rows = await (limit === null ? select : select.limit(limit)).execute();
-  return placed(db, assignment, rows);
+  return placed(school.database, assignment, rows);
 }
 
 /** The number of matching rows. */
 export async function countMatching(
-  db: Db,
+  school: ListSource,
   assignment: AssignmentsTable,
   options: SubmissionListOptions,
 ): Promise<number> {
-  const select = filtered(await namedLines(db, assignment, options.sort), options);
+  const select = filtered(await namedLines(school, assignment, options.sort), options);
   const { count } = await select
     .clearSelect()
     .select(({ fn }) => fn.countAll<number>().as("count"))
@@ -165,12 +173,12 @@ export interface Neighbours {
 
 /** The submissions before and after this one, among those that match. */
 export async function neighboursOf(
-  db: Db,
+  school: ListSource,
   assignment: AssignmentsTable,
   submissionId: string,
   options: SubmissionListOptions,
 ): Promise<Neighbours> {
-  const named = await namedLines(db, assignment, options.sort);
+  const named = await namedLines(school, assignment, options.sort);
   const there = filtered(named, options).where("submissionId", "is not", null);
   const inLine = there.clearSelect().select(({ fn }) => [
     "submissionId",
@@ -188,7 +196,7 @@ export async function neighboursOf(
       .over((over) => over.orderBy("sortKey").orderBy("nameKey").orderBy("lineKey"))
       .as("nextSubmissionId"),
   ]);
-  const found = await db
+  const found = await school.database
     .selectFrom(inLine.as("inLine"))
     .selectAll()
     .where("submissionId", "=", submissionId)
@@ -204,18 +212,23 @@ export async function neighboursOf(
     (await inOrder(select).limit(1).executeTakeFirst())?.submissionId ?? null;
   return {
     place: 0,
-    count: await countMatching(db, assignment, options),
+    count: await countMatching(school, assignment, options),
     previousSubmissionId: null,
     nextSubmissionId: (await first(beyond(there, placeOf(own)))) ?? (await first(there)),
   };
 }
 
 /** The rows with their sort keys and names, as graders see them. They may be pseudonyms. */
-async function namedLines(db: Db, assignment: AssignmentsTable, sort: SubmissionListSort): Promise<Lines> {
+async function namedLines(
+  school: ListSource,
+  assignment: AssignmentsTable,
+  sort: SubmissionListSort,
+): Promise<Lines> {
+  const db = school.database;
   const key = await pseudonymKeyOf(db, assignment.id);
   const names = key === null ? namesQuery(db) : pseudonymsQuery(db, await everybodysIds(db, assignment), key);
   const named = db
-    .selectFrom((await submissionListLines(db, assignment, { hidesNames: key !== null })).as("stated"))
+    .selectFrom((await submissionListLines(school, assignment, { hidesNames: key !== null })).as("stated"))
     .leftJoin(names.as("names"), "names.personId", "stated.studentId")
     .selectAll("stated")
     .select([

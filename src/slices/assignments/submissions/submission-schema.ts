@@ -1,9 +1,9 @@
 /** The API's types and limits for drafts, submissions, their receipts and their grades. */
 
 import { z } from "zod";
-import { WorkState } from "#contributions/work.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
+import { WorkState } from "#slices/activities/api.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
 import { ChosenLevel, FeedbackFile, RegradeRequest } from "../grading/grading-schema.ts";
@@ -224,6 +224,9 @@ export const SubmittedWork = z
       description:
         "The people the submission counts for: the student, or the group. Only one while names are hidden.",
     }),
+    notCountedFor: z
+      .array(PersonName)
+      .meta({ description: "Members of the group for whom another group's work counts." }),
     queuedAt: claimedQueueTime,
   })
   .meta({ id: "SubmittedWork" });

@@ -1,6 +1,7 @@
 /** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
 
 import { createHash } from "node:crypto";
+import { present } from "#base/assert.ts";
 import { uuidv4 } from "#base/ids.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
@@ -8,22 +9,20 @@ import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
+import type { ExtensionRow } from "#slices/activities/api.ts";
 import { keepGroupWork } from "#slices/courses/api.ts";
 import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { type Sign, writeReceipt } from "../receipts/receipt.ts";
-import type {
-  AssignmentExtensionsTable,
-  AssignmentsTable,
-  AssignmentsTables,
-  SubmissionsTable,
-} from "../tables.ts";
+import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
+import { recordWork } from "./facts.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
 import { type Allowance, type SubmissionState, submit } from "./submission.ts";
 import type { SubmissionReceipt } from "./submission-schema.ts";
+import { takePart } from "./take-part.ts";
 
 /** Reasons to refuse a submission, apart from the kind and size of a file. */
 export const submitRefusals = {
@@ -106,10 +105,14 @@ export async function takeAttempt(
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
   const freshId = () => (assignment.anonymous ? uuidv4(random(16)) : newId());
   const submissionId = earlier?.id ?? freshId();
-  // Graders find the grade of a group's submission by this student, who must therefore still be in the group.
-  const isStillMember = earlier !== undefined && owner.memberIds.includes(earlier.student_id);
+  const part =
+    owner.groupId === null ? null : await takePart(tx, assignment.id, submissionId, owner.memberIds);
+  // Graders find the grade of a group's submission by this student, so it must be one for whom it counts.
+  const countedIds = part?.countedIds ?? [personId];
   const moved = {
-    student_id: isStillMember ? earlier.student_id : personId,
+    student_id:
+      [earlier?.student_id, personId].find((id) => countedIds.some((each) => each === id)) ??
+      present(countedIds[0], "it counts for someone"),
     attempt,
     withdrawn_at: null,
     version: next.version,
@@ -176,6 +179,7 @@ export async function takeAttempt(
       )
       .execute();
   }
+  await recordWork(tx, assignment.id, part?.changedIds ?? [personId]);
   emit(submissionReceived, {
     assignmentId: assignment.id,
     courseId: assignment.course_id,
@@ -228,7 +232,7 @@ export async function stateOf(tx: Context["tx"], row: SubmissionsTable): Promise
 export async function allowanceOf(
   tx: Context["tx"],
   assignment: AssignmentsTable,
-  extension: AssignmentExtensionsTable | undefined,
+  extension: ExtensionRow | undefined,
   dates: AssignmentDates,
   submission: Pick<SubmissionsTable, "id"> | undefined,
 ): Promise<Allowance> {
@@ -252,7 +256,7 @@ export async function allowanceOf(
 /** Whether this student or group can submit again after a grade was released. */
 export function mayFollowGrade(
   { resubmission }: Pick<AssignmentsTable, "resubmission">,
-  extension: AssignmentExtensionsTable | undefined,
+  extension: ExtensionRow | undefined,
 ): boolean {
   return resubmission === "after_release" || (extension?.extra_attempts ?? 0) > 0;
 }

@@ -11,9 +11,11 @@ import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
 import { filesOf, furtherFiles } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
+import { recordWork } from "./facts.ts";
 import { submissionOf } from "./owners.ts";
 import { Draft } from "./submission-schema.ts";
 import { allowanceOf, loadSubmissionContext, stateOf } from "./submitting.ts";
+import { countedFor } from "./take-part.ts";
 import { withdrawn } from "./withdrawal.ts";
 
 /**
@@ -64,6 +66,7 @@ export const withdrawSubmission = operation({
       .executeTakeFirstOrThrow();
     const facts = { assignmentId: assignment.id, courseId: assignment.course_id, submissionId: row.id };
     const studentIds = await studentsOfAttempt(tx, row, personId);
+    await recordWork(tx, assignment.id, [...studentIds, ...(await countedFor(tx, row))]);
     emit(submissionWithdrawn, { ...facts, studentId: personId, studentIds, attempt: row.attempt });
 
     const draft = await draftRow(tx, submitter);

@@ -1,4 +1,5 @@
 /** Submissions as graders see them, with their latest files and grades, in a fixed number of queries. */
+
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
@@ -7,6 +8,7 @@ import { loadDeadlines } from "../deadlines/extensions.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
+import { workThatCounts } from "./belonging.ts";
 import type { SubmittedWork } from "./submission-schema.ts";
 
 /** The submissions in `rows`, all for `assignment`, in the same order. */
@@ -32,6 +34,10 @@ export async function workOf(
   const attemptBy = new Map(attempts.map((attempt) => [attempt.submission_id, attempt]));
   const deadlineOf = await loadDeadlines(db, [assignment], rows.map(ownerKey));
   const members = await membersOf(db, rows);
+  const counted = await workThatCounts(db, {
+    assignments: [assignment.id],
+    studentIds: [...new Set([...members.values()].flat())],
+  });
   const gradeBy = new Map(grades.map((grade) => [gradeKey(grade.submission_id, grade.student_id), grade]));
   const names = await nameView(db, assignment.id, [
     ...rows.map((row) => row.student_id),
@@ -47,6 +53,8 @@ export async function workOf(
     const { dueAt } = deadlineOf(assignment, ownerKey(row)).dates;
     const grade = gradeBy.get(gradeKey(row.id, row.student_id));
     const name = (personId: string) => ({ personId: names.idOf(personId), name: names.nameOf(personId) });
+    const isOutside = (id: string) => counted.get(gradeKey(assignment.id, id))?.submissionId !== row.id;
+    const outside = names.hidesNames ? [] : (members.get(row.id) ?? []).filter(isOutside);
     return {
       submissionId: row.id,
       studentId: names.idOf(row.student_id),
@@ -60,7 +68,11 @@ export async function workOf(
       dueAt: names.hidesNames ? assignment.due_at : dueAt,
       late: !names.hidesNames && isLate(dueAt, attempt.received_at),
       groupId: names.hidesNames ? null : row.group_id,
-      members: names.membersOf(row.student_id, members.get(row.id) ?? [row.student_id]).map(name),
+      members: names
+        .membersOf(row.student_id, members.get(row.id) ?? [row.student_id])
+        .filter((id) => !outside.includes(id))
+        .map(name),
+      notCountedFor: outside.map(name),
       grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, lookups, names),
       version: names.versionOf(row),
     };

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { activityPlaces } from "#contributions/contents.ts";
 import { portableContent } from "#contributions/portable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, archiveEntriesMax } from "#kernel/files/archive.ts";
+import { activityPositions } from "#slices/activities/api.ts";
 import { courseIdField, courseName, teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import type { ExportedItem } from "./write-cartridge.ts";
@@ -23,9 +23,7 @@ export const exportCourse = operation({
   policy: teachesCourse,
   refusals: { export_too_large: "failed_precondition" },
   async handle({ input: { courseId }, db, slices, now }) {
-    const positions = new Map(
-      await gather(activityPlaces.of(slices), ({ positions }) => positions(db, courseId)),
-    );
+    const positions = await activityPositions(db, courseId);
     const items = await gather(portableContent.of(slices), async ({ kind, list }) =>
       ((await list?.(db as never, courseId)) ?? []).map((item): ExportedItem => {
         const position = positions.get(item.id);

@@ -1,7 +1,7 @@
 /** Adds the items of a preview to the course, a few in each step. Each is added by the slice that owns its kind. */
+
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { courseContents } from "#contributions/contents.ts";
 import { type ImportStep, type PortableItem, portableContent } from "#contributions/portable.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { anonymous } from "#kernel/declare/actor.ts";
@@ -9,6 +9,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
+import { kindsOf } from "#slices/activities/api.ts";
 import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
@@ -90,7 +91,7 @@ async function addLine(
     .onConflict((conflict) => conflict.column("id").doUpdateSet({ item_id: item.id, fingerprint }))
     .execute();
   if (plan.column !== undefined) await addImportedColumn(step, item.id, plan.column);
-  const isActivity = courseContents.of(slices).some(({ about }) => about.kind === line.kind);
+  const isActivity = kindsOf(slices).has(line.kind);
   const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeInModule(step, item)) : null;
   if (notPlaced === null) return { status: "added" };
   return {

@@ -78,37 +78,58 @@ type NamesOf<Tables, Columns> = {
 /** Declares a kind of row in one of `Tables` that has an `id` and a `course_id`. */
 export function courseRow<Tables>() {
   return <Table extends NamesOf<Tables, WithCourse>, IdField extends string>(
-    options: RowOptions<Table, IdField> & {
-      /** For a row that is part of an activity, such as a submission: it's hidden with that, and stays open with it. */
-      readonly partOf?: (row: Tables[Table]) => string | null;
+    options: CourseRowOptions<Table, Tables[Table], IdField> & {
+      /** Whether the row can still be found, if that depends on another table. */
+      readonly isThere?: (database: Database, row: Tables[Table]) => Promise<boolean>;
     },
   ): CourseRowKind<Tables, Tables[Table], IdField> => {
     const byId = lookUpIn<Tables[Table] & WithCourse>(options.table);
-    const placeOf = (row: Tables[Table] & WithCourse) => ({
-      courseId: row.course_id,
-      activityId: options.partOf?.(row) ?? row.id,
-    });
-    return {
-      ...versionsOf<Tables[Table]>(options),
-      policy: policiesOf(options, async (database, id) => {
+    return courseRowFrom<Tables, Tables[Table], IdField>({
+      ...options,
+      async load(database, id) {
         const row = await byId(database, id);
-        return row && { row, ...placeOf(row) };
-      }),
-      child(child) {
-        type Row = Tables[typeof child.table];
-        const childById = lookUpIn<Row>(child.table);
-        const policy = policiesOf(child, async (database, id) => {
-          const row = await childById(database, id);
-          if (row === undefined) return undefined;
-          const parent = await byId(database, child.parentId(row));
-          return parent && { row, parent, ...placeOf(parent) };
-        });
-        return {
-          ...versionsOf<Row>(child),
-          policy: (claim, rule, more) => policy(claim, notFoundAs(child.noun, rule), more),
-        };
+        return row && (await options.isThere?.(database, row)) !== false ? row : undefined;
       },
-    };
+    });
+  };
+}
+
+interface CourseRowOptions<Table, Row, IdField> extends RowOptions<Table, IdField> {
+  /** For a row that is part of an activity, such as a submission: it's hidden with that, and stays open with it. */
+  readonly partOf?: (row: Row) => string | null;
+}
+
+/** The same for rows that take more than one table to load. */
+export function courseRowFrom<Tables, Row, IdField extends string>(
+  options: CourseRowOptions<string, Row, IdField> & {
+    readonly load: (database: Database, id: string) => Promise<(Row & WithCourse) | undefined>;
+  },
+): CourseRowKind<Tables, Row, IdField> {
+  const byId = options.load;
+  const placeOf = (row: Row & WithCourse) => ({
+    courseId: row.course_id,
+    activityId: options.partOf?.(row) ?? row.id,
+  });
+  return {
+    ...versionsOf<Row>(options),
+    policy: policiesOf(options, async (database, id) => {
+      const row = await byId(database, id);
+      return row && { row, ...placeOf(row) };
+    }),
+    child(child) {
+      type Child = Tables[typeof child.table];
+      const childById = lookUpIn<Child>(child.table);
+      const policy = policiesOf(child, async (database, id) => {
+        const row = await childById(database, id);
+        if (row === undefined) return undefined;
+        const parent = await byId(database, child.parentId(row));
+        return parent && { row, parent, ...placeOf(parent) };
+      });
+      return {
+        ...versionsOf<Child>(child),
+        policy: (claim, rule, more) => policy(claim, notFoundAs(child.noun, rule), more),
+      };
+    },
   };
 }
 

@@ -1,8 +1,8 @@
 import { z } from "zod";
+import { workProgress } from "#contributions/work-limits.ts";
 import { teachesCourse } from "../policy.ts";
 import { courseIdField, idField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { workInCourse } from "../work/course-work.ts";
 import { assigneeNames, loadIsOwn } from "./checks.ts";
 import { assignToOf } from "./save-assign-to.ts";
 import { AssignedDates, assigneeKindField } from "./schema.ts";
@@ -46,12 +46,11 @@ export const getAssignTo = operation({
     const isOwn = await loadIsOwn(db, found);
     const saved = await assignToOf(db, courseId, activityId);
     const names = await assigneeNames(db, courseId, saved);
-    const all = withMainDates ? await workInCourse({ database: db, slices }, courseId) : [];
-    const work =
-      all.find(({ id }) => id === activityId) ?? all.find((each) => each.activityId === activityId);
+    const [work] = withMainDates ? workProgress.of(slices) : [];
+    const mainDates = await work?.mainDates({ database: db, slices }, courseId, activityId);
     return {
       ...saved,
-      ...(work && { mainDates: { opensAt: work.opensAt, dueAt: work.dueAt, closesAt: work.closesAt } }),
+      ...(mainDates && { mainDates }),
       assignees: saved.assignees.filter(isOwn).map((each) => ({ ...each, name: names.get(each.id) ?? null })),
     };
   },

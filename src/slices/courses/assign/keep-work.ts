@@ -1,9 +1,9 @@
 /** A student who changes sections keeps what they have started, and nothing becomes late or missing because of it. */
 
 import { gradeKey } from "#contributions/grades.ts";
+import { workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { workInCourse } from "../work/course-work.ts";
 import { loadAssigned } from "./assigned.ts";
 import type { AssignTables, KeptActivity } from "./tables.ts";
 
@@ -91,17 +91,15 @@ export async function loadProgress(
   courseId: string,
   { ids, studentIds }: { readonly ids: ReadonlySet<string>; readonly studentIds: readonly string[] },
 ) {
-  const all = studentIds.length === 0 ? [] : await workInCourse({ database: tx, slices }, courseId);
-  const work = new Map(all.filter(({ id }) => ids.has(id)).map((each) => [each.id, each]));
-  const sources = [...new Set(work.values().map(({ source }) => source))];
-  const question = { courseId, studentIds, now };
-  const grades = new Map(await gather(sources, (source) => source.grades(tx, question)));
+  const looking = { database: tx, slices, now };
+  const all = new Map(
+    await gather(studentIds.length === 0 ? [] : workProgress.of(slices), ({ ofStudents }) =>
+      ofStudents(looking, courseId, { ids, studentIds }),
+    ),
+  );
   return {
-    started: new Set([
-      ...[...grades].flatMap(([key, grade]) => (grade.isSubmitted || grade.hundredths !== null ? key : [])),
-      ...(await gather(sources, async (source) => (await source.started?.(tx, question)) ?? [])),
-    ]),
+    started: new Set([...all].flatMap(([key, { isStarted }]) => (isStarted ? key : []))),
     isOverdue: (id: string, studentId: string) =>
-      (grades.get(gradeKey(id, studentId))?.ownMissingAfter ?? work.get(id)?.missingAfter ?? Infinity) <= now,
+      (all.get(gradeKey(id, studentId))?.deadline ?? Infinity) <= now,
   };
 }

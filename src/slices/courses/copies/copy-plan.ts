@@ -39,13 +39,13 @@ export function datesOf(plan: readonly PlannedPart[]): CourseDate[] {
 }
 
 /** The ids of everything to copy. New ids are created in this order, so that lists by id keep theirs. */
-export function idsOf(plan: readonly PlannedPart[]): string[] {
+export function plannedIds(plan: readonly PlannedPart[]): string[] {
   return plan.flatMap(({ part, rows }) => rows.flatMap((row) => part.idOf(row as never) ?? []));
 }
 
 /** What will be different in the copy. */
 export function notesOf(plan: readonly PlannedPart[]): CopyNote[] {
-  const copied = new Set(idsOf(plan));
+  const copied = new Set(plannedIds(plan));
   const isCopied = (id: string) => copied.has(id);
   return plan.flatMap(({ part, rows }) => rows.flatMap((row) => part.notes(row as never, isCopied)));
 }

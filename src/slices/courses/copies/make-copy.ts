@@ -13,7 +13,7 @@ import { enroll } from "../members/enrollments.ts";
 import { copyNotesMax } from "../schema.ts";
 import type { CourseCopiesTable, CoursesTables } from "../tables.ts";
 import { endCopy, makeCopyType } from "./copies.ts";
-import { idsOf, notesOf, type PlannedPart, planCopy, relinked } from "./copy-plan.ts";
+import { notesOf, type PlannedPart, planCopy, plannedIds, relinked } from "./copy-plan.ts";
 import { shiftedBy } from "./shifted-dates.ts";
 
 type Run = JobRun<CoursesTables, { readonly copyId: string }>;
@@ -71,7 +71,10 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
       })
       .where("id", "=", copy.id)
       .execute();
-    return new Map([[copy.source_id, copy.course_id], ...idsOf(plan).map((id) => [id, newId()] as const)]);
+    return new Map([
+      [copy.source_id, copy.course_id],
+      ...plannedIds(plan).map((id) => [id, newId()] as const),
+    ]);
   });
   const facts = { copy, timeZone: source.time_zone, newIds };
   let done = 0;
@@ -144,14 +147,32 @@ function copyStep(
     readonly newIds: ReadonlyMap<string, string>;
   },
 ): CopyStep<CoursesTables> {
-  const shift = (at: number | null) => (at === null ? null : shiftedBy(at, copy.shift_days, timeZone));
+  const shift = (at: number) => shiftedBy(at, copy.shift_days, timeZone);
+  return copyStepOf(step, { courseId: copy.course_id, by: copy.asked_by, newIds, shift });
+}
+
+/** What the parts of a copy write with. `newIds` has the new id of everything that is copied. */
+export function copyStepOf<AnyStep>(
+  step: AnyStep,
+  {
+    courseId,
+    by,
+    newIds,
+    shift,
+  }: {
+    readonly courseId: string;
+    readonly by: string;
+    readonly newIds: ReadonlyMap<string, string>;
+    readonly shift: (at: number) => number;
+  },
+): AnyStep & Omit<CopyStep<never>, keyof Step<never>> {
   return {
     ...step,
-    courseId: copy.course_id,
-    by: copy.asked_by,
+    courseId,
+    by,
     newIdOf: (id) => present(newIds.get(id), "what is copied has a new id"),
     newIdIfCopied: (id) => (id === null ? null : (newIds.get(id) ?? null)),
-    shift: shift as CopyStep<CoursesTables>["shift"],
+    shift: ((at: number | null) => (at === null ? null : shift(at))) as CopyStep<never>["shift"],
     relinked: (value) => replacedInJson(value, (json) => relinked(json, newIds)),
   };
 }

@@ -16,7 +16,7 @@ export const archiveCourse = operation({
     const { input, actor, now } = context;
     return setCourseState(context, input.courseId, {
       isThere: (row) => row.archived_at !== null,
-      changes: { archived_at: now, archived_by: changedBy(actor) },
+      changes: { archived_at: now, stopped_at: now, archived_by: changedBy(actor) },
     });
   },
 });

@@ -55,6 +55,7 @@ export function freshLife(published: boolean) {
     published,
     staged: false,
     archived_at: null,
+    stopped_at: null,
     archived_by: null,
     trashed_at: null,
     trashed_by: null,

@@ -12,7 +12,7 @@ import { findCourse } from "./courses.ts";
 
 type LifeColumns = Pick<
   CoursesTable,
-  "published" | "archived_at" | "archived_by" | "trashed_at" | "trashed_by"
+  "published" | "archived_at" | "stopped_at" | "archived_by" | "trashed_at" | "trashed_by"
 >;
 
 /**

@@ -18,7 +18,9 @@ export const listFilledParts = operation({
   policy: belongsToCourse,
   async handle({ input, db, slices }) {
     const parts = await gather(courseParts.of(slices), async (ask) =>
-      Object.entries(await ask(db, input.courseId)).flatMap(([name, isFilled]) => (isFilled ? name : [])),
+      Object.entries(await ask(db, input.courseId, slices)).flatMap(([name, isFilled]) =>
+        isFilled ? name : [],
+      ),
     );
     return { parts: [...new Set(parts)].sort() };
   },

@@ -120,17 +120,17 @@ export async function courseNames(
   return new Map(rows.map((row) => [row.id, courseNameOf(row)]));
 }
 
-/** Which of these courses are drafts. */
-export async function draftCourseIds(
-  database: Database,
-  ids: readonly string[],
-): Promise<ReadonlySet<string>> {
+/** Those of the courses that students can work in now: published, not archived and not deleted. Schedules ask here. */
+export async function runningAmong(database: Database, ids: readonly string[]): Promise<ReadonlySet<string>> {
   if (ids.length === 0) return new Set();
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("courses")
     .select("id")
     .where("id", "in", [...new Set(ids)])
-    .where("published", "=", false)
+    .where("published", "=", true)
+    .where("staged", "=", false)
+    .where("archived_at", "is", null)
+    .where("trashed_at", "is", null)
     .execute();
   return new Set(rows.map(({ id }) => id));
 }

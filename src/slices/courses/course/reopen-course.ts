@@ -16,7 +16,7 @@ export const reopenCourse = operation({
     const { input } = context;
     return setCourseState(context, input.courseId, {
       isThere: (row) => row.archived_at === null,
-      changes: { archived_at: null, archived_by: null },
+      changes: { archived_at: null, stopped_at: null, archived_by: null },
     });
   },
 });

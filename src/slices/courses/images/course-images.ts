@@ -16,7 +16,11 @@ export const courseImages = attachments<CoursesTables, CourseImagesTable>({
 /** A copy choice whose texts can have images names "images" in its `needs`, and passes the texts through `relinked`. */
 export const imageRows = coursePartFor<CoursesTables>()({
   choice: "images",
-  read: async ({ db, courseId }) => courseImages.list(db, { course_id: courseId }),
+  withActivity: "if_mentioned",
+  read: async ({ db, courseId, only }) =>
+    (await courseImages.list(db, { course_id: courseId })).filter(
+      ({ id }) => only?.mentioned.includes(id) ?? true,
+    ),
   idOf: (row) => row.id,
   async write(step, rows) {
     for (const row of rows)

@@ -1,4 +1,5 @@
 /** Writes enrollments: one row per person and course that can be started, changed, ended and restarted. */
+
 import type { Kysely } from "kysely";
 import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -6,7 +7,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared, preparedForRow } from "#kernel/declare/prepared.ts";
 import { type Person, peopleByIds, personById } from "#slices/identity/api.ts";
 import { enrollmentEnded, enrollmentRoleChanged, enrollmentStarted } from "../events.ts";
-import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
+import { leaveGroupsOfCourse, membershipIn, placeInGroup, type Writing } from "../groups/group-members.ts";
 import { type Enrollment, type EnrollmentOrigin, enrollmentsMax } from "../schema.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrollmentsTable } from "../tables.ts";
@@ -21,12 +22,8 @@ const enrollmentIn = prepared<CoursesTables>()((db, p: Parameter<{ courseId: str
     .where("course_id", "=", p("courseId")),
 );
 
-const saveEnrollment = preparedForRow<CoursesTables, Omit<EnrollmentsTable, "limited">>()(
-  (db, { id, course_id, person_id, ...fresh }) =>
-    db
-      .insertInto("enrollments")
-      .values({ id, course_id, person_id, ...fresh })
-      .onConflict((conflict) => conflict.columns(["person_id", "course_id"]).doUpdateSet(fresh)),
+const insertEnrollment = preparedForRow<CoursesTables, Omit<EnrollmentsTable, "limited" | "absences">>()(
+  (db, row) => db.insertInto("enrollments").values(row as EnrollmentsTable),
 );
 
 export interface EnrollOptions {
@@ -42,7 +39,7 @@ export interface EnrollOptions {
 
 /**
  * Adds someone to a course with a role. If they already have it, nothing changes, so it's safe to repeat. Another role
- * is changed. An ended enrollment starts again, with all earlier work.
+ * is changed. An ended enrollment is brought back.
  */
 export async function enroll(
   writing: Writing,
@@ -57,19 +54,65 @@ export async function enroll(
     const isGivenHere = known.origin === "lti" && by !== personId;
     return changeRole(writing, known, { role, origin: isGivenHere ? origin : known.origin }, by);
   }
+  const way = { role, origin, origin_id: originId ?? null };
+  if (known !== null) return bringBack(writing, known, way, by);
   await requireRoom(tx, courseId);
-  const fresh = { role, origin, origin_id: originId ?? null, since: now, ended_at: null, ended_by: null };
-  const row = { id: known?.id ?? newId(), course_id: courseId, person_id: personId, ...fresh };
-  await saveEnrollment(tx, row);
+  const row = {
+    id: newId(),
+    course_id: courseId,
+    person_id: personId,
+    ...way,
+    since: now,
+    ended_at: null,
+    ended_by: null,
+  };
+  await insertEnrollment(tx, row);
+  emit(enrollmentStarted, { enrollmentId: row.id, courseId, personId, role, origin, isFirst: true });
+  return { ...row, limited: null, absences: [] };
+}
+
+/**
+ * The one way back into a course. It restores the person's groups, and keeps their sections, their work and when they
+ * first joined. So what they had missed is still missing, and what fell due while they were away isn't.
+ */
+export async function bringBack(
+  writing: Writing,
+  known: EnrollmentsTable,
+  way: Partial<Pick<EnrollmentsTable, "role" | "origin" | "origin_id">>,
+  by: string,
+): Promise<EnrollmentsTable> {
+  const { tx, now, emit } = writing;
+  const { id, course_id: courseId, person_id: personId, ended_at: endedAt } = known;
+  if (endedAt === null) return known;
+  await requireRoom(tx, courseId);
+  // In another role, they owed nothing before they left either.
+  const absence = { from: known.role === "student" ? endedAt : known.since, until: now };
+  const changes = { ...way, ended_at: null, ended_by: null, absences: [...known.absences, absence] };
+  await tx.updateTable("enrollments").set(changes).where("id", "=", id).execute();
+  const row = { ...known, ...changes };
   emit(enrollmentStarted, {
-    enrollmentId: row.id,
+    enrollmentId: id,
     courseId,
     personId,
-    role,
-    origin,
-    isFirst: known === null,
+    role: row.role,
+    origin: row.origin,
+    isFirst: false,
   });
-  return { ...row, limited: known?.limited ?? null };
+  if (row.role !== "student") return row;
+  const left = await tx
+    .selectFrom("former_group_members")
+    .innerJoin("course_groups", "course_groups.id", "former_group_members.group_id")
+    .innerJoin("group_sets", "group_sets.id", "former_group_members.group_set_id")
+    .select(["former_group_members.group_id as groupId", "group_sets.id as groupSetId"])
+    .where("former_group_members.person_id", "=", personId)
+    .where("former_group_members.until", "=", endedAt)
+    .where("group_sets.course_id", "=", courseId)
+    .where("course_groups.removed_at", "is", null)
+    .execute();
+  for (const { groupId, groupSetId } of left)
+    if ((await membershipIn(tx, groupSetId, personId)) === null)
+      await placeInGroup(writing, { courseId, groupSetId, groupId, personId }, by);
+  return row;
 }
 
 /**

@@ -134,23 +134,6 @@ export async function studentsSince(
     .execute();
 }
 
-/** Since when these people have been in these courses. 0 for people who aren't. */
-export async function joinedAt(
-  database: Database,
-  { courseIds, personIds }: { readonly courseIds: readonly string[]; readonly personIds: readonly string[] },
-): Promise<(courseId: string, personId: string) => number> {
-  if (courseIds.length === 0 || personIds.length === 0) return () => 0;
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrollments")
-    .select(["course_id", "person_id", "since"])
-    .where("course_id", "in", courseIds)
-    .where("person_id", "in", personIds)
-    .where("ended_at", "is", null)
-    .execute();
-  const since = new Map(rows.map((row) => [`${row.course_id} ${row.person_id}`, row.since]));
-  return (courseId, personId) => since.get(`${courseId} ${personId}`) ?? 0;
-}
-
 /**
  * Everyone who has ever taken the course, with 1 or 0 for whether they still do. A query to join, for lists with pages.
  */

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { categoryIdField as gradeCategoryField, saveCategory } from "#slices/activities/api.ts";
 import { createTextAssignment, dueAtField, pointsMaxField } from "#slices/assignments/api.ts";
 import { AssignTo, changedBy, courseIdField, saveAssignTo, teaches } from "#slices/courses/api.ts";
 import { threadFiles } from "../attachments/attachments.ts";
@@ -38,7 +39,11 @@ export const startDiscussion = operation({
     poll: PollInput.optional(),
     assignTo: AssignTo.optional(),
     grading: z
-      .strictObject({ pointsMax: pointsMaxField, dueAt: dueAtField.default(null) })
+      .strictObject({
+        pointsMax: pointsMaxField,
+        dueAt: dueAtField.default(null),
+        categoryId: gradeCategoryField,
+      })
       .meta({
         id: "DiscussionGrading",
         description: "Publishes an assignment with it. Each student's replies are their submission.",
@@ -74,6 +79,8 @@ export const startDiscussion = operation({
       category_id: input.categoryId ?? null,
       poll: poll ? { ...poll, options: poll.options.map(cleanLine) } : null,
     };
+    if (row.assignment_id !== null)
+      await saveCategory(context, { id: row.assignment_id, course_id: courseId }, grading?.categoryId);
     await tx.insertInto("threads").values(row).execute();
     const dates = grading ? { opensAt: null, dueAt: grading.dueAt, closesAt: null } : {};
     await saveAssignTo(context, { courseId, id: row.assignment_id ?? id, dates }, input.assignTo);

@@ -3,6 +3,7 @@
 import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
+import { withActivities } from "#slices/activities/api.ts";
 import { gameDeleted, gameFinished, homeworkAnswered } from "../events.ts";
 import { showsResults } from "../results/results.ts";
 import { isItem } from "../rules/questions.ts";
@@ -37,7 +38,7 @@ export const gameEvidence = learningEvidence({
       .where("id", "in", [...new Set(rows.map((row) => row.game_id))])
       .execute();
     const byGame = Map.groupBy(rows, (row) => row.game_id);
-    return games.flatMap((game) => {
+    return (await withActivities(db, games)).flatMap((game) => {
       const { questions } = game;
       return (byGame.get(game.id) ?? []).flatMap((row): CourseEvidence | [] => {
         const question = questions[row.number - 1];

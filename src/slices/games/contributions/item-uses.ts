@@ -1,12 +1,15 @@
 /** Which questions the games keep secret, and which they have revealed. */
+
 import type { SqlBool } from "kysely";
-import type { GradeSource, UseState } from "#contributions/grades.ts";
+import type { UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { isOver, itemIdsIn } from "../game/games.ts";
+import type { ActivityKind } from "#slices/activities/api.ts";
+import { withActivities } from "#slices/activities/api.ts";
+import { isOver, itemIdsIn, withLastDates } from "../game/games.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 
-export const itemsInGames: Required<GradeSource>["questions"] = async (database, { courseId, now }) => {
-  const games = await tablesOf<GamesTables>(database)
+export const itemsInGames: Required<ActivityKind>["questions"] = async (database, { courseId, now }) => {
+  const rows = await tablesOf<GamesTables>(database)
     .selectFrom("games")
     .selectAll()
     .select(({ exists, selectFrom }) =>
@@ -22,6 +25,7 @@ export const itemsInGames: Required<GradeSource>["questions"] = async (database,
     .where("practice_of", "is", null)
     .orderBy("id")
     .execute();
+  const games = await withLastDates(database, await withActivities(database, rows));
   // A rehearsal with simulated players has shown the class nothing, and neither has homework that no one played.
   const counted = games.filter((game) => game.was_played || game.graded || !isOver(game, now));
   return counted.map((game) => ({

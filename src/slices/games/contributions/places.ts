@@ -1,32 +1,18 @@
-/** Where people come across games: in search, on the calendar, in notifications and in explanations of access. */
+/** Where people come across games: in search,  in notifications and in explanations of access. */
 
-import { calendarDates } from "#contributions/calendar.ts";
 import { notification } from "#contributions/notifications.ts";
-import type { Database } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
-import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
-import { audienceOfCourse, courseTimeZone, takesPart } from "#slices/courses/api.ts";
+import { actsOn } from "#kernel/declare/things.ts";
+import { activityThing, dueFor, dueSoon } from "#slices/activities/api.ts";
+import { audienceOfCourse } from "#slices/courses/api.ts";
 import { gameAssigned, gameCreated, gameDeleted, gameUpdated } from "../events.ts";
-import { gamesByIds, selectGames } from "../game/games.ts";
 import { getGame } from "../game/get-game.ts";
 import { updateGame } from "../game/update-game.ts";
 import { gameSubject as about } from "../subjects.ts";
 import type { GamesTables } from "../tables.ts";
-import { dueGames, loadWork } from "./work.ts";
 
 const { kind } = about;
-
-export const gameThing: ThingKind = {
-  kind,
-  named: async (database, ids) =>
-    new Map(
-      (await gamesByIds(database, ids)).map(({ id, title, course_id }) => [
-        id,
-        { title, courseId: course_id },
-      ]),
-    ),
-};
 
 export const gameActs = actsOn({
   kind,
@@ -43,7 +29,7 @@ export const indexedGames = searchable({
   changed: on([gameCreated, gameUpdated, gameDeleted], ({ gameId }) => gameId),
   idsAfter: idsOf<GamesTables>()("games"),
   async changes(database, ids) {
-    const games = await gameThing.named(database, ids);
+    const games = await activityThing(about).named(database, ids);
     return ids.map((sourceId): SourceChange => {
       const { title, courseId } = games.get(sourceId) ?? {};
       if (title === undefined || courseId == null) return { kind, sourceId, change: "remove" };
@@ -69,26 +55,6 @@ export const indexedGames = searchable({
     ),
 });
 
-export const datedGames = calendarDates({
-  about,
-  async between({ database, courses, from, to, limit }) {
-    const courseIds = courses.filter(({ access }) => takesPart(access)).map(({ courseId }) => courseId);
-    const games = courseIds.length === 0 ? [] : await dueGames(database, courseIds);
-    return games
-      .filter(({ closes_at: at }) => at !== null && at >= from && at < to)
-      .slice(0, limit)
-      .map((game) => ({
-        id: game.id,
-        courseId: game.course_id,
-        title: game.title,
-        isDraft: false,
-        dates: { due: game.closes_at },
-        version: game.version,
-        updatedAt: game.updated_at,
-      }));
-  },
-});
-
 export const gameNotifications = [
   notification({
     kind: "game_assigned",
@@ -102,34 +68,10 @@ export const gameNotifications = [
   notification({
     kind: "game_due_soon",
     about,
-    when: {
-      async dates(database, { from, to, limit }) {
-        const games = await selectGames(database)
-          .where("closes_at", ">", from)
-          .where("closes_at", "<=", to)
-          .clearOrderBy()
-          .orderBy("closes_at")
-          .limit(limit)
-          .execute();
-        return games.map((game) => ({ id: game.id, courseId: game.course_id, dueAt: game.closes_at ?? to }));
-      },
-      async owing(database, { id, dueAt }, studentIds) {
-        const [game] = await gamesByIds(database, [id]);
-        if (game?.closes_at !== dueAt) return [];
-        const workOf = await loadWork(database, [game], studentIds, dueAt - 1);
-        return studentIds.filter((studentId) => workOf(game, studentId).finishedAt === null);
-      },
-    },
+    when: dueSoon(about),
     mail: "at_once",
     line: (title) => `Game closes soon: ${title}`,
     because: "you haven't finished a game yet",
     dueFor,
   }),
 ];
-
-async function dueFor(database: Database, _personId: string, ids: readonly string[]) {
-  const dates = new Map<string, { at: number; timeZone: string }>();
-  for (const { id, course_id, closes_at: at } of await gamesByIds(database, ids))
-    if (at !== null) dates.set(id, { at, timeZone: await courseTimeZone(database, course_id) });
-  return dates;
-}

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { changedBy, manages, teachesCourse } from "#slices/courses/api.ts";
+import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
+import { manages, teachesCourse } from "#slices/courses/api.ts";
 import { gameAssigned } from "../events.ts";
 import { GamePoll, GameSettings, ListedGame, questionsMax, titleField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -26,6 +27,7 @@ const Input = GameSource.extend({
     .boolean()
     .default(false)
     .meta({ description: "Adds a column to the gradebook. Speed doesn't count there." }),
+  categoryId: categoryIdField,
   revealsExam: z
     .boolean()
     .default(false)
@@ -69,8 +71,8 @@ export const createGame = operation({
       closes_at: input.closesAt,
       confirmedIds: exams.upcomingIds,
       practice_of: null,
-      updated_by: changedBy(actor),
     });
+    await saveCategory(context, row, input.categoryId);
     await addSimulatedPlayers(context, row);
     if (settings.pace === "homework") emit(gameAssigned, { gameId: row.id, courseId });
     return listedGame(tx, row, { actor, now });

@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { allowIf } from "#kernel/declare/policy.ts";
+import { removeActivity } from "#slices/activities/api.ts";
 import { manages, teaches } from "#slices/courses/api.ts";
 import { gameDeleted } from "../events.ts";
 import { gameRoom } from "../live/room.ts";
@@ -23,7 +24,14 @@ export const deleteGame = operation({
         ? allowIf(manages(access), "Only instructors of the course can delete a graded game.")
         : allowIf(teaches(access), "Only people who teach the course can do this."),
   ),
-  async handle({ found: { row }, tx, emit, enqueue }) {
+  async handle(context) {
+    const {
+      found: { row },
+      tx,
+      emit,
+      enqueue,
+    } = context;
+    await removeActivity(context, row);
     await dropGame(tx, row.id);
     await enqueue(dropPlayersJob, { gameId: row.id });
     emit(gameDeleted, { gameId: row.id, courseId: row.course_id });

@@ -1,13 +1,30 @@
 /** Loads and stores the rows of games. */
 
+import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import type { Timing } from "#slices/activities/api.ts";
+import {
+  activitiesIn,
+  closingDates,
+  datesOfAll,
+  extensionsIn,
+  loadDates,
+  newActivity,
+  recordAllFacts,
+  setActivity,
+  withActivities,
+} from "#slices/activities/api.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
 import type { Confirmation } from "#slices/question-bank/api.ts";
 import { gameCreated } from "../events.ts";
+import { gameRows } from "../policy.ts";
 import { isItem } from "../rules/questions.ts";
 import { codeDigits, type GameSettings, gamesMax } from "../schema.ts";
 import type { FrozenQuestion } from "../stored-values.ts";
+import { gameSubject } from "../subjects.ts";
 import type { GamesTable, GamesTables } from "../tables.ts";
 
 /** A game without its questions, which lists don't need. */
@@ -28,44 +45,63 @@ export function isOver({ phase, closes_at }: GameHead, now: number): boolean {
   return phase === "podium" || (closes_at !== null && closes_at <= now);
 }
 
-/** Games without their questions, newest first. */
+/** Only homework has a date. Nothing is accepted late. */
+export const gameTiming: Timing = { dates: ["closesAt"] };
+
+/** The games' own columns without their questions, newest first. */
 export function selectGames(database: Database) {
   return tablesOf<GamesTables>(database)
     .selectFrom("games")
-    .select([
-      "id",
-      "course_id",
-      "title",
-      "pace",
-      "settings",
-      "question_count",
-      "scored_count",
-      "code",
-      "graded",
-    ])
-    .select(["practice_of", "closes_at", "phase", "number", "phase_started_at", "locked"])
-    .select(["created_at", "version", "updated_by", "updated_at"])
+    .select(["id", "course_id", "pace", "settings", "question_count", "scored_count", "code", "practice_of"])
+    .select(["phase", "number", "phase_started_at", "locked", "created_at"])
     .orderBy("id", "desc");
+}
+
+/** The games of such a query, without those in the trash. */
+export async function gamesOf(
+  database: Database,
+  query: ReturnType<typeof selectGames>,
+): Promise<GameHead[]> {
+  return withActivities(database, await query.execute());
+}
+
+/** Homework with the date on which it closes for this student. */
+export async function withOwnDate<Game extends GameHead>(
+  database: Database,
+  game: Game,
+  personId: string,
+): Promise<Game> {
+  if (game.pace !== "homework") return game;
+  return { ...game, closes_at: (await loadDates(database, gameTiming, game, personId)).closesAt };
+}
+
+/** Games of one course with the date on which they close for the last student. Until then, their keys are secret. */
+export async function withLastDates<Game extends GameHead>(
+  database: Database,
+  games: readonly Game[],
+): Promise<Game[]> {
+  const courseIds = [...new Set(games.flatMap((game) => (game.closes_at === null ? [] : game.course_id)))];
+  const assigned = await loadAssigned(database, courseIds);
+  const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
+  return games.map((game) => {
+    const last = Math.max(...closingDates(datesOfAll(gameTiming, game, assigned, extensions)));
+    return { ...game, closes_at: last === Infinity ? null : last };
+  });
 }
 
 /** The games among `ids`. */
 export async function gamesByIds(database: Database, ids: readonly string[]): Promise<GameHead[]> {
-  return ids.length === 0 ? [] : selectGames(database).where("id", "in", ids).execute();
+  return ids.length === 0 ? [] : gamesOf(database, selectGames(database).where("id", "in", ids));
 }
 
 /** The whole row of a game, if it exists. */
-export function gameById(database: Database, id: string): Promise<GamesTable | undefined> {
-  return tablesOf<GamesTables>(database)
-    .selectFrom("games")
-    .selectAll()
-    .where("id", "=", id)
-    .executeTakeFirst();
+export async function gameById(database: Database, id: string): Promise<GamesTable | undefined> {
+  return (await gameRows.byIds(database, [id]))[0];
 }
 
 export const insertRefusals = { course_games_full: "failed_precondition" } as const;
 
-interface NewGame
-  extends Pick<GamesTable, "course_id" | "title" | "graded" | "closes_at" | "practice_of" | "updated_by"> {
+interface NewGame extends Pick<GamesTable, "course_id" | "title" | "graded" | "closes_at" | "practice_of"> {
   readonly settings: GameSettings;
   readonly questions: readonly FrozenQuestion[];
   readonly confirmedIds: readonly string[];
@@ -73,42 +109,69 @@ interface NewGame
 
 /** Stores a new game. A live one gets a code. */
 export async function insertGame(
-  step: Step<GamesTables>,
+  step: Step<GamesTables> & { readonly actor: Actor },
   { confirmedIds, ...game }: NewGame,
 ): Promise<GamesTable> {
-  const { tx, now, newId, emit } = step;
-  const { count } = await tx
-    .selectFrom("games")
-    .select(({ fn }) => fn.countAll().as("count"))
-    .where("course_id", "=", game.course_id)
-    .executeTakeFirstOrThrow();
-  if (Number(count) >= gamesMax)
+  const { tx, newId, emit } = step;
+  if ((await activitiesIn(tx, [game.course_id], gameSubject.kind)).length >= gamesMax)
     throw new Refusal(
       "course_games_full",
       `A course can have at most ${gamesMax} games. Delete some old ones.`,
     );
   const { settings, questions } = game;
-  const row: GamesTable = {
+  const scored_count = questions.filter(isItem).length;
+  const row: GamesTable = newActivity(step, {
     ...game,
+    kind: gameSubject.kind,
+    published: true,
+    points_max_hundredths: 100 * scored_count,
     confirmed_work: [...confirmedIds],
     id: newId(),
     pace: settings.pace,
     settings,
     questions,
     question_count: questions.length,
-    scored_count: questions.filter(isItem).length,
-    code: settings.pace === "homework" ? null : await unusedCode(step),
-    phase: "lobby",
-    number: 0,
-    phase_started_at: now,
-    locked: false,
-    created_at: now,
-    version: 1,
-    updated_at: now,
-  };
-  await tx.insertInto("games").values(row).execute();
+    scored_count,
+    ...(await notPlayed(step, settings)),
+  });
+  await gameRows.insert(tx, row);
   emit(gameCreated, { gameId: row.id, courseId: row.course_id });
   return row;
+}
+
+/** The columns of a game that no one has joined yet. */
+export async function notPlayed(step: Step<GamesTables>, { pace }: GameSettings) {
+  const code = pace === "homework" ? null : await unusedCode(step);
+  return {
+    code,
+    phase: "lobby",
+    number: 0,
+    phase_started_at: step.now,
+    locked: false,
+    created_at: step.now,
+  } as const;
+}
+
+/** Saves where a live game stands. Its results count once it's over, for the questions that were asked. */
+export async function saveStage(
+  tx: Kysely<GamesTables>,
+  id: string,
+  columns: Partial<GamesTables["games"]>,
+): Promise<void> {
+  const saved = await tx
+    .updateTable("games")
+    .set(columns)
+    .where("id", "=", id)
+    .returning(["phase", "phase_started_at", "scored_count"])
+    .executeTakeFirst();
+  if (saved?.phase === "podium")
+    await setActivity(tx, id, {
+      ended_at: saved.phase_started_at,
+      points_max_hundredths: 100 * saved.scored_count,
+    });
+  // Once at the start, so that an assistant can no longer change what it's worth.
+  if (saved?.phase === "podium" || (saved?.phase === "countdown" && columns.number === 1))
+    await recordAllFacts(tx, id);
 }
 
 async function unusedCode({ tx, random }: Step<GamesTables>): Promise<string> {

@@ -3,7 +3,7 @@ import { courseIdField, coursesOf, optionalCoursePolicy } from "#slices/courses/
 import { onlyParticipants } from "../policy.ts";
 import { gamesMax, ListedGame } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { selectGames } from "./games.ts";
+import { gamesOf, selectGames } from "./games.ts";
 import { listedGames } from "./listed-games.ts";
 
 export const listGames = operation({
@@ -19,7 +19,7 @@ export const listGames = operation({
         ? (await coursesOf(db, actor)).map(({ courseId }) => courseId)
         : [input.courseId];
     if (courseIds.length === 0) return { games: [] };
-    const rows = await selectGames(db).where("course_id", "in", courseIds).limit(gamesMax).execute();
+    const rows = await gamesOf(db, selectGames(db).where("course_id", "in", courseIds).limit(gamesMax));
     return { games: await listedGames(db, rows, { actor, now }) };
   },
 });

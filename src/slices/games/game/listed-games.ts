@@ -1,11 +1,13 @@
 /** Games as one person sees them, without their questions. */
+
 import { present } from "#base/assert.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
-import { courseNames, loadAccessByCourse, takesPart, teaches } from "#slices/courses/api.ts";
+import { extensionsOf, knownTo, termsOf } from "#slices/activities/api.ts";
+import { courseNames, loadAccessByCourse, loadAssigned, takesPart, teaches } from "#slices/courses/api.ts";
 import { loadResults } from "../results/results.ts";
 import type { ListedGame } from "../schema.ts";
-import { type GameHead, isOver } from "./games.ts";
+import { type GameHead, gameTiming, isOver } from "./games.ts";
 
 interface Viewer {
   readonly actor: Actor;
@@ -23,7 +25,11 @@ export async function listedGames(
   const courses = await courseNames(database, courseIds);
   const personId = changedBy(actor);
   const resultOf = await loadResults(database, rows, [personId]);
-  return rows.flatMap((row) => {
+  const extensions = await extensionsOf(database, { ownerId: personId });
+  const assigned = await loadAssigned(database, courseIds, [personId]);
+  return (await knownTo({ database, actor }, rows)).flatMap((game) => {
+    const { closesAt } = termsOf(gameTiming, game, assigned.of(game.id, personId), extensions).dates;
+    const row = { ...game, closes_at: closesAt };
     const access = accessByCourse.get(row.course_id);
     if (access === undefined || !takesPart(access)) return [];
     const own = resultOf(row, personId);

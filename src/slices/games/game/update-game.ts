@@ -1,8 +1,16 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
+import type { ActivityChanges, ActivityCommand, ActivityRow } from "#slices/activities/api.ts";
+import {
+  categoryIdField,
+  recordAllFacts,
+  saveCategory,
+  saveChanges,
+  setActivity,
+} from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { gameUpdated } from "../events.ts";
+import { gameAssigned, gameUpdated } from "../events.ts";
 import { gameRoom } from "../live/room.ts";
 import { gameRows, hostsGame } from "../policy.ts";
 import { gameIdField, titleField } from "../schema.ts";
@@ -18,22 +26,39 @@ export const updateGame = operation({
     version: versionField("the game"),
     title: titleField.optional(),
     isGraded: z.boolean().optional().meta({ description: "Whether it has a column in the gradebook." }),
+    categoryId: categoryIdField,
     closesAt: instantField("end", "When homework is due.").nullable().optional(),
   }),
   output: z.object({ version: z.int() }),
   policy: hostsGame,
   refusals: { stale_version: "conflict" },
-  async handle({ input, found: { row }, actor, tx, now, emit }) {
+  async handle(context) {
+    const {
+      input,
+      found: { row },
+      tx,
+    } = context;
     await gameRows.requireVersion(tx, row, input.version);
-    const { title = row.title, isGraded = row.graded, closesAt = row.closes_at } = input;
-    if (closesAt !== null && row.pace !== "homework")
+    const { title, isGraded = row.graded, closesAt } = input;
+    if (closesAt != null && row.pace !== "homework")
       throw invalidField("closesAt", "Only homework has a due date.");
     if (isGraded && row.practice_of !== null)
       throw invalidField("isGraded", "Practice can be played many times, so it can't be graded.");
-    const changes = { title, graded: isGraded, closes_at: closesAt } as const;
-    const { version } = await gameRows.update({ tx, actor, now }, row, changes);
-    if (title !== row.title) await gameRoom.reload(tx, row.id);
-    emit(gameUpdated, { gameId: row.id, courseId: row.course_id });
-    return { version };
+    await saveCategory(context, row, input.categoryId);
+    if (isGraded !== row.graded) {
+      await setActivity(tx, row.id, { graded: isGraded });
+      await recordAllFacts(tx, row.id);
+    }
+    return changeGame(context, row, { title, closesAt });
   },
 });
+
+/** Saves what all activities have, with the game's events. Returns its new version. */
+export async function changeGame(command: ActivityCommand, row: ActivityRow, changes: ActivityChanges) {
+  const { version, title, published } = await saveChanges(command, row, changes);
+  const facts = { gameId: row.id, courseId: row.course_id };
+  if (title !== row.title) await gameRoom.reload(command.tx, row.id);
+  command.emit(gameUpdated, facts);
+  if (published && !row.published && row.closes_at !== null) command.emit(gameAssigned, facts);
+  return { version };
+}

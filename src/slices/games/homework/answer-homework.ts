@@ -1,9 +1,13 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { recordFacts } from "#slices/activities/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { homeworkAnswered } from "../events.ts";
+import { withOwnDate } from "../game/games.ts";
 import { newAnswerRow } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
+import { gameFacts } from "../results/results.ts";
 import { answerRefusals, scoreAnswer, tooLate } from "../rules/points.ts";
 import { GameAnswer } from "../rules/views.ts";
 import { gameIdField } from "../schema.ts";
@@ -33,7 +37,7 @@ export const answerHomework = operation({
     already_answered: "failed_precondition",
   },
   async handle({ input: { number, answer }, found, actor, tx, now, emit, skipAudit, slices }) {
-    const { row } = found;
+    const row = await withOwnDate(tx, found.row, changedBy(actor));
     requireNotOver(row, now);
     const { personId } = personOf(actor);
     await requireGameKeys({ database: tx, actor, now, slices }, found);
@@ -56,6 +60,7 @@ export const answerHomework = operation({
       .execute();
     if (number === row.question_count)
       await tx.updateTable("game_players").set({ finished_at: now }).where("id", "=", player.id).execute();
+    await recordFacts(tx, gameFacts, row.id, [personId]);
     emit(homeworkAnswered, { gameId: row.id, courseId: row.course_id, studentId: personId });
     skipAudit();
     return {};

@@ -1,8 +1,12 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
+import { recordFacts } from "#slices/activities/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
+import { withOwnDate } from "../game/games.ts";
 import { playerRow } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
+import { gameFacts } from "../results/results.ts";
 import { gameIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { numberField, playRefusals, requireNotOver } from "./progress.ts";
@@ -18,7 +22,7 @@ export const continueHomework = operation({
   policy: playsHomework,
   refusals: { game_over: playRefusals.game_over },
   async handle({ input: { number }, found: { row }, actor, tx, now, skipAudit }) {
-    requireNotOver(row, now);
+    requireNotOver(await withOwnDate(tx, row, changedBy(actor)), now);
     const { personId } = personOf(actor);
     const player = await playerRow(tx, row.id, personId);
     skipAudit();
@@ -30,6 +34,7 @@ export const continueHomework = operation({
       .set({ number: number + 1, active_at: now, finished_at: finishedAt, time_percent: timePercent })
       .where("id", "=", player.id)
       .execute();
+    if (finishedAt !== null) await recordFacts(tx, gameFacts, row.id, [personId]);
     return {};
   },
 });

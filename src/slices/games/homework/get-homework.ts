@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
-import { isOver } from "../game/games.ts";
+import { isOver, withOwnDate } from "../game/games.ts";
 import { loadTotals, storedAnswer } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
 import { suggestedName } from "../rules/names.ts";
@@ -32,7 +32,7 @@ export const getHomework = operation({
   policy: playsHomework,
   refusals: { exam_in_progress: playRefusals.exam_in_progress },
   async handle({ found, actor, db, now, slices }) {
-    const { row } = found;
+    const row = await withOwnDate(db, found.row, changedBy(actor));
     const personId = changedBy(actor);
     const keys = await requireGameKeys({ database: db, actor, now, slices }, found);
     const progress = await loadProgress(db, row, personId, now);

@@ -1,9 +1,13 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
+import { recordFacts } from "#slices/activities/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
+import { withOwnDate } from "../game/games.ts";
 import { dropPlayer, newPlayerRow, playerRow } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
+import { gameFacts } from "../results/results.ts";
 import { isOwnName, nameKey, nameRefusals, requireAllowedName } from "../rules/names.ts";
 import { gameIdField, playerNameField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -21,7 +25,7 @@ export const startHomework = operation({
     isOwnName(input.name, (await personById(database, personOf(actor).personId))?.name) ? "none" : "live",
   refusals: { ...playRefusals, ...nameRefusals },
   async handle({ input: { name }, found, actor, tx, now, newId, slices }) {
-    const { row } = found;
+    const row = await withOwnDate(tx, found.row, changedBy(actor));
     const { personId } = personOf(actor);
     requireNotOver(row, now);
     await requireGameKeys({ database: tx, actor, now, slices }, found);
@@ -43,6 +47,7 @@ export const startHomework = operation({
       active_at: now,
     });
     await tx.insertInto("game_players").values(player).execute();
+    await recordFacts(tx, gameFacts, row.id, [personId]);
     return {};
   },
 });

@@ -1,11 +1,13 @@
 /** Ends games that their host has left, and frees the codes of games that are over. */
+
 import type { Kysely } from "kysely";
 import { hourMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { gameFinished } from "../events.ts";
+import { saveStage } from "../game/games.ts";
 import { isItem } from "../rules/questions.ts";
-import type { GamesTable, GamesTables } from "../tables.ts";
+import type { GamesTables } from "../tables.ts";
 import { finalColumns } from "./phases.ts";
 import { gameRoom } from "./room.ts";
 
@@ -35,9 +37,9 @@ export const closeOldGames = scheduleFor<GamesTables>()({
   },
 });
 
-async function close({ tx, emit }: Step<GamesTables>, game: GamesTable): Promise<void> {
+async function close({ tx, emit }: Step<GamesTables>, game: GamesTables["games"]): Promise<void> {
   const columns = { code: null, ...finalColumns(game, game.questions.map(isItem)) };
-  await tx.updateTable("games").set(columns).where("id", "=", game.id).execute();
+  await saveStage(tx, game.id, columns);
   await gameRoom.reload(tx, game.id);
   if (game.phase !== "podium") emit(gameFinished, { gameId: game.id, courseId: game.course_id });
 }

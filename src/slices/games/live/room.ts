@@ -8,7 +8,7 @@ import { personById } from "#slices/identity/api.ts";
 import { keysReserved, loadKeys } from "#slices/question-bank/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
 import { gameFinished } from "../events.ts";
-import { confirmationOf, itemIdsIn, selectGames } from "../game/games.ts";
+import { confirmationOf, gamesOf, itemIdsIn, saveStage, selectGames } from "../game/games.ts";
 import { examsAtRisk } from "../game/source.ts";
 import { seesGame } from "../policy.ts";
 import { type GamesTables, room } from "../tables.ts";
@@ -61,8 +61,8 @@ export const gameRoom = room({
   messages: gameMessages,
   policy: entersGame,
   async findByCode(db, code) {
-    const game = await selectGames(db).where("code", "=", code).executeTakeFirst();
-    if (game === undefined) return null;
+    const [game] = await gamesOf(db, selectGames(db).where("code", "=", code));
+    if (game === undefined || !game.published) return null;
     return { id: game.id, allowsGuests: game.settings.allowsGuests };
   },
   load: loadGame,
@@ -98,6 +98,6 @@ async function saveChanges(
   if (answers.length > 0) await tx.insertInto("game_answers").values(answers).execute();
   const stage = changes.findLast((change) => change.kind === "stage");
   if (stage === undefined) return;
-  await tx.updateTable("games").set(stage.columns).where("id", "=", gameId).execute();
+  await saveStage(tx, gameId, stage.columns);
   if (stage.columns.phase === "podium") emit(gameFinished, { gameId, courseId: stage.courseId });
 }

@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { allowIf } from "#kernel/declare/policy.ts";
-import { changedBy, manages, studies, teaches } from "#slices/courses/api.ts";
+import { manages, studies, teaches } from "#slices/courses/api.ts";
 import { gameAssigned } from "../events.ts";
-import { insertGame, insertRefusals, isOver, selectGames } from "../game/games.ts";
+import { gamesOf, insertGame, insertRefusals, isOver, selectGames, withLastDates } from "../game/games.ts";
 import { examRefusals, examsAtRisk, requireNoExam } from "../game/source.ts";
 import { gameRows } from "../policy.ts";
 import { GameSettings, gameIdField, titleLengthMax } from "../schema.ts";
@@ -42,15 +42,16 @@ export const practiceMissed = operation({
   },
   prepare: ({ input, read }) => read((db) => loadMissed(db, input.gameId)),
   async handle(context) {
-    const { input, facts: missed, found, actor, tx, now, emit, slices } = context;
+    const { input, facts: missed, found, tx, now, emit, slices } = context;
     const { id, course_id: courseId, title, pace } = found.row;
-    const existing = await selectGames(tx)
-      .where("course_id", "=", courseId)
-      .where("practice_of", "=", id)
-      .executeTakeFirst();
+    const [existing] = await gamesOf(
+      tx,
+      selectGames(tx).where("course_id", "=", courseId).where("practice_of", "=", id),
+    );
     if (existing !== undefined) return { gameId: existing.id };
     // Otherwise the practice would show the key to students who haven't played yet.
-    if (!isOver(found.row, now) && (pace !== "homework" || found.row.graded))
+    const [forAll = found.row] = await withLastDates(tx, [found.row]);
+    if (!isOver(forAll, now) && (pace !== "homework" || found.row.graded))
       throw new Refusal("game_running", "Wait until the game is over.");
     if (missed.length === 0) throw new Refusal("nothing_missed", "Most players got every question right.");
     const questions = found.row.questions.filter((_, at) => missed.includes(at + 1));
@@ -69,7 +70,6 @@ export const practiceMissed = operation({
       closes_at: null,
       confirmedIds: exams.upcomingIds,
       practice_of: id,
-      updated_by: changedBy(actor),
     });
     if (isStaff) emit(gameAssigned, { gameId: practice.id, courseId });
     return { gameId: practice.id };

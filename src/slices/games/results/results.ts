@@ -1,8 +1,11 @@
 /** How people did in games. Lists, the gradebook, due work and reminders all ask here. */
 
+import { present } from "#base/assert.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { FactSource } from "#slices/activities/api.ts";
 import type { GameHead } from "../game/games.ts";
+import { selectGames } from "../game/games.ts";
 import type { GamesTables } from "../tables.ts";
 
 export interface Result {
@@ -49,3 +52,27 @@ export async function loadResults(
     );
   };
 }
+
+/** One point for each question. Speed and streaks never count. Homework that is unfinished when it closes counts as it is. */
+export const gameFacts: FactSource = async (database, activity, personIds) => {
+  const row = await selectGames(database).where("id", "=", activity.id).executeTakeFirst();
+  if (row === undefined) return [];
+  const game = { ...row, ...activity };
+  const resultOf = await loadResults(database, [game], personIds);
+  const players = await tablesOf<GamesTables>(database)
+    .selectFrom("game_players")
+    .select("person_id")
+    .where("game_id", "=", game.id)
+    .where("person_id", "in", personIds)
+    .execute();
+  return players.map(({ person_id }) => {
+    const personId = present(person_id, "guests weren't asked for");
+    const result = resultOf(game, personId);
+    if (result === undefined) return [personId, { is_started: true }];
+    const { hundredths, finishedAt } = result;
+    if (finishedAt === null)
+      return [personId, { is_started: true, is_in_progress: true, partial_hundredths: hundredths }];
+    const grade = game.graded ? { hundredths, graded_at: finishedAt, released_at: 0 } : {};
+    return [personId, { is_started: true, is_submitted: true, submitted_at: finishedAt, ...grade }];
+  });
+};

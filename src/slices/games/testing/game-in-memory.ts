@@ -1,6 +1,8 @@
 /** A live game without a store, for tests of its state machine. */
+
 import type { Member } from "#kernel/declare/room.ts";
 import { RoomDriver } from "#kernel/rooms/testing/room-driver.ts";
+import { newActivity } from "#slices/activities/api.ts";
 import { ItemContent, staffKeys } from "#slices/question-bank/api.ts";
 import { numberQuestion } from "../fixtures.ts";
 import type { GameHead } from "../game/games.ts";
@@ -10,32 +12,35 @@ import type { Profile } from "../live/state.ts";
 import { personalView, view } from "../live/views.ts";
 import { itemQuestion, type Question } from "../rules/questions.ts";
 import { GameSettings } from "../schema.ts";
+import { gameSubject } from "../subjects.ts";
 
 /** Its answer is 7, and it's open for 40 seconds by default. */
 export const seven = itemQuestion(ItemContent.parse(numberQuestion(7)), 1, staffKeys("system"));
 
 function lobbyRow(settings: GameSettings, questions: readonly Question[]): GameHead {
-  return {
-    id: "game",
-    course_id: "course",
-    title: "Planets",
-    pace: settings.pace,
-    settings,
-    question_count: questions.length,
-    scored_count: questions.filter(({ variant }) => variant !== null).length,
-    code: "1234567",
-    graded: false,
-    practice_of: null,
-    closes_at: null,
-    phase: "lobby",
-    number: 0,
-    phase_started_at: 0,
-    locked: false,
-    created_at: 0,
-    version: 1,
-    updated_by: "host",
-    updated_at: 0,
-  };
+  return newActivity(
+    { actor: { kind: "system", name: "test" }, now: 0 },
+    {
+      id: "game",
+      kind: gameSubject.kind,
+      published: true,
+      course_id: "course",
+      title: "Planets",
+      pace: settings.pace,
+      settings,
+      question_count: questions.length,
+      scored_count: questions.filter(({ variant }) => variant !== null).length,
+      code: "1234567",
+
+      practice_of: null,
+
+      phase: "lobby",
+      number: 0,
+      phase_started_at: 0,
+      locked: false,
+      created_at: 0,
+    },
+  );
 }
 
 /** A lobby with its host. By default, the game has 3 questions and no countdown. */

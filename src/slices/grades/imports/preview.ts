@@ -6,7 +6,7 @@ import { type CsvRow, openCsvFile } from "#kernel/csv/csv-file.ts";
 import { type NewLine, type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { type Book, gradesIn, loadBook, loadLines } from "../gradebook.ts";
+import { type Book, loadBook, loadLines } from "../gradebook.ts";
 import { type Base, isAboutColumns, outcomeOf, readBase, readCell } from "../grades-csv.ts";
 import type { GradeColumn } from "../schema.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
@@ -227,7 +227,7 @@ async function whatIsHere(
   if (studentIds.length === 0) return new Map();
   const { courseId } = book;
   const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
-  const grades = await gradesIn(db, book, { studentIds, now });
+
   const set = await db
     .selectFrom("grade_cells")
     .select(["column_id", "student_id", "hundredths"])
@@ -248,8 +248,12 @@ async function whatIsHere(
   for (const [studentId, line] of lines)
     for (const cell of line.cells) {
       const key = gradeKey(cell.columnId, studentId);
-      const [change, grade, own] = [changeOf.get(key), grades.get(key), ownOf.get(key) ?? null];
-      const isByAssignment = own === null && !cell.isExcused && grade?.hundredths != null;
+      const [change, grade, own] = [
+        changeOf.get(key),
+        line.standingIn(cell.columnId),
+        ownOf.get(key) ?? null,
+      ];
+      const isByAssignment = own === null && !cell.isExcused && grade.hundredths !== null;
       here.set(key, {
         hundredths: cell.points === null ? null : Math.round(cell.points * 100),
         excused: cell.isExcused,

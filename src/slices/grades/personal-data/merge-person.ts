@@ -1,7 +1,9 @@
 /** Merges two accounts of one person in gradebooks: one grade per column, and none is lost. */
+
 import type { Kysely } from "kysely";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { anyActivitiesById } from "#slices/activities/api.ts";
 import type { GradeCellsTable, GradesTables } from "../tables.ts";
 
 type Db = Kysely<GradesTables>;
@@ -61,18 +63,13 @@ export async function conflictsInGradebooks(db: Db, merge: AccountMerge): Promis
     ({ from, into }) => from.hundredths !== into.hundredths || from.excused !== into.excused,
   );
   if (pairs.length === 0) return [];
-  const columns = await db
-    .selectFrom("grade_columns")
-    .select(["id", "title"])
-    .where(
-      "id",
-      "in",
-      pairs.map(({ into }) => into.column_id),
-    )
-    .execute();
+  const columns = await anyActivitiesById(
+    db,
+    pairs.map(({ into }) => into.column_id),
+  );
   return pairs.map(({ from, into }) => ({
     code: "grades_differ",
-    about: columns.find(({ id }) => id === into.column_id)?.title ?? "",
+    about: columns.get(into.column_id)?.title ?? "",
     into: describeGrade(into),
     from: describeGrade(from),
     result: describeGrade(betterGrade(into, from)),

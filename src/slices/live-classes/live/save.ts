@@ -1,10 +1,12 @@
 /** Saves a batch of the room's changes, with about one statement for each table. */
+
 import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
 import { setBanned } from "#slices/chat/api.ts";
 import { classesByIds } from "../class/classes.ts";
 import { questionAsked } from "../events.ts";
 import { syncMediaJob } from "../media/sync-media.ts";
+import { recordAttendance } from "../roll-call/column.ts";
 import type { LiveClassesTables } from "../tables.ts";
 import type { Change } from "./state.ts";
 
@@ -23,7 +25,7 @@ export async function saveChanges(
     const { class_id, media_round, ...columns } = stage.row;
     await tx.updateTable("live_class_stages").set(columns).where("class_id", "=", classId).execute();
   }
-  await saveAttendance(tx, changes);
+  await saveAttendance(tx, classId, changes);
   await saveQuestionsAndPolls(tx, changes);
   await announceQuestions(step, classId, changes);
   await saveShapes(tx, classId, changes);
@@ -44,9 +46,20 @@ function latest<Kind extends Change["kind"]>(
   return [...new Map(ofKind.map((change) => [identify(change), change])).values()];
 }
 
-async function saveAttendance(tx: Db, changes: readonly Change[]): Promise<void> {
+async function saveAttendance(tx: Db, classId: string, changes: readonly Change[]): Promise<void> {
   const rows = latest(changes, "attendance", ({ row }) => row.person_id).map(({ row }) => row);
   if (rows.length === 0) return;
+  const known = await tx
+    .selectFrom("live_class_attendance")
+    .select(["person_id", "is_host"])
+    .where("class_id", "=", classId)
+    .where(
+      "person_id",
+      "in",
+      rows.map((row) => row.person_id),
+    )
+    .execute();
+  const wasHost = new Map(known.map((row) => [row.person_id, row.is_host]));
   await tx
     .insertInto("live_class_attendance")
     .values(rows)
@@ -61,6 +74,13 @@ async function saveAttendance(tx: Db, changes: readonly Change[]): Promise<void>
       })),
     )
     .execute();
+  // Most changes are heartbeats, which change no grade.
+  const joined = rows.filter((row) => wasHost.get(row.person_id) !== row.is_host);
+  await recordAttendance(
+    tx,
+    classId,
+    joined.map((row) => row.person_id),
+  );
 }
 
 async function saveQuestionsAndPolls(tx: Db, changes: readonly Change[]): Promise<void> {

@@ -1,9 +1,11 @@
 /** Who gets into the audio and video of a class, and who is put out of it. */
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { chatSlice } from "../../chat/slice.ts";
 import { coursesTaughtBy } from "../../courses/api.ts";
 import { buildCourse, type Persona } from "../../courses/fixtures.ts";
@@ -16,6 +18,7 @@ import { liveClassesSlice } from "../slice.ts";
 const slices = [
   identitySlice({ coursesTaughtBy }),
   coursesSlice,
+  activitiesSlice,
   materialsSlice,
   chatSlice,
   liveClassesSlice,

@@ -3,7 +3,7 @@
 import type { Kysely } from "kysely";
 import type { MediaSource } from "#engines/media-server/port.ts";
 import { mutedAmong } from "#slices/chat/api.ts";
-import { draftCourseIds, loadAssigned, rolesIn, staffRoles } from "#slices/courses/api.ts";
+import { loadAssigned, rolesIn, runningAmong, staffRoles } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { stageOfClass } from "../class/classes.ts";
 import { seesClass } from "../policy.ts";
@@ -41,7 +41,7 @@ export async function mediaRights(
   // A few queries for everyone, because asking the policy takes several for each person.
   const people = await peopleByIds(db, personIds);
   const roles = await rolesIn(db, courseId, personIds);
-  const isDraft = (await draftCourseIds(db, [courseId])).has(courseId);
+  const isClosed = !(await runningAmong(db, [courseId])).has(courseId);
   const attendance = await db
     .selectFrom("live_class_attendance")
     .selectAll()
@@ -56,7 +56,7 @@ export async function mediaRights(
     const role = roles.get(id);
     if (person?.active !== true) continue;
     const isHost = person.roles.includes("admin") || staffRoles.some((each) => each === role);
-    if (!isHost && (role !== "student" || isDraft || removed || !assigned.isFor(classId, id))) continue;
+    if (!isHost && (role !== "student" || isClosed || removed || !assigned.isFor(classId, id))) continue;
     if (isHost || invited) sources.set(id, ["microphone", "camera", "screen"]);
     else sources.set(id, stage.students_speak && !muted.includes(id) ? ["microphone", "camera"] : []);
   }

@@ -7,7 +7,8 @@ import { attendsClass } from "../policy.ts";
 import { AttendanceStatus, classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { acceptsCode, isCheckInOpen } from "./codes.ts";
-import { loadRecords, saveMarks } from "./records.ts";
+import { saveMarks } from "./marks.ts";
+import { loadRecords } from "./records.ts";
 
 /** For each student, because a whole room can share one address. Ten guesses succeed once in 50,000 times. */
 const guessLimit = { attemptsMax: 10, windowMs: 5 * minuteMs };

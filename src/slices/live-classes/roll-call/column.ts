@@ -1,89 +1,61 @@
 /** One column in the gradebook for all classes of a course: the share that each student attended. */
 
-import { gradedWork, gradeKey, ungraded } from "#contributions/grades.ts";
-import { courseParts } from "#contributions/parts.ts";
-import type { Subject } from "#contributions/subject.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { ThingKind } from "#kernel/declare/things.ts";
-import { belongs, loadAccessByCourse } from "#slices/courses/api.ts";
-import { selectClasses } from "../class/classes.ts";
-import type { LiveClassesTables } from "../tables.ts";
+import type { Database } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { ActivityRow, FactSource } from "#slices/activities/api.ts";
+import { activityKind, activitySubject, allActivitiesIn, recordFacts } from "#slices/activities/api.ts";
+import { classesByIds, selectClasses } from "../class/classes.ts";
 import { hasAttended, loadRecords } from "./records.ts";
 
-async function columnsWith(database: Database, key: "id" | "course_id", values: readonly string[]) {
-  return tablesOf<LiveClassesTables>(database)
-    .selectFrom("attendance_columns")
-    .selectAll()
-    .where(key, "in", values)
-    .execute();
+export const attendanceSubject = activitySubject(
+  "attendance",
+  ({ courseId }) => `/courses/${courseId}/live-classes`,
+  { forObservers: true },
+);
+
+/** A course has at most one, which may be in the trash. */
+export async function attendanceIn(database: Database, courseId: string): Promise<ActivityRow | undefined> {
+  return (await allActivitiesIn(database, [courseId])).find(({ kind }) => kind === attendanceSubject.kind);
 }
 
-/** One or none. */
-export const attendanceColumnsIn = (database: Database, courseId: string) =>
-  columnsWith(database, "course_id", [courseId]);
-
-export const attendanceThing: ThingKind = {
-  kind: "attendance",
-  named: async (database, ids) =>
-    new Map(
-      (await columnsWith(database, "id", ids)).map((row) => [
-        row.id,
-        { title: row.title, courseId: row.course_id },
-      ]),
-    ),
+const attendanceFacts: FactSource = async (
+  database,
+  { course_id, graded, points_max_hundredths },
+  studentIds,
+) => {
+  if (!graded) return [];
+  const classes = await selectClasses(database)
+    .clearSelect()
+    .select("id")
+    .where("course_id", "=", course_id)
+    .execute();
+  const records = await loadRecords(
+    tablesOf(database),
+    classes.map(({ id }) => id),
+    studentIds,
+  );
+  const counted = records.filter(({ status }) => status !== "excused");
+  return [...Map.groupBy(counted, (record) => record.person_id)].map(([studentId, own]) => {
+    const hundredths = Math.round((points_max_hundredths * own.filter(hasAttended).length) / own.length);
+    return [studentId, { is_started: true, hundredths, released_at: 0 }];
+  });
 };
 
-const about: Subject = {
-  kind: attendanceThing.kind,
-  path: ({ courseId }) => `/courses/${courseId}/live-classes`,
-  async seenBy({ database, actor }, ids) {
-    const rows = await columnsWith(database, "id", ids);
-    const accessByCourse = await loadAccessByCourse(
-      database,
-      actor,
-      rows.map((row) => row.course_id),
-    );
-    const seen = rows.filter((row) => belongs(accessByCourse.get(row.course_id) ?? { kind: "outsider" }));
-    return new Map(seen.map(({ id, title }) => [id, { title }]));
-  },
-};
+/** Call it after every change to these people's attendance at a class. */
+export async function recordAttendance(
+  tx: Database,
+  classId: string,
+  personIds: readonly string[],
+): Promise<void> {
+  const [row] = personIds.length === 0 ? [] : await classesByIds(tx, [classId]);
+  const column = row && (await attendanceIn(tx, row.course_id));
+  if (column?.graded) await recordFacts(tx, attendanceFacts, column.id, personIds);
+}
 
-export const attendanceColumn = gradedWork({
-  about,
-  gradingPath: about.path,
-  isParticipation: true,
-  inCourse: async (database, courseId) =>
-    (await attendanceColumnsIn(database, courseId)).map(({ id, title, points }) => ({
-      id,
-      title,
-      hundredthsMax: points * 100,
-      dueAt: null,
-      // It runs all term.
-      isStarted: async () => true,
-    })),
-  async grades(database, { courseId, studentIds }) {
-    const [column] = await attendanceColumnsIn(database, courseId);
-    if (column === undefined || column.points === 0) return new Map();
-    const classes = await selectClasses(database)
-      .clearSelect()
-      .select("id")
-      .where("course_id", "=", courseId)
-      .execute();
-    const records = await loadRecords(
-      tablesOf(database),
-      classes.map(({ id }) => id),
-      studentIds,
-    );
-    const counted = records.filter(({ status }) => status !== "excused");
-    return new Map(
-      [...Map.groupBy(counted, (record) => record.person_id)].map(([studentId, own]) => {
-        const hundredths = Math.round((column.points * 100 * own.filter(hasAttended).length) / own.length);
-        return [gradeKey(column.id, studentId), { ...ungraded, hundredths, isReleased: true }];
-      }),
-    );
-  },
+export const attendanceColumn = activityKind({
+  about: attendanceSubject,
+  dates: [],
+  facts: attendanceFacts,
+  isOnlyColumn: true,
+  isSingle: true,
 });
-
-export const attendanceParts = courseParts(async (database, courseId) => ({
-  grades: (await attendanceColumnsIn(database, courseId)).some(({ points }) => points > 0),
-}));

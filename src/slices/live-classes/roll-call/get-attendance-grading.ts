@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import { attendanceColumnsIn } from "./column.ts";
+import { attendanceIn } from "./column.ts";
 
 /** Students see the same among their grades. */
 export const getAttendanceGrading = operation({
@@ -14,6 +14,11 @@ export const getAttendanceGrading = operation({
     points: z.int(),
   }),
   policy: teachesCourse,
-  handle: async ({ input, db }) =>
-    (await attendanceColumnsIn(db, input.courseId))[0] ?? { title: null, points: 0 },
+  async handle({ input, db }) {
+    const row = await attendanceIn(db, input.courseId);
+    return {
+      title: row?.title ?? null,
+      points: row?.deleted_at === null ? row.points_max_hundredths / 100 : 0,
+    };
+  },
 });

@@ -4,7 +4,8 @@ import { changedBy, idField } from "#slices/courses/api.ts";
 import { hostsClass } from "../policy.ts";
 import { AttendanceStatus, classIdField, marksMax } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { loadRoll, saveMarks } from "./records.ts";
+import { dropMarks, saveMarks } from "./marks.ts";
+import { loadRoll } from "./records.ts";
 
 /** Works at any time, so a host can excuse a student in advance, or correct an online class. */
 export const markAttendance = operation({
@@ -37,12 +38,7 @@ export const markAttendance = operation({
         tx,
         personIds.map((person_id) => ({ class_id: row.id, person_id, status, marked_by: changedBy(actor) })),
       );
-    else if (personIds.length > 0)
-      await tx
-        .deleteFrom("attendance_marks")
-        .where("class_id", "=", row.id)
-        .where("person_id", "in", personIds)
-        .execute();
+    else await dropMarks(tx, row.id, personIds);
     return { personIds };
   },
 });

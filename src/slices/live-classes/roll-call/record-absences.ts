@@ -7,7 +7,8 @@ import { sectionIdsByPerson } from "#slices/courses/api.ts";
 import { classesByIds } from "../class/classes.ts";
 import { marksMax } from "../schema.ts";
 import { job, type LiveClassesTables } from "../tables.ts";
-import { hasAttended, loadRoll, saveMarks } from "./records.ts";
+import { dropMarks, saveMarks } from "./marks.ts";
+import { hasAttended, loadRoll } from "./records.ts";
 
 const Ending = z.object({
   classId: z.string(),
@@ -74,14 +75,7 @@ export const dropAbsencesJob = job({
   title: "Remove absences from a class",
   inputSchema: z.object({ classId: z.string(), personIds: z.array(z.string()) }),
   async run({ input: { classId, personIds }, write }) {
-    await write(({ tx }) =>
-      tx
-        .deleteFrom("attendance_marks")
-        .where("class_id", "=", classId)
-        .where("person_id", "in", personIds)
-        .where("status", "=", "absent")
-        .execute(),
-    );
+    await write(({ tx }) => dropMarks(tx, classId, personIds, "absent"));
     return {};
   },
 });

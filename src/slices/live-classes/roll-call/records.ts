@@ -1,4 +1,5 @@
 /** A student's attendance at a class, online or in a room. Lists, exports and the gradebook all read it here. */
+
 import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
@@ -57,18 +58,4 @@ export async function loadRoll(db: Db, { id, course_id: courseId }: ClassRow, ac
     statuses: new Map(ids.map((each) => [each, records.get(each)?.status ?? null])),
     attendedCount: ids.flatMap((each) => records.get(each) ?? []).filter(hasAttended).length,
   };
-}
-
-/** Adds or replaces marks. */
-export async function saveMarks(tx: Db, marks: readonly MarkRow[]): Promise<void> {
-  if (marks.length === 0) return;
-  await tx
-    .insertInto("attendance_marks")
-    .values(marks)
-    .onConflict((conflict) =>
-      conflict
-        .columns(["class_id", "person_id"])
-        .doUpdateSet(({ ref }) => ({ status: ref("excluded.status"), marked_by: ref("excluded.marked_by") })),
-    )
-    .execute();
 }

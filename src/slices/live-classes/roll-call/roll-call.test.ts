@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
-import { gradedWork } from "#contributions/grades.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";

@@ -1,7 +1,15 @@
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
+import {
+  categoryIdField,
+  insertActivity,
+  newActivity,
+  saveActivity,
+  saveCategory,
+} from "#slices/activities/api.ts";
 import { courseIdField, managesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
+import { attendanceIn, attendanceSubject } from "./column.ts";
 
 /** The column keeps its id, and so its category and overrides, if it's turned off and on again. */
 export const setAttendanceGrading = operation({
@@ -16,15 +24,30 @@ export const setAttendanceGrading = operation({
       .min(0)
       .max(1_000)
       .meta({ description: "For attending every class. 0 removes the column." }),
+    categoryId: categoryIdField,
   }),
   output: z.object({}),
   policy: managesCourse,
-  async handle({ input: { courseId, ...column }, tx, newId }) {
-    await tx
-      .insertInto("attendance_columns")
-      .values({ id: newId(), course_id: courseId, ...column })
-      .onConflict((conflict) => conflict.column("course_id").doUpdateSet(column))
-      .execute();
+  async handle(context) {
+    const {
+      input: { courseId, title, points, categoryId },
+      tx,
+      newId,
+    } = context;
+    const settings = { title, points_max_hundredths: 100 * points, graded: points > 0, deleted_at: null };
+    const known = await attendanceIn(tx, courseId);
+    const row =
+      known ??
+      newActivity(context, {
+        id: newId(),
+        course_id: courseId,
+        kind: attendanceSubject.kind,
+        title,
+        published: true,
+      });
+    if (known === undefined) await insertActivity(tx, row);
+    await saveActivity(context, row, settings);
+    await saveCategory(context, row, categoryId);
     return {};
   },
 });

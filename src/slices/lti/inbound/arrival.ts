@@ -8,7 +8,8 @@ import { tablesOf } from "#engines/store/port.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { allow, type Decision, denyNotFound, isPerson, signedInPolicy } from "#kernel/declare/policy.ts";
-import { idField, workInGradebook } from "#slices/courses/api.ts";
+import { workInGradebook } from "#slices/activities/api.ts";
+import { idField } from "#slices/courses/api.ts";
 import { claim } from "../protocol/claims.ts";
 import { choosingMs, titleLengthMax } from "../schema.ts";
 import { type LtiTables, operation } from "../tables.ts";
@@ -42,7 +43,7 @@ export async function activitiesIn(
   courseId: string,
 ): Promise<z.output<typeof Activity>[]> {
   const columns = await workInGradebook({ ...viewing, slices }, courseId);
-  const points = new Map(columns.map(({ id, hundredthsMax }) => [id, hundredthsMax / 100]));
+  const points = new Map(columns.map((row) => [row.id, row.points_max_hundredths / 100]));
   return gather(launchable.of(slices), async ({ about, idsIn }) => {
     const ids = await idsIn(viewing, courseId);
     const seen = ids.length === 0 ? [] : [...(await about.seenBy(viewing, ids))];

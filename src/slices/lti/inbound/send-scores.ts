@@ -12,8 +12,9 @@ import { launchable } from "#contributions/launchable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
+import { workInGradebook } from "#slices/activities/api.ts";
 import { logDisclosure } from "#slices/consent/api.ts";
-import { isLiveCourse, rolesIn, workInGradebook } from "#slices/courses/api.ts";
+import { isLiveCourse, rolesIn } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { askPlatform } from "../platforms/requests.ts";
 import { jwtBearer, scope } from "../protocol/claims.ts";
@@ -126,8 +127,8 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
     if (!(await isLiveCourse(db, courseId))) return null;
     const kinds = launchable.of(services.slices).map(({ about }) => about.kind);
     const columns = await workInGradebook({ database: db, slices: services.slices }, courseId);
-    const column = columns.find(({ id, source }) => id === activityId && kinds.includes(source.about.kind));
-    return column !== undefined && column.hundredthsMax > 0 ? column : null;
+    const column = columns.find(({ id, kind }) => id === activityId && kinds.includes(kind));
+    return column !== undefined && column.points_max_hundredths > 0 ? column : null;
   });
   const changed: LtiPassbackScoresTable[] = [];
   for (let after: string | undefined = ""; graded !== null && after !== undefined; ) {
@@ -143,7 +144,7 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
       const people = await peopleByIds(db, studentIds);
       for (const row of rows) {
         const hundredths = grades.get(row.person_id);
-        const sent = hundredths === undefined ? null : `${hundredths}/${graded.hundredthsMax}`;
+        const sent = hundredths === undefined ? null : `${hundredths}/${graded.points_max_hundredths}`;
         // Someone who has lost access gets no new grade, but one that is hidden again is still withdrawn.
         const hasAccess =
           roles.get(row.person_id) === "student" && people.get(row.person_id)?.active === true;

@@ -1,6 +1,8 @@
 /** What an instructor has chosen in a tool comes back as a signed message (Deep Linking 2.0 §4.5), and becomes links. */
+
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { redirectTo } from "#kernel/declare/endpoint.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
@@ -90,28 +92,24 @@ export const acceptDeepLinks = operation({
     const [courseId, personId] = [launch.course_id ?? "", launch.person_id ?? ""];
     const actor = await actorOfPerson(tx, personId);
     const decision = actor && (await teachesCourse.decide({ actor, input: { courseId }, database: tx, now }));
-    if (!decision?.allowed) throw invalidMessage("You no longer teach this course.");
+    if (!actor || !decision?.allowed) throw invalidMessage("You no longer teach this course.");
     if (decision.closed !== null) throw decision.closed;
     // After a problem it keeps waiting, so that a forged response can't spoil the real one.
     await updateLaunch(tx, launchId, { response, problem, state: problem === null ? "returned" : "sent" });
-    for (const item of items) await addItem(context, item, { tool, courseId, personId });
+    for (const item of items) await addItem({ ...context, actor }, item, { tool, courseId });
     return { courseId, problem };
   },
 });
 
 async function addItem(
-  step: Step<LtiTables>,
+  step: Step<LtiTables> & { readonly actor: Actor },
   item: z.output<typeof ContentItem>,
-  { tool, courseId, personId }: { tool: LtiToolsTable; courseId: string; personId: string },
+  { tool, courseId }: { tool: LtiToolsTable; courseId: string },
 ): Promise<void> {
   const id = step.newId();
   const title = cleanLine(item.title ?? "").slice(0, titleLengthMax) || tool.name;
   const place = { course_id: courseId, tool_id: tool.id };
-  await insertLink(
-    step,
-    { id, ...place, title, url: item.url ?? null, custom: customColumn(item.custom) },
-    personId,
-  );
+  await insertLink(step, { id, ...place, title, url: item.url ?? null, custom: customColumn(item.custom) });
   if (item.lineItem == null || !tool.sends_grades) return;
   await insertLineItem(step, place, {
     ...item.lineItem,

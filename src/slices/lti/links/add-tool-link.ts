@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { changedBy, courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { customField, titleLengthMax, urlField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { customColumn, findEnabledTool, isToolUrl } from "../tools/tools.ts";
@@ -30,7 +30,7 @@ export const addToolLink = operation({
       throw invalidField("url", `Enter an address on ${new URL(tool.launch_url).host}, or leave it empty.`);
     const id = context.newId();
     const link = { id, course_id: courseId, tool_id: toolId, title, url, custom: customColumn(custom) };
-    await insertLink(context, link, changedBy(context.actor));
+    await insertLink(context, link);
     return { linkId: id };
   },
 });

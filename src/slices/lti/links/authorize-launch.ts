@@ -6,7 +6,6 @@ import { formPost, redirectTo } from "#kernel/declare/endpoint.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import { logDisclosure } from "#slices/consent/api.ts";
 import { roleOf } from "#slices/courses/api.ts";
-import { linkCompleted } from "../events.ts";
 import { findLaunch, updateLaunch } from "../launches/launches.ts";
 import { claim } from "../protocol/claims.ts";
 import { signReply } from "../protocol/keys.ts";
@@ -17,7 +16,7 @@ import { foreignText, launchMs, urlLengthMax } from "../schema.ts";
 import { type LtiToolsTable, operation } from "../tables.ts";
 import { findEnabledTool, toolOfRow } from "../tools/tools.ts";
 import { launchClaims } from "./launch-claims.ts";
-import { selectLinks } from "./links.ts";
+import { completeLink, linkRows } from "./links.ts";
 
 const parameter = foreignText(urlLengthMax).default("");
 const AuthenticationRequest = z.object({
@@ -54,7 +53,7 @@ export const authorizeLaunch = operation({
   policy: systemOnly,
   refusals: messageRefusals,
   prepare: async ({ services }) => ({ issuer: services.publicUrl() }),
-  async handle({ input: { personId, request }, facts: { issuer }, tx, now, emit, skipAudit }) {
+  async handle({ input: { personId, request }, facts: { issuer }, tx, now, skipAudit }) {
     // `beginLaunch` is in the audit trail, with the person.
     skipAudit();
     const launch = await findLaunch(tx, request.lti_message_hint, "outgoing");
@@ -62,9 +61,7 @@ export const authorizeLaunch = operation({
     if (launch.state !== "started" || launch.created_at + launchMs <= now)
       throw invalidMessage("This launch was already used, or has expired.");
     const tool = await findEnabledTool(tx, launch.registration_id);
-    const link = await selectLinks(tx)
-      .where("id", "=", launch.link_id ?? "")
-      .executeTakeFirst();
+    const [link] = await linkRows.byIds(tx, [launch.link_id ?? ""]);
     if (tool === undefined || (launch.link_id !== null && link === undefined))
       throw invalidMessage("This tool is no longer available.");
 
@@ -80,7 +77,7 @@ export const authorizeLaunch = operation({
     await logDisclosure({ tx, now }, { kind, personIds: [personId], recipient: tool.name });
     const isGraded = (all[claim.grades] as JsonObject | undefined)?.lineitem !== undefined;
     if (link !== undefined && !isGraded && (await roleOf(tx, link.course_id, personId)) === "student")
-      emit(linkCompleted, { linkId: link.id, courseId: link.course_id, studentId: personId });
+      await completeLink(tx, { link_id: link.id, person_id: personId, course_id: link.course_id });
     return { claims: JSON.stringify(claims), problem: null };
   },
 });

@@ -1,17 +1,18 @@
 /** The first step of launching a tool: OpenID Connect's login initiated by a third party (Security Framework §5.1.1.1). */
+
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { allowIf, denyNotFound, personOf } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { courseIdField, idField, takesPart, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, takesPart, teaches, teachesCourse } from "#slices/courses/api.ts";
 import { insertLaunch } from "../launches/launches.ts";
 import { messageType } from "../protocol/claims.ts";
 import { withQuery } from "../protocol/paths.ts";
 import { NextUrl } from "../schema.ts";
 import { type LtiLinksTable, type LtiTables, operation } from "../tables.ts";
 import { findEnabledTool } from "../tools/tools.ts";
-import { linkRows, seenLinks } from "./links.ts";
+import { linkRows } from "./links.ts";
 
 const refusals = { tool_unavailable: "failed_precondition" } as const;
 
@@ -53,13 +54,10 @@ export const beginLaunch = operation({
   kind: "command",
   input: z.strictObject({ linkId: idField("the link") }),
   output: NextUrl,
-  policy: linkRows.policy(
-    "teaches the link's course, or takes it and can see the link",
-    async ({ row, access }, { database }) =>
-      (await seenLinks(database, [row], () => access)).length === 0
-        ? denyNotFound("tool link")
-        : allowIf(takesPart(access), "Observers can't open tools."),
-    { exists: ({ row }) => row.removed_at === null },
+  policy: linkRows.policy("teaches the link's course, or takes it and can see the link", ({ row, access }) =>
+    !teaches(access) && !row.published
+      ? denyNotFound("tool link")
+      : allowIf(takesPart(access), "Observers can't open tools."),
   ),
   refusals,
   prepare: async ({ services }) => ({ issuer: services.publicUrl() }),

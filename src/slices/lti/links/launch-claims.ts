@@ -8,7 +8,7 @@ import { courseName, roleOf } from "#slices/courses/api.ts";
 import { type Person, personById, schoolSettings } from "#slices/identity/api.ts";
 import { administratorRole, claim, gradeScopes, ltiRoles, ltiVersion } from "../protocol/claims.ts";
 import { paths } from "../protocol/paths.ts";
-import { lineItemUrl, selectLineItems } from "../services/line-items.ts";
+import { lineItemsIn, lineItemUrl } from "../services/line-items.ts";
 import type { LtiLaunchesTable, LtiLinksTable, LtiTables, LtiToolsTable } from "../tables.ts";
 import { linkSubject, toolsPath } from "./links.ts";
 
@@ -118,9 +118,7 @@ async function serviceClaims(
       service_versions: ["2.0"],
     };
   if (tool.sends_grades) {
-    const [only, another] = await selectLineItems(db, courseId)
-      .where("link_id", "=", link?.id ?? "")
-      .execute();
+    const [only, another] = (await lineItemsIn(db, courseId)).filter((item) => item.parent_id === link?.id);
     claims[claim.grades] = {
       scope: gradeScopes,
       lineitems: issuer + paths.lineItems(courseId),

@@ -1,53 +1,46 @@
 /** The rows of links, and who sees them. */
+
 import type { Kysely } from "kysely";
-import type { CourseAccess } from "#contributions/membership.ts";
-import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { belongs, courseRow, loadAccessByCourse, teaches } from "#slices/courses/api.ts";
-import { loadVisibility } from "#slices/materials/api.ts";
-import { linkSaved } from "../events.ts";
+import type { FactSource } from "#slices/activities/api.ts";
+import {
+  activityRows,
+  activitySubject,
+  newActivity,
+  recordFacts,
+  withActivities,
+} from "#slices/activities/api.ts";
 import { linksMax } from "../schema.ts";
 import type { LtiLinksTable, LtiTables } from "../tables.ts";
+import { findTool } from "../tools/tools.ts";
 
-export const linkRows = courseRow<LtiTables>()({ table: "lti_links", noun: "tool link", idField: "linkId" });
-
-/** Links that aren't removed, oldest first. */
-export function selectLinks(database: Database) {
-  return tablesOf<LtiTables>(database)
-    .selectFrom("lti_links")
-    .selectAll()
-    .where("removed_at", "is", null)
-    .orderBy("id");
-}
-
-/** The links that someone with this access sees: staff all, others those that are published and not in a hidden module. */
-export async function seenLinks(
-  database: Database,
-  links: readonly LtiLinksTable[],
-  accessIn: (courseId: string) => CourseAccess | undefined,
-): Promise<LtiLinksTable[]> {
-  const isVisible = await loadVisibility(database, links);
-  return links.filter((link) => {
-    const access = accessIn(link.course_id) ?? { kind: "outsider" };
-    return teaches(access) || (belongs(access) && isVisible(link));
-  });
-}
+export const linkRows = activityRows<LtiTables>()({
+  table: "lti_links",
+  noun: "tool link",
+  idField: "linkId",
+});
 
 export const toolsPath = (courseId: string) => `/courses/${courseId}/tools`;
 
-export const linkSubject = {
-  kind: "tool_link",
-  path: ({ courseId, id }) => `${toolsPath(courseId)}/${id}`,
-  async seenBy({ database, actor }, ids) {
-    const rows = await selectLinks(database).where("id", "in", ids).execute();
-    const courseIds = rows.map((row) => row.course_id);
-    const accessByCourse = await loadAccessByCourse(database, actor, courseIds);
-    const seen = await seenLinks(database, rows, (courseId) => accessByCourse.get(courseId));
-    return new Map(seen.map(({ id, title }) => [id, { title }]));
-  },
-} satisfies Subject;
+export const linkSubject = activitySubject(
+  "tool_link",
+  ({ courseId, id }) => `${toolsPath(courseId)}/${id}`,
+  { forObservers: true },
+);
+
+/** The links of a course, oldest first. */
+export async function linksIn(database: Database, courseId: string): Promise<LtiLinksTable[]> {
+  const rows = await tablesOf<LtiTables>(database)
+    .selectFrom("lti_links")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .orderBy("id")
+    .execute();
+  return withActivities(database, rows);
+}
 
 export const courseFullRefusals = { course_tools_full: "failed_precondition" } as const;
 
@@ -73,14 +66,48 @@ export type NewLink = Pick<LtiLinksTable, "id" | "course_id" | "tool_id" | "titl
 
 /** Adds a link as a draft. */
 export async function insertLink(
-  { tx, now, emit }: Pick<Step<LtiTables>, "tx" | "now" | "emit">,
+  { tx, now, actor }: Pick<Step<LtiTables>, "tx" | "now"> & { readonly actor: Actor },
   link: NewLink,
-  by: string,
 ): Promise<void> {
   await requireRoomInCourse(tx, "lti_links", link.course_id);
-  await tx
-    .insertInto("lti_links")
-    .values({ ...link, published: false, version: 1, updated_by: by, updated_at: now })
+  await linkRows.insert(
+    tx,
+    newActivity({ actor, now }, { ...link, kind: linkSubject.kind, source_id: null }),
+  );
+}
+
+/** Refuses to bring back a link whose tool is gone. */
+export async function requireTool(tx: Kysely<LtiTables>, linkId: string): Promise<void> {
+  const { tool_id } = await tx
+    .selectFrom("lti_links")
+    .select("tool_id")
+    .where("id", "=", linkId)
+    .executeTakeFirstOrThrow();
+  if ((await findTool(tx, tool_id)) === undefined)
+    throw new Refusal("tool_removed", "An admin has removed this link's tool.", {
+      kind: "failed_precondition",
+    });
+}
+
+export const linkFacts: FactSource = async (database, link, personIds) => {
+  const rows = await tablesOf<LtiTables>(database)
+    .selectFrom("lti_link_completions")
+    .select("person_id")
+    .where("link_id", "=", link.id)
+    .where("person_id", "in", personIds)
     .execute();
-  emit(linkSaved, { linkId: link.id, courseId: link.course_id, isPublished: false });
+  return rows.map((row) => [row.person_id, { is_started: true, is_submitted: true }]);
+};
+
+/** Records that a student has done a link. It stays done. */
+export async function completeLink(
+  tx: Kysely<LtiTables>,
+  completion: LtiTables["lti_link_completions"],
+): Promise<void> {
+  await tx
+    .insertInto("lti_link_completions")
+    .values(completion)
+    .onConflict((conflict) => conflict.doNothing())
+    .execute();
+  await recordFacts(tx, linkFacts, completion.link_id, [completion.person_id]);
 }

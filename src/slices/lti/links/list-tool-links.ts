@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
+import { knownTo } from "#slices/activities/api.ts";
 import { belongsToCourse, courseIdField, teaches } from "#slices/courses/api.ts";
-import { hundredthsOf, selectLineItems } from "../services/line-items.ts";
+import { hundredthsOf, lineItemsIn } from "../services/line-items.ts";
 import { operation } from "../tables.ts";
-import { seenLinks, selectLinks } from "./links.ts";
+import { linksIn } from "./links.ts";
 
 const ToolLink = z
   .object({
@@ -37,13 +38,13 @@ export const listToolLinks = operation({
   }),
   policy: belongsToCourse,
   async handle({ input: { courseId }, found: { access }, actor, db }) {
-    const all = await selectLinks(db).where("course_id", "=", courseId).execute();
+    const all = await linksIn(db, courseId);
     const tools = await db
       .selectFrom("lti_tools")
       .select(["id", "name", "enabled", "shares_identity", "deep_link_url"])
       .orderBy("id")
       .execute();
-    const lineItems = Map.groupBy(await selectLineItems(db, courseId).execute(), (row) => row.link_id);
+    const lineItems = Map.groupBy(await lineItemsIn(db, courseId), (row) => row.parent_id);
     const own = await db
       .selectFrom("lti_scores")
       .selectAll()
@@ -51,14 +52,14 @@ export const listToolLinks = operation({
       .where("person_id", "=", changedBy(actor))
       .execute();
     const scores = new Map(own.map((score) => [score.line_item_id, score]));
-    const links = (await seenLinks(db, all, () => access)).map((link) => {
+    const links = (await knownTo({ database: db, actor }, all, { forObservers: true })).map((link) => {
       const tool = tools.find(({ id }) => id === link.tool_id);
       const grades = (lineItems.get(link.id) ?? []).map((item) => {
         const hundredths = hundredthsOf(item, scores.get(item.id));
         return {
           lineItemId: item.id,
-          label: item.label,
-          pointsMax: item.hundredths_max / 100,
+          label: item.title,
+          pointsMax: item.points_max_hundredths / 100,
           points: hundredths === null ? null : hundredths / 100,
           comment: scores.get(item.id)?.comment ?? null,
         };

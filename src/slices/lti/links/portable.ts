@@ -1,15 +1,15 @@
 /** Links to tools in imports and exports. A package only has a link's address, which must belong to a tool of the school. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { changedBy } from "#slices/courses/api.ts";
-import { linkRemoved } from "../events.ts";
+import { moveToTrash } from "#slices/activities/api.ts";
 import { urlField } from "../schema.ts";
 import type { LtiTables } from "../tables.ts";
 import { customColumn, findTool, isToolUrl, sentCustom } from "../tools/tools.ts";
-import { insertLink, linkRows, linkSubject, selectLinks } from "./links.ts";
+import { insertLink, linkRows, linkSubject, linksIn } from "./links.ts";
 
 const Settings = z.object({ url: urlField("The link's address."), custom: sentCustom });
 
@@ -26,9 +26,6 @@ async function toolFor(db: Kysely<LtiTables>, url: string) {
 const noToolFor = (url: string) =>
   `Your school has no tool at ${new URL(url).host}. Ask an admin to register it, then import the file again.`;
 
-const linksIn = (db: Kysely<LtiTables>, courseId: string) =>
-  selectLinks(db).where("course_id", "=", courseId).execute();
-
 export const portableLinks = portableKindFor<LtiTables>()({
   kind: "tool_link",
   textLengthMax: 0,
@@ -43,14 +40,13 @@ export const portableLinks = portableKindFor<LtiTables>()({
     const tool = await toolFor(step.tx, url);
     if (tool === undefined) throw new Refusal("failed_precondition", noToolFor(url));
     const link = { id, course_id: step.courseId, tool_id: tool.id, title, url, custom: customColumn(custom) };
-    await insertLink(step, link, changedBy(step.actor));
+    await insertLink(step, link);
   },
   /** Scores stay in the gradebook, as when someone removes a link. */
   async remove(step, linkId) {
-    const row = await selectLinks(step.tx).where("id", "=", linkId).executeTakeFirst();
+    const [row] = await linkRows.byIds(step.tx, [linkId]);
     if (row === undefined) return;
-    await linkRows.update(step, row, { removed_at: step.now });
-    step.emit(linkRemoved, { linkId, courseId: step.courseId });
+    await moveToTrash(step, row);
   },
   existing: linksIn,
   async list(db, courseId) {

@@ -1,12 +1,12 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { present } from "#base/assert.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { idField, onlyStaff, versionField } from "#slices/courses/api.ts";
-import { linkRemoved, linkSaved } from "../events.ts";
+import { moveToTrash, setDeleted, withActivities } from "#slices/activities/api.ts";
+import { courseRow, idField, onlyStaff, versionField } from "#slices/courses/api.ts";
 import { titleLengthMax } from "../schema.ts";
+import type { LtiTables } from "../tables.ts";
 import { operation } from "../tables.ts";
-import { findTool } from "../tools/tools.ts";
-import { linkRows } from "./links.ts";
+import { linkRows, requireTool } from "./links.ts";
 
 /** A removed link keeps its grades, out of the gradebook, so that it can be restored. */
 export const updateToolLink = operation({
@@ -21,24 +21,27 @@ export const updateToolLink = operation({
     isRemoved: z.boolean().optional(),
   }),
   output: z.object({ version: z.int() }),
-  policy: linkRows.policy("teaches the link's course", onlyStaff),
+  policy: courseRow<LtiTables>()({ table: "lti_links", noun: "tool link", idField: "linkId" }).policy(
+    "teaches the link's course",
+    onlyStaff,
+  ),
   refusals: { stale_version: "conflict", tool_removed: "failed_precondition" },
   async handle(context) {
-    const { input, tx, now, emit } = context;
-    const { row } = context.found;
+    const { input, tx } = context;
+    const row = present(
+      (await withActivities(tx, [context.found.row], { inTrash: true }))[0],
+      "a link has its activity",
+    );
     await linkRows.requireVersion(tx, row, input.version ?? row.version);
     const isPublished = input.isPublished ?? row.published;
-    const isRemoved = input.isRemoved ?? row.removed_at !== null;
-    if (!isRemoved && (await findTool(tx, row.tool_id)) === undefined)
-      throw new Refusal("tool_removed", "An admin has removed this link's tool.");
+    const isRemoved = input.isRemoved ?? row.deleted_at !== null;
+    if (!isRemoved) await requireTool(tx, row.id);
     const { version } = await linkRows.update(context, row, {
       title: input.title ?? row.title,
       published: isPublished,
-      removed_at: isRemoved ? (row.removed_at ?? now) : null,
     });
-    const facts = { linkId: row.id, courseId: row.course_id };
-    if (isRemoved) emit(linkRemoved, facts);
-    else emit(linkSaved, { ...facts, isPublished });
+    if (isRemoved && row.deleted_at === null) await moveToTrash(context, row);
+    if (!isRemoved && row.deleted_at !== null) await setDeleted(tx, row, null);
     return { version };
   },
 });

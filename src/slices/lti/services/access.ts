@@ -2,6 +2,7 @@
  * How a tool gets to use the services: an access token for a signed assertion (RFC 7523, Security Framework §4.1). The
  * token only names the tool and its scopes. Each call checks again what the admin allows, and in which courses.
  */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import {
@@ -14,7 +15,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import { oauthRefusal, tokenEndpoint } from "#kernel/declare/token-endpoint.ts";
 import { archivedSince, isLiveCourse } from "#slices/courses/api.ts";
-import { selectLinks } from "../links/links.ts";
+import { linksIn } from "../links/links.ts";
 import { jwtBearer, messageType } from "../protocol/claims.ts";
 import { nonceId, peekAt, spendNonce, verifyMessage } from "../protocol/messages.ts";
 import { paths } from "../protocol/paths.ts";
@@ -117,7 +118,7 @@ export async function requireToolInCourse(
   const tool = await findEnabledTool(db, toolId);
   if (tool === undefined || !scopesOf(tool).includes(scope))
     throw new Refusal("forbidden", "The school no longer allows this tool to do this.");
-  const link = selectLinks(db).where("course_id", "=", courseId).where("tool_id", "=", toolId);
+  const hasLink = (await linksIn(db, courseId)).some((link) => link.tool_id === toolId);
   // While an instructor chooses content, there is no link yet.
   const choosing = db
     .selectFrom("lti_launches")
@@ -126,7 +127,7 @@ export async function requireToolInCourse(
     .where("registration_id", "=", toolId)
     .where("message_type", "=", messageType.deepLinking)
     .where("created_at", ">", now - choosingMs);
-  const isUsed = (await link.limit(1).executeTakeFirst()) ?? (await choosing.limit(1).executeTakeFirst());
+  const isUsed = hasLink || (await choosing.limit(1).executeTakeFirst());
   if (!isUsed || !(await isLiveCourse(db, courseId))) throw refusalOfDecision(denyNotFound("course"));
   return tool;
 }

@@ -1,9 +1,11 @@
 /** What tools do with their line items. A tool never sees those of another tool, or any other column. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
-import { courseFullRefusals, selectLinks } from "../links/links.ts";
+import { moveToTrash, removeActivity, saveActivity } from "#slices/activities/api.ts";
+import { courseFullRefusals, linkRows } from "../links/links.ts";
 import { type LtiLineItemsTable, type LtiTables, operation } from "../tables.ts";
 import {
   type Caller,
@@ -12,7 +14,7 @@ import {
   requireToolInCourse,
   requireToolMayChange,
 } from "./access.ts";
-import { hasScores, insertLineItem, lineItemColumns, SentLineItem, selectLineItems } from "./line-items.ts";
+import { hasScores, insertLineItem, lineItemColumns, lineItemsIn, SentLineItem } from "./line-items.ts";
 
 export const lineItemIdField = z.string().max(64);
 
@@ -30,9 +32,9 @@ export const LineItem = z.object({
 function lineItemOfRow(row: LtiLineItemsTable): z.output<typeof LineItem> {
   return {
     id: row.id,
-    label: row.label,
-    scoreMaximum: row.hundredths_max / 100,
-    ...(row.link_id !== null && { resourceLinkId: row.link_id }),
+    label: row.title,
+    scoreMaximum: row.points_max_hundredths / 100,
+    ...(row.parent_id !== null && { resourceLinkId: row.parent_id }),
     ...(row.resource_id !== null && { resourceId: row.resource_id }),
     ...(row.tag !== null && { tag: row.tag }),
     ...(row.due_at !== null && { endDateTime: new Date(row.due_at).toISOString() }),
@@ -44,10 +46,7 @@ export async function requireLineItem(
   db: Kysely<LtiTables>,
   { courseId, toolId, lineItemId }: Caller & { readonly lineItemId: string },
 ): Promise<LtiLineItemsTable> {
-  const row = await selectLineItems(db, courseId)
-    .where("tool_id", "=", toolId)
-    .where("id", "=", lineItemId)
-    .executeTakeFirst();
+  const row = (await lineItemsIn(db, courseId, toolId)).find(({ id }) => id === lineItemId);
   if (row === undefined) throw refusalOfDecision(denyNotFound("line item"));
   return row;
 }
@@ -61,7 +60,7 @@ export const listLineItems = operation({
   policy: systemOnly,
   async handle({ input, db, now }) {
     await requireToolInCourse(db, input, now);
-    const rows = await selectLineItems(db, input.courseId).where("tool_id", "=", input.toolId).execute();
+    const rows = await lineItemsIn(db, input.courseId, input.toolId);
     return { items: rows.map(lineItemOfRow) };
   },
 });
@@ -80,11 +79,10 @@ export const saveLineItem = operation({
     await requireToolMayChange(tx, input, now);
     if (lineItemId !== null) {
       const row = await requireLineItem(tx, { ...input, lineItemId });
-      await tx.updateTable("lti_line_items").set(lineItemColumns(item)).where("id", "=", row.id).execute();
-      return lineItemOfRow({ ...row, ...lineItemColumns(item) });
+      return lineItemOfRow(await saveActivity(context, row, lineItemColumns(item), "lti_line_items"));
     }
-    const links = selectLinks(tx).where("course_id", "=", courseId).where("tool_id", "=", toolId);
-    if (item.resourceLinkId && !(await links.where("id", "=", item.resourceLinkId).executeTakeFirst()))
+    const [link] = await linkRows.byIds(tx, [item.resourceLinkId ?? ""]);
+    if (item.resourceLinkId && (link?.course_id !== courseId || link.tool_id !== toolId))
       throw invalidField("resourceLinkId", "This tool has no such link in this course.");
     return lineItemOfRow(await insertLineItem(context, { course_id: courseId, tool_id: toolId }, item));
   },
@@ -98,12 +96,12 @@ export const removeLineItem = operation({
   output: z.object({}),
   policy: systemOnly,
   refusals: changeRefusals,
-  async handle({ input, tx, now }) {
+  async handle(context) {
+    const { input, tx, now } = context;
     await requireToolMayChange(tx, input, now);
     const row = await requireLineItem(tx, input);
-    if (await hasScores(tx, row))
-      await tx.updateTable("lti_line_items").set({ removed_at: now }).where("id", "=", row.id).execute();
-    else await tx.deleteFrom("lti_line_items").where("id", "=", row.id).execute();
+    if (await hasScores(tx, row)) await moveToTrash(context, row);
+    else await removeActivity(context, row, "lti_line_items");
     return {};
   },
 });

@@ -1,19 +1,22 @@
 /** Scores from tools, and the results that they read back (Assignment and Grade Services 2.0 §3.3 and §3.4). */
+
 import { z } from "zod";
 import { sanitizeText } from "#base/folding.ts";
 import { dayMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
+import { recordFacts } from "#slices/activities/api.ts";
 import { roleOf } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
-import { linkCompleted, scoreReceived } from "../events.ts";
+import { scoreReceived } from "../events.ts";
+import { completeLink } from "../links/links.ts";
 import { instantOf, orBlank, sentNumber, timeAdvice } from "../protocol/values.ts";
 import { foreignText } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { callerFields, changeRefusals, requireToolInCourse, requireToolMayChange } from "./access.ts";
 import { lineItemIdField, requireLineItem } from "./line-item-operations.ts";
-import { hundredthsOf } from "./line-items.ts";
+import { hundredthsOf, lineItemFacts } from "./line-items.ts";
 
 const commentLengthMax = 4_000;
 /** Extra credit is allowed, but a score of many times the maximum is a mistake. */
@@ -87,8 +90,9 @@ export const saveScore = operation({
       )
       .execute();
     emit(scoreReceived, { lineItemId: item.id, courseId, studentId });
-    if (isSubmitted && item.link_id !== null)
-      emit(linkCompleted, { linkId: item.link_id, courseId, studentId });
+    await recordFacts(tx, lineItemFacts, item.id, [studentId]);
+    if (item.parent_id !== null && isSubmitted)
+      await completeLink(tx, { link_id: item.parent_id, person_id: studentId, course_id: courseId });
     return {};
   },
 });
@@ -127,7 +131,7 @@ export const listResults = operation({
       return {
         userId: score.person_id,
         resultScore: hundredths === null ? null : hundredths / 100,
-        resultMaximum: item.hundredths_max / 100,
+        resultMaximum: item.points_max_hundredths / 100,
         comment: score.comment,
       };
     });

@@ -1,5 +1,8 @@
 import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { withActivities } from "#slices/activities/api.ts";
 import { idField } from "#slices/courses/api.ts";
 import { managesRegistrations } from "../registrations.ts";
 import { operation } from "../tables.ts";
@@ -13,16 +16,11 @@ export const removeTool = operation({
   policy: managesRegistrations,
   refusals: { tool_in_use: "failed_precondition" },
   async handle({ input: { toolId }, tx }) {
-    const links = tx.selectFrom("lti_links").select("id").where("tool_id", "=", toolId);
-    const columns = tx
-      .selectFrom("lti_line_items")
-      .select("id")
-      .where("tool_id", "=", toolId)
-      .where("link_id", "is", null);
-    const isUsed =
-      (await links.where("removed_at", "is", null).limit(1).executeTakeFirst()) ??
-      (await columns.where("removed_at", "is", null).limit(1).executeTakeFirst());
-    if (isUsed)
+    const rows = await gather(["lti_links", "lti_line_items"] as const, (table) =>
+      tx.selectFrom(table).select("id").where("tool_id", "=", toolId).execute(),
+    );
+    const used = await gather([...batchesOf(rows, 1_000)], (some) => withActivities(tx, some));
+    if (used.length > 0)
       throw new Refusal(
         "tool_in_use",
         "Courses use this tool. Turn it off instead, so that they keep their grades.",

@@ -1,6 +1,8 @@
 /** The order of a course's contents. Materials and assignments share the places of a module. */
+
 import type { Kysely } from "kysely";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { activitiesIn, setActivity } from "#slices/activities/api.ts";
 import { moduleOf } from "#slices/courses/api.ts";
 import { moduleItemsMax } from "../schema.ts";
 import type { MaterialsTables } from "../tables.ts";
@@ -39,16 +41,10 @@ export async function itemsOf(db: Db, courseId: string, moduleId: string): Promi
     .where("module_id", "=", moduleId)
     .where("removed_at", "is", null)
     .execute();
-  const assignments = await db
-    .selectFrom("course_assignments")
-    .select(["assignment_id as id", "place"])
-    .where("course_id", "=", courseId)
-    .where("module_id", "=", moduleId)
-    .where("placed", "=", true)
-    .execute();
+  const assignments = (await activitiesIn(db, [courseId])).filter((row) => row.module_id === moduleId);
   const items: PlacedItem[] = [
     ...materials.map((row) => ({ kind: "material", ...row }) as const),
-    ...assignments.map((row) => ({ kind: "assignment", ...row }) as const),
+    ...assignments.map((row) => ({ kind: "assignment", id: row.id, place: row.place }) as const),
   ];
   return items.sort((one, other) => one.place - other.place || (one.id < other.id ? -1 : 1));
 }
@@ -80,12 +76,7 @@ export async function makeRoom(
     const neighbour = others[index];
     if (neighbour?.kind === "material")
       await tx.updateTable("materials").set({ place: to }).where("id", "=", neighbour.id).execute();
-    else if (neighbour !== undefined)
-      await tx
-        .updateTable("course_assignments")
-        .set({ place: to })
-        .where("assignment_id", "=", neighbour.id)
-        .execute();
+    else if (neighbour !== undefined) await setActivity(tx, neighbour.id, { place: to });
   }
   return place;
 }

@@ -1,10 +1,8 @@
 import { z } from "zod";
-import { courseContents } from "#contributions/contents.ts";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
-import { gather } from "#kernel/contributions/point.ts";
-import { belongsToCourse, courseIdField, teaches } from "#slices/courses/api.ts";
+import { isPlaceable, loadIsInHiddenModule, pathsOf, workSeenBy } from "#slices/activities/api.ts";
+import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import { hiddenActivities } from "./hidden-activities.ts";
 
 const Activity = z
   .object({
@@ -19,7 +17,7 @@ const Activity = z
   })
   .meta({ id: "Activity" });
 
-/** Lists what other slices offer for a course's contents, placed or not. Each limits how many a course can have. */
+/** Placed or not. `activities.listActivities` says more about each. */
 export const listActivities = operation({
   name: "materials.listActivities",
   summary: "Lists the assignments and other activities that can be placed among the materials of a course.",
@@ -27,29 +25,18 @@ export const listActivities = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({ items: z.array(Activity) }),
   policy: belongsToCourse,
-  async handle({ input: { courseId }, found, actor, db, now, slices }) {
-    const hidden = await hiddenActivities(db, [courseId]);
-    const items = await gather(courseContents.of(slices), async ({ about, inCourse }) => {
-      const all = await inCourse(db, courseId);
-      if (all.length === 0) return [];
-      const ids = all.map(({ id }) => id);
-      const seen = await about.seenBy({ database: db, actor, now }, ids);
-      return all.flatMap(({ id, isDraft }) => {
-        const title = seen.get(id)?.title;
-        return title === undefined || ((isDraft || hidden.has(id)) && !teaches(found.access))
-          ? []
-          : [
-              {
-                kind: about.kind,
-                id,
-                title,
-                isDraft,
-                isInHiddenModule: hidden.has(id),
-                path: about.path({ courseId, id }),
-              },
-            ];
-      });
-    });
+  async handle({ input: { courseId }, actor, db, now, slices }) {
+    const seen = await workSeenBy({ database: db, actor, now, slices }, courseId);
+    const rows = seen.filter((row) => isPlaceable(row.declared, row));
+    const isInHiddenModule = await loadIsInHiddenModule(db, rows);
+    const items = rows.map((row) => ({
+      kind: row.kind,
+      id: row.id,
+      title: row.title,
+      isDraft: !row.published,
+      isInHiddenModule: isInHiddenModule(row),
+      path: pathsOf(row.declared, row).path,
+    }));
     return { items };
   },
 });

@@ -1,17 +1,12 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import {
-  belongsToCourse,
-  courseIdField,
-  notAssignedTo,
-  shownModuleIds,
-  teaches,
-} from "#slices/courses/api.ts";
+import { activitiesIn, knownTo } from "#slices/activities/api.ts";
+import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
 import { PlacedAssignment } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /**
- * Lists the places of assignments among a course's materials. Their details come from the assignments slice. Students
+ * Lists the places of assignments among a course's materials. Their details come from the activities slice. Students
  * only see published ones, in the modules that they see.
  */
 export const listPlacedAssignments = operation({
@@ -21,35 +16,18 @@ export const listPlacedAssignments = operation({
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(PlacedAssignment),
   policy: belongsToCourse,
-  async handle({ input, found: { access }, actor, db }) {
+  async handle({ input, actor, db }) {
     const { courseId, cursor, limit } = input;
-    const hidden = await notAssignedTo({ database: db, actor }, [courseId]);
-    let select = db
-      .selectFrom("course_assignments")
-      .selectAll()
-      .where("course_id", "=", courseId)
-      .where("placed", "=", true)
-      .$if(hidden.length > 0, (all) => all.where("assignment_id", "not in", hidden))
-      .orderBy("assignment_id");
-    if (!teaches(access))
-      select = select
-        .where("published", "=", true)
-        .where("module_id", "in", ["", ...(await shownModuleIds(db, courseId))]);
-    if (cursor !== undefined) {
-      const [after] = decodeCursor(cursor, ["text"]);
-      select = select.where("assignment_id", ">", after);
-    }
-    const rows = await select.limit(limit + 1).execute();
+    const [after = ""] = cursor === undefined ? [] : decodeCursor(cursor, ["text"]);
+    const placed = (await activitiesIn(db, [courseId])).filter(
+      (row) => row.module_id !== null && row.id > after,
+    );
+    const rows = await knownTo({ database: db, actor }, placed, { forObservers: true });
     return cutPage(
-      rows,
+      rows.sort((one, other) => (one.id < other.id ? -1 : 1)),
       limit,
-      (row) => [row.assignment_id],
-      (row) => ({
-        assignmentId: row.assignment_id,
-        moduleId: row.module_id === "" ? null : row.module_id,
-        order: row.place,
-        placed: true,
-      }),
+      (row) => [row.id],
+      (row) => ({ assignmentId: row.id, moduleId: row.module_id || null, order: row.place, placed: true }),
     );
   },
 });

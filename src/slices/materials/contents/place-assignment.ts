@@ -1,14 +1,12 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { courseContents } from "#contributions/contents.ts";
-import { type Contributors, gather } from "#kernel/contributions/point.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { activitiesByIds, isPlaceable, kindOf, setActivity } from "#slices/activities/api.ts";
 import { courseIdField, hiddenModuleIds, idField, teachesCourse } from "#slices/courses/api.ts";
 import { moduleIdField, PlacedAssignment } from "../schema.ts";
 import { type MaterialsTables, operation } from "../tables.ts";
 import { makeRoom, requireModule } from "./contents.ts";
-import { hiddenActivities } from "./hidden-activities.ts";
-import { requireActivity } from "./on-assignments.ts";
 
 /** Adds an assignment to a module, moves it there, or removes it from the contents. The assignment itself stays. */
 export const placeAssignment = operation({
@@ -35,7 +33,7 @@ export const placeAssignment = operation({
   policy: teachesCourse,
   refusals: { module_full: "failed_precondition", would_show_to_students: "failed_precondition" },
   async handle({ input, tx, slices }) {
-    if (!input.showToStudents && (await wouldShow(tx, slices, input)))
+    if (!input.showToStudents && (await wouldShow(tx, input)))
       throw new Refusal(
         "would_show_to_students",
         "Only its module hides this from students. Make it a draft first, or confirm that they should see it.",
@@ -55,24 +53,26 @@ interface Placing {
 /** Whether the activity is published, and would leave a hidden module for a place that doesn't hide it. */
 async function wouldShow(
   tx: Kysely<MaterialsTables>,
-  slices: Contributors,
   { courseId, assignmentId, placed, moduleId }: Placing,
 ): Promise<boolean> {
-  if (!(await hiddenActivities(tx, [courseId])).has(assignmentId)) return false;
-  if (placed && (await hiddenModuleIds(tx, [courseId])).some((id) => id === moduleId)) return false;
-  // Our own row follows the event log, so it may not know yet that the activity was just published.
-  const activities = await gather(courseContents.of(slices), ({ inCourse }) => inCourse(tx, courseId));
-  return activities.some(({ id, isDraft }) => id === assignmentId && !isDraft);
+  const [row] = await activitiesByIds(tx, [assignmentId]);
+  const hidden = await hiddenModuleIds(tx, [courseId]);
+  return (
+    row?.published === true &&
+    hidden.includes(row.module_id ?? "") &&
+    !(placed && hidden.includes(moduleId ?? ""))
+  );
 }
 
 /** Refuses an activity or module that the course doesn't have, and a module that is full. */
 export async function placeActivity(tx: Kysely<MaterialsTables>, slices: Contributors, input: Placing) {
   const { courseId, assignmentId, placed, beforeId } = input;
-  await requireActivity(tx, slices, { courseId, id: assignmentId });
+  const [row] = await activitiesByIds(tx, [assignmentId]);
+  if (row?.course_id !== courseId || !isPlaceable(kindOf(slices, row), row))
+    throw invalidField("assignmentId", "This course doesn't have this assignment or quiz.");
   const moduleId = await requireModule(tx, courseId, placed ? input.moduleId : null);
   const place = placed ? await makeRoom(tx, { id: assignmentId }, { courseId, moduleId, beforeId }) : 0;
-  const changes = { placed, module_id: moduleId, place } as const;
-  await tx.updateTable("course_assignments").set(changes).where("assignment_id", "=", assignmentId).execute();
+  await setActivity(tx, assignmentId, { module_id: placed ? moduleId : null, place });
   return {
     assignmentId,
     moduleId: placed && moduleId !== "" ? moduleId : null,

@@ -1,4 +1,5 @@
 /** Viewing a course as a student, with real sessions: what is visible, what is refused, and when it ends. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
@@ -6,6 +7,7 @@ import { seededRandom } from "#base/random.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
 import { coursesSlice } from "../../courses/slice.ts";
@@ -17,7 +19,7 @@ import { materialsSlice } from "../slice.ts";
 eachEngine("previewing a course as a student", (engine) => {
   test("nothing but what a student sees, drafts of the course itself included, and nothing is changed", async (t) => {
     const identity = identitySlice({ coursesTaughtBy: async () => [] });
-    const slices = [identity, coursesSlice, materialsSlice, assignmentsSlice];
+    const slices = [identity, coursesSlice, activitiesSlice, materialsSlice, assignmentsSlice];
     const store = await engine.open(t, { migrations: migrationsOf(slices) });
     const kernel = await openTestKernel({ slices, store, authenticator: createAuthenticator });
     t.after(() => kernel.close());

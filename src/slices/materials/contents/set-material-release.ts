@@ -2,6 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
+import { allActivitiesIn } from "#slices/activities/api.ts";
 import { groupNamesOf, versionField } from "#slices/courses/api.ts";
 import { materialUpdated } from "../events.ts";
 import { datesOf, requireThere } from "../material/materials.ts";
@@ -149,11 +150,6 @@ async function isOfCourse(
           .where("course_id", "=", courseId)
           .where("removed_at", "is", null)
           .executeTakeFirst()
-      : await tx
-          .selectFrom("course_assignments")
-          .select("assignment_id")
-          .where("assignment_id", "=", id)
-          .where("course_id", "=", courseId)
-          .executeTakeFirst();
+      : (await allActivitiesIn(tx, [courseId])).find((activity) => activity.id === id);
   return found !== undefined;
 }

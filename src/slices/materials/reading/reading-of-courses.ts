@@ -1,6 +1,5 @@
 /** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
 import type { Kysely } from "kysely";
-import type { ContentsPosition } from "#contributions/contents.ts";
 import type { NewsQuestion, NewThing } from "#contributions/news.ts";
 import type {
   OwnReading,
@@ -236,18 +235,4 @@ export async function materialsReleasedSince({
       ? []
       : [{ id, courseId: material.courseId, title: material.title, at: releasedAt }];
   });
-}
-
-/** Where each activity is among the materials, by id. */
-export async function positionsOfActivities(
-  database: Database,
-  courseId: string,
-): Promise<ReadonlyMap<string, ContentsPosition>> {
-  const rows = await tablesOf<MaterialsTables>(database)
-    .selectFrom("course_assignments")
-    .select(["assignment_id", "module_id", "place"])
-    .where("course_id", "=", courseId)
-    .where("placed", "=", true)
-    .execute();
-  return new Map(rows.map((row) => [row.assignment_id, { moduleId: row.module_id, order: row.place }]));
 }

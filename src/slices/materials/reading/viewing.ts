@@ -2,6 +2,7 @@
  * Materials as one person sees them: which are visible, what locks the others, and what they have read. Loads the facts
  * for many rows together.
  */
+
 import type { Kysely } from "kysely";
 import type { z } from "zod";
 import { present } from "#base/assert.ts";
@@ -10,6 +11,7 @@ import type { MaterialLock } from "#contributions/reading.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { allActivitiesIn, submittedActivityIds } from "#slices/activities/api.ts";
 import {
   groupNamesOf,
   groupsOfPersonByCourse,
@@ -225,20 +227,15 @@ async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 
-/** Includes work that is for other students, which must not lock anything for this one. */
+/** Includes work that is in the trash or for other students, which must not lock anything for this one. */
 async function submittedOf(db: Db, viewer: Viewer, courseIds: readonly string[]) {
   if (courseIds.length === 0 || viewer.personId === null) return new Set<string>();
-  let select = db
-    .selectFrom("assignments_submitted")
-    .select("assignment_id")
-    .where("person_id", "=", viewer.personId)
-    .where("course_id", "in", courseIds);
-  if (viewer.isForGraders) select = select.where("names_hidden", "=", false);
+  const submitted = new Set(await submittedActivityIds(db, courseIds, viewer.personId));
+  const done = (await allActivitiesIn(db, courseIds)).filter(
+    (row) => row.deleted_at !== null || (submitted.has(row.id) && !(viewer.isForGraders && row.hides_names)),
+  );
   const assigned = await loadAssigned(db, courseIds, [viewer.personId]);
-  return new Set([
-    ...(await select.execute()).map((row) => row.assignment_id),
-    ...assigned.hiddenFrom(viewer.personId),
-  ]);
+  return new Set([...done.map(({ id }) => id), ...assigned.hiddenFrom(viewer.personId)]);
 }
 
 function saidLocks(materialId: string, facts: Facts): MaterialLock[] {

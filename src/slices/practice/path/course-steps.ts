@@ -1,8 +1,10 @@
 /** What a student could do next in their courses, each with its reason. */
+
 import { present } from "#base/assert.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { OwnReading } from "#contributions/reading.ts";
-import { dueWorkOf, outlineOf } from "#slices/courses/api.ts";
+import { workOfStudent } from "#slices/activities/api.ts";
+import { outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, readingByCourse } from "#slices/materials/api.ts";
 import { type MasteryFacts, shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { sourcesIn } from "../extracts/extracts.ts";
@@ -99,7 +101,9 @@ async function loadPostponed({ db, courseIds, studentId, now }: Attending) {
 }
 
 async function workSteps({ db, slices, courseIds, studentId, now }: Attending): Promise<NextStep[]> {
-  return (await dueWorkOf({ database: db, slices }, { personId: studentId, courseIds, now }))
+  return (
+    await workOfStudent({ database: db, slices, now }, { personId: studentId, courseIds, reader: "own" })
+  )
     .filter(({ state }) => state === "to_do" || state === "draft")
     .filter(({ dueAt }) => dueAt !== null && dueAt > now && dueAt <= now + dueSoonMs)
     .map(({ id, courseId, title, dueAt, path }) =>

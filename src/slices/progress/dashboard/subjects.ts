@@ -1,6 +1,8 @@
 /** What decisions and interventions can be about, and which students have opened a module. */
+
 import { studyItems } from "#contributions/study-items.ts";
-import { outlineOf, workInGradebook } from "#slices/courses/api.ts";
+import { workInGradebook } from "#slices/activities/api.ts";
+import { outlineOf } from "#slices/courses/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
 import type { Sources } from "../sources.ts";
 import type { DecisionTopic } from "./schema.ts";

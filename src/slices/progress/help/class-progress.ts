@@ -1,14 +1,16 @@
 /** All students of a course with what they have done, and who may need help. Every page for instructors starts here. */
+
 import { foldText } from "#base/folding.ts";
-import { lastActive } from "#contributions/work.ts";
+import { lastActive } from "#contributions/last-active.ts";
 import { gather } from "#kernel/contributions/point.ts";
+import { workOfClass } from "#slices/activities/api.ts";
 import type { InCourse } from "#slices/courses/api.ts";
 import { nameKey, peopleByIds } from "#slices/identity/api.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { loadPersonalized } from "#slices/skills/api.ts";
 import { withPercent } from "../counting.ts";
 import { HelpBand, type StudentProgress } from "../schema.ts";
-import { excusedIn, readingOfClass, type Sources, workOfClass } from "../sources.ts";
+import { readingOfClass, type Sources } from "../sources.ts";
 import { forecast, medianFall, medianShare, warningsOf, withWarnings } from "./assessment.ts";
 import { type GradedClass, loadClass } from "./class-record.ts";
 import { featuresAsOf } from "./features.ts";
@@ -86,15 +88,15 @@ async function factsOfStudents(sources: Sources, courseId: string, record: Grade
   const students = record.students.filter(({ leftAt }) => leftAt === null);
   const studentIds = students.map(({ personId }) => personId);
   const reading = await readingOfClass(sources, { courseId, studentIds, now });
-  const excused = await excusedIn(sources, courseId);
-  const work = await workOfClass(sources, { courseId, studentIds, excused, now });
+
+  const work = await workOfClass({ database: db, slices, now }, courseId, studentIds);
   const active = await gather(lastActive.of(slices), async (read) => [await read(db, courseId)]);
   const facts = students.map(({ personId, since }) => {
     const read = reading.of(personId);
     const done = work.of(personId);
     const moments = [
       ...read.map((each) => each.lastOpenedAt),
-      ...done.map((each) => each.lastSubmittedAt),
+      done.lastSubmittedAt,
       ...active.map((each) => each.get(personId)),
     ].filter((at) => at != null);
     return {
@@ -104,11 +106,11 @@ async function factsOfStudents(sources: Sources, courseId: string, record: Grade
       count: withPercent({
         read: sum(read, "read"),
         materials: sum(read, "expected"),
-        submitted: sum(done, "submitted"),
-        assignments: sum(done, "expected"),
+        submitted: done.submitted,
+        assignments: done.expected,
       }),
-      late: sum(done, "late"),
-      missing: sum(done, "missing"),
+      late: done.late,
+      missing: done.missing,
       lastActiveAt: moments.length === 0 ? null : Math.max(...moments),
     };
   });

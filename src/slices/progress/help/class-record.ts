@@ -42,10 +42,7 @@ export function gradedClass(
     startedAt: Math.max(termStart, joined),
     students: enrollments.map((student) => ({
       ...student,
-      // The gradebook only knows when current students joined.
-      work: (standings.get(student.personId)?.work ?? []).map((work) =>
-        student.leftAt !== null && (work.dueAt ?? Infinity) < student.since ? { ...work, dueAt: null } : work,
-      ),
+      work: standings.get(student.personId)?.work ?? [],
     })),
     standings,
   };

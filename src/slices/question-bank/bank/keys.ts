@@ -1,22 +1,27 @@
 /** Which work asks the questions of the bank, and whether a student may have their keys. */
 
 import { assert } from "#base/assert.ts";
-import { gradedWork, gradeKey, type ItemUse } from "#contributions/grades.ts";
-import type { Asking } from "#contributions/subject.ts";
+import type { ItemUse } from "#contributions/grades.ts";
+import type { Asking, Looking } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { personOf } from "#kernel/declare/policy.ts";
-import { type InCourse, loadAssigned, teaches, workInCourse, workOpenTo } from "#slices/courses/api.ts";
+import {
+  activityKind,
+  commonDates,
+  ownStandings,
+  shownDates,
+  workInCourse,
+  workOpenTo,
+} from "#slices/activities/api.ts";
+import { type InCourse, loadAssigned, teaches } from "#slices/courses/api.ts";
 import { solutionOf } from "../item/solution.ts";
 import { listedItems } from "./look-ups.ts";
 import { poolHasAny } from "./pools.ts";
 
-type Looking = Omit<Asking, "actor">;
-
 /** All work in a course that asks questions of the bank, drafts included. */
 export async function loadItemUses({ database, slices, now }: Looking, courseId: string): Promise<ItemUse[]> {
   return gather(
-    gradedWork.of(slices),
+    activityKind.of(slices),
     async ({ questions }) => (await questions?.(database, { courseId, now })) ?? [],
   );
 }
@@ -86,22 +91,19 @@ export async function loadKeys(asking: Asking, showing: Showing): Promise<Keys> 
 
 /** Work that never closes is no longer to come once the student has submitted it. It may still be open to them. */
 async function isAnyToCome(asking: Asking, showing: Showing, ids: readonly string[]): Promise<boolean> {
-  const { database, actor, now } = asking;
-  const { personId } = personOf(actor);
+  const { database } = asking;
   const { courseId } = showing;
   // A draft may never be published, so it doesn't stop what was there before it. Ids sort by age.
   const work = (await workInCourse(asking, courseId)).filter(
-    ({ id, isDraft }) => ids.includes(id) && !(isDraft && id > showing.id),
+    ({ id, published }) => ids.includes(id) && (published || id <= showing.id),
   );
-  const sources = [...new Set(work.map(({ source }) => source))];
-  const own = new Map(
-    await gather(sources, ({ grades }) => grades(database, { courseId, studentIds: [personId], now })),
-  );
+  const standingIn = await ownStandings(asking, work);
   const assigned = await loadAssigned(database, [courseId], []);
   return work.some(
-    ({ id, closesAt }) =>
-      assigned.allDates(id, { closesAt }).some((dates) => dates.closesAt !== null) ||
-      !own.get(gradeKey(id, personId))?.isSubmitted,
+    (each) =>
+      assigned
+        .allDates(each.id, shownDates(each.declared, each, commonDates(each)))
+        .some((dates) => dates.closesAt !== null) || !standingIn(each).isSubmitted,
   );
 }
 

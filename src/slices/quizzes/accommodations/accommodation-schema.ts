@@ -1,17 +1,14 @@
 /** The API's types and limits for accommodations. */
+
 import { z } from "zod";
-import { minuteMs } from "#base/time-units.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
+import { minutesMax, timeFactorMax } from "#slices/activities/api.ts";
 import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
-import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
+import { attemptsMax } from "../quiz/settings-schema.ts";
 
 /** Per quiz, so that one command can delete a quiz with all of them. */
 export const accommodationsMax = 400;
-const timeFactorMax = 10;
-/** The most that a factor and the extra minutes of a course and a quiz can add. */
-export const addedMsMax = (timeFactorMax + 1) * minutesMax * minuteMs;
-
 export const accommodationFields = {
   studentId: idField("the student"),
   quizId: idField("the quiz, or null for all quizzes of the course").nullable().default(null),

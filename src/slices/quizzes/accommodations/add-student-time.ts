@@ -1,14 +1,13 @@
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
-import { changedBy } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { extensionsOf, minutesMax, noExtras, saveExtension } from "#slices/activities/api.ts";
 import { roleOf } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isRunning } from "../attempts/holder.ts";
 import { accommodationGranted } from "../events.ts";
 import { teachesQuiz } from "../policy.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
-import { minutesMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { accommodationFields } from "./accommodation-schema.ts";
@@ -33,10 +32,8 @@ export const addStudentTime = operation({
     const {
       input: { quizId, studentId, minutes },
       found: { row: quiz, courseId },
-      actor,
       tx,
       now,
-      newId,
       emit,
     } = context;
     if ((await roleOf(tx, courseId, studentId)) !== "student")
@@ -46,19 +43,17 @@ export const addStudentTime = operation({
     if (before.extraMinutes + minutes > minutesMax)
       throw invalidField("minutes", `A time limit can be at most ${minutesMax} minutes. Add fewer.`);
     await withinAssistantLimits(context, async (reopens) => {
-      const author = { updated_by: changedBy(actor), updated_at: now };
-      const scope = { course_id: courseId, scope_id: quizId, student_id: studentId };
-      await tx
-        .insertInto("quiz_accommodations")
-        .values({ id: newId(), ...scope, ...author, extra_minutes: minutes, extra_attempts: 0 })
-        .onConflict((conflict) =>
-          conflict.columns(["student_id", "scope_id"]).doUpdateSet((each) => ({
-            ...author,
-            extra_minutes: each("quiz_accommodations.extra_minutes", "+", minutes),
-            closes_at: each("quiz_accommodations.closes_at", "+", minutes * minuteMs),
-          })),
-        )
-        .execute();
+      const own =
+        (await extensionsOf(tx, { ownerId: studentId })).find((row) => row.scope_id === quizId) ?? noExtras;
+      await saveExtension(
+        context,
+        { course_id: courseId, scope_id: quizId, owner_id: studentId },
+        {
+          ...own,
+          extra_minutes: own.extra_minutes + minutes,
+          closes_at: own.closes_at === null ? null : own.closes_at + minutes * minuteMs,
+        },
+      );
       const rules = await loadRules(tx, quiz, studentId);
       const attempts = await attemptsOf(tx, quizId, studentId);
       const hasTime =

@@ -4,13 +4,14 @@ import { minuteMs } from "#base/time-units.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { minutesMax, postponeExtensions } from "#slices/activities/api.ts";
 import { loadAssigned, postponeClosing } from "#slices/courses/api.ts";
+import { recordAttempts } from "../attempts/facts.ts";
 import { isRunning } from "../attempts/holder.ts";
 import { accommodationGranted, quizUpdated } from "../events.ts";
 import { quizRows, teachesQuiz } from "../policy.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
-import { minutesMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
 import { job, operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { noDeadline } from "./no-effect.ts";
@@ -47,12 +48,7 @@ export const addTime = operation({
         time_limit_minutes: limit,
         closes_at: row.closes_at === null ? null : row.closes_at + addedMs,
       });
-      await tx
-        .updateTable("quiz_accommodations")
-        .set((each) => ({ closes_at: each("closes_at", "+", addedMs) }))
-        .where("course_id", "=", courseId)
-        .where("scope_id", "=", quizId)
-        .execute();
+      await postponeExtensions(tx, quizId, addedMs);
       await postponeClosing(tx, quizId, addedMs);
       const { length } = await attemptsToReopen(tx, quiz, now);
       if (length > 0) reopens(quizId);
@@ -90,11 +86,13 @@ async function reopenSome(step: Step<QuizzesTables>, quizId: string): Promise<bo
 
 /** Only for one of `attemptsToReopen`. */
 export async function reopenAttempt(tx: Kysely<QuizzesTables>, id: string): Promise<void> {
-  await tx
+  const { quiz_id, student_id } = await tx
     .updateTable("quiz_attempts")
     .set({ submitted_at: null, submitted_by: null, points_hundredths: null, ungraded: 0 })
     .where("id", "=", id)
-    .execute();
+    .returning(["quiz_id", "student_id"])
+    .executeTakeFirstOrThrow();
+  await recordAttempts(tx, quiz_id, student_id);
 }
 
 /** Only a student's latest attempt, so that they never have two open. A person's grade must keep its answer. */

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import { selectExtensions } from "#slices/activities/api.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import { courseIdField, idField, isAmong, teachesCourse, visibleStudents } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
@@ -32,25 +33,24 @@ export const listAccommodations = operation({
   output: pageOf(Accommodation),
   policy: teachesCourse,
   async handle({ input: { courseId, quizId, studentId, ...page }, found, db }) {
-    const select = db
-      .selectFrom("quiz_accommodations")
-      .selectAll()
-      .where("course_id", "=", courseId)
-      .where(isAmong("student_id", await visibleStudents(db, found)))
-      .where("scope_id", "in", [courseId, quizId ?? courseId])
-      .$if(studentId !== undefined, (query) => query.where("student_id", "=", studentId ?? ""));
-    const { items, nextCursor } = await pageById(select, page, "newest first");
-    const nameOf = await namesForStaff(
-      db,
-      items.map((row) => row.student_id),
-    );
     const quiz = (await quizzesByIds(db, quizId === undefined ? [] : [quizId])).find(
       (row) => row.course_id === courseId,
     );
+    const select = selectExtensions(db)
+      .where("course_id", "=", courseId)
+      .where(isAmong("owner_id", await visibleStudents(db, found)))
+      .where("scope_id", "in", [courseId, quiz?.id ?? courseId])
+      .$if(studentId !== undefined, (query) => query.where("owner_id", "=", studentId ?? ""));
+    const { items, nextCursor } = await pageById(select, page, "newest first");
+    const nameOf = await namesForStaff(
+      db,
+      items.map((row) => row.owner_id),
+    );
+
     const shown = items.map((row) => ({
       accommodationId: row.id,
-      studentId: row.student_id,
-      name: nameOf(row.student_id),
+      studentId: row.owner_id,
+      name: nameOf(row.owner_id),
       quizId: row.scope_id === courseId ? null : row.scope_id,
       timeFactor: row.time_percent === null ? null : fromHundredths(row.time_percent),
       extraMinutes: row.extra_minutes,

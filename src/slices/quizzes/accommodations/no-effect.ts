@@ -1,6 +1,8 @@
 /** Says when extra time or attempts would change nothing, so that no instructor believes a student has them. */
+
 import type { Problem } from "#kernel/declare/errors.ts";
-import { hasDeadline, type RuledQuiz, scaledMinutes } from "./rules.ts";
+import { scaledMinutes } from "#slices/activities/api.ts";
+import { hasDeadline, type RuledQuiz } from "./rules.ts";
 
 interface Extras {
   readonly timeFactor: number | null;

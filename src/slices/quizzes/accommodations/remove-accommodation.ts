@@ -1,14 +1,11 @@
 import { z } from "zod";
-import { allow, denyNotFound } from "#kernel/declare/policy.ts";
-import { courseRow, idField, teaches } from "#slices/courses/api.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
+import { dropExtension, extensionRowsFor } from "#slices/activities/api.ts";
+import { idField } from "#slices/courses/api.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
-import { operation, type QuizzesTables } from "../tables.ts";
-
-const accommodationRows = courseRow<QuizzesTables>()({
-  table: "quiz_accommodations",
-  noun: "accommodation",
-  idField: "accommodationId",
-});
+import { quizSubject } from "../subjects.ts";
+import { operation } from "../tables.ts";
 
 /** An open attempt loses its extra time too. */
 export const removeAccommodation = operation({
@@ -17,13 +14,19 @@ export const removeAccommodation = operation({
   kind: "command",
   input: z.strictObject({ accommodationId: idField("the accommodation") }),
   output: z.object({}),
-  policy: accommodationRows.policy("teaches the accommodation's course", ({ access }) =>
-    teaches(access) ? allow : denyNotFound("accommodation"),
+  policy: extensionRowsFor("accommodation", "accommodationId").teaches(
+    (activity) => activity === undefined || activity.kind === quizSubject.kind,
   ),
-  async handle({ input, found, tx, now }) {
-    await withinAssistantLimits({ tx, now, found }, () =>
-      tx.deleteFrom("quiz_accommodations").where("id", "=", input.accommodationId).execute(),
-    );
+  async handle(context) {
+    await dropAccommodation(context, context.found.row);
     return {};
   },
 });
+
+/** Within the limits of teaching assistants. */
+export async function dropAccommodation(
+  { tx, now, found }: ActivityCommand,
+  { id }: ExtensionRow,
+): Promise<void> {
+  await withinAssistantLimits({ tx: tablesOf(tx), now, found }, () => dropExtension(tx, id));
+}

@@ -7,11 +7,19 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
-import { decideDates, loadAssigned } from "#slices/courses/api.ts";
-import { attemptsMax, minutesMax } from "../quiz/settings-schema.ts";
-import type { QuizAccommodationsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import type { Database } from "#engines/store/port.ts";
+import type { DatedActivity, ExtensionRow, Timing } from "#slices/activities/api.ts";
+import {
+  assignedDates,
+  closingDates,
+  datesOfAll,
+  extensionsIn,
+  extensionsOf,
+  termsOf,
+} from "#slices/activities/api.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
+import { attemptsMax } from "../quiz/settings-schema.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export const QuizRules = z
   .object({
@@ -31,56 +39,42 @@ export const QuizRules = z
   .meta({ id: "QuizRules" });
 export type QuizRules = z.output<typeof QuizRules>;
 
-export type RuledQuiz = Pick<
-  QuizzesTable,
-  "id" | "course_id" | "opens_at" | "closes_at" | "time_limit_minutes" | "attempts_max"
->;
+export type RuledQuiz = DatedActivity & Pick<QuizzesTable, "attempts_max">;
+
+/** Nothing is accepted late, so the closing date is the due date. */
+export const quizTiming: Timing = { dates: ["opensAt", "closesAt"], isTimed: true };
 
 /** The dates that can differ by section or student. */
 export const datesOfQuiz = (quiz: RuledQuiz) => ({ opensAt: quiz.opens_at, closesAt: quiz.closes_at });
 
-/** Leaves out the sittings that end before another begins. Joining them would keep an exam open for the days in between. */
-function lastSittings(quiz: RuledQuiz, assigned: readonly Dates[]): Dates[] {
-  const sittings = assigned.map((own) => decideDates(datesOfQuiz(quiz), [own]));
-  const lastOpening = Math.max(...sittings.map(({ opensAt }) => opensAt ?? 0));
-  return sittings.filter(({ closesAt }) => closesAt === null || closesAt > lastOpening);
-}
-
 /** The quiz with the dates that a student was assigned, before accommodations. */
 export function asAssigned<Quiz extends RuledQuiz>(quiz: Quiz, assigned: readonly Dates[]): Quiz {
-  const { opensAt, closesAt } = decideDates(datesOfQuiz(quiz), lastSittings(quiz, assigned));
+  const { opensAt, closesAt } = assignedDates(quizTiming, quiz, assigned);
   return opensAt === quiz.opens_at && closesAt === quiz.closes_at
     ? quiz
     : { ...quiz, opens_at: opensAt, closes_at: closesAt };
 }
 
-/**
- * The rules for a student with these assigned dates and accommodations, which may include some for other quizzes. The
- * quiz's time factor replaces the course's. Extra minutes and attempts add up. Dates only ever widen the window.
- */
+/** The rules for a student with these assigned dates and accommodations, which may include some for other quizzes. */
 export function rulesFor(
-  row: RuledQuiz,
+  quiz: RuledQuiz,
   assigned: readonly Dates[],
-  accommodations: readonly QuizAccommodationsTable[],
+  accommodations: readonly ExtensionRow[],
 ): QuizRules {
-  const quiz = asAssigned(row, assigned);
-  const general = accommodations.find(({ scope_id }) => scope_id === quiz.course_id);
-  const own = accommodations.find(({ scope_id }) => scope_id === quiz.id);
-  const timePercent = own?.time_percent ?? general?.time_percent ?? 100;
-  const extraMinutes = (own?.extra_minutes ?? 0) + (general?.extra_minutes ?? 0);
-  const extraAttempts = (own?.extra_attempts ?? 0) + (general?.extra_attempts ?? 0);
+  const {
+    dates,
+    base: usual,
+    timePercent,
+    extraMinutes,
+    addedMinutes,
+    extraAttempts,
+  } = termsOf(quizTiming, quiz, assigned, accommodations);
+  const { opensAt, closesAt } = dates;
   const base = quiz.time_limit_minutes;
-  const scaled = scaledMinutes(quiz) ?? 0;
-  const addedMinutes = Math.ceil((scaled * timePercent) / 100) - scaled + extraMinutes;
-  const { opensAt, closesAt } = decideDates(datesOfQuiz(quiz), [], {
-    opensAt: own?.opens_at ?? null,
-    closesAt: own?.closes_at ?? null,
-    addedMs: addedMinutes * minuteMs,
-  });
   return {
     opensAt,
     closesAt,
-    hasOwnDates: opensAt !== quiz.opens_at || closesAt !== quiz.closes_at,
+    hasOwnDates: opensAt !== usual.opensAt || closesAt !== usual.closesAt,
     timeLimitMinutes: base === null ? null : base + addedMinutes,
     baseMinutes: base,
     timeFactor: timePercent / 100,
@@ -90,24 +84,9 @@ export function rulesFor(
   };
 }
 
-/**
- * The minutes that a time factor multiplies: the time limit, or else the time from opening to closing. Null if there
- * is neither, or the quiz is open for more than a day, because then time isn't what limits students.
- */
-export function scaledMinutes({ time_limit_minutes, opens_at, closes_at }: RuledQuiz): number | null {
-  if (time_limit_minutes !== null || opens_at === null || closes_at === null) return time_limit_minutes;
-  const minutes = Math.max(1, Math.round((closes_at - opens_at) / minuteMs));
-  return minutes <= minutesMax ? minutes : null;
-}
-
 /** Whether a quiz has a time limit or a closing date, to which minutes can be added. */
 export const hasDeadline = (quiz: RuledQuiz): boolean =>
   quiz.time_limit_minutes !== null || quiz.closes_at !== null;
-
-/** A student's accommodations in all courses. */
-export const accommodationsOf = prepared<QuizzesTables>()((db, p: Parameter<{ studentId: string }>) =>
-  db.selectFrom("quiz_accommodations").selectAll().where("student_id", "=", p("studentId")),
-);
 
 /** The rules that apply to one student. */
 export async function loadRules(
@@ -116,7 +95,7 @@ export async function loadRules(
   studentId: string,
 ): Promise<QuizRules> {
   const assigned = await loadAssigned(db, [quiz.course_id], [studentId]);
-  return rulesFor(quiz, assigned.of(quiz.id, studentId), await accommodationsOf(db, { studentId }));
+  return rulesFor(quiz, assigned.of(quiz.id, studentId), await extensionsOf(db, { ownerId: studentId }));
 }
 
 /** Returns a function that gives the quizzes of a course the dates that this student was assigned. */
@@ -131,7 +110,7 @@ export async function courseTimeFactor(
   courseId: string,
   studentId: string,
 ): Promise<number> {
-  const own = await accommodationsOf(tablesOf<QuizzesTables>(database), { studentId });
+  const own = await extensionsOf(database, { ownerId: studentId });
   return (own.find(({ scope_id }) => scope_id === courseId)?.time_percent ?? 100) / 100;
 }
 
@@ -152,16 +131,12 @@ export async function loadClassRules(
   db: Kysely<QuizzesTables>,
   courseIds: readonly string[],
 ): Promise<ClassRules> {
-  const rows =
-    courseIds.length === 0
-      ? []
-      : await db.selectFrom("quiz_accommodations").selectAll().where("course_id", "in", courseIds).execute();
-  return classRulesOf(await loadAssigned(db, courseIds), rows);
+  return classRulesOf(await loadAssigned(db, courseIds), await extensionsIn(db, courseIds));
 }
 
 /** The rules that follow from these assignees and accommodations. */
-export function classRulesOf(assigned: Assigned, rows: readonly QuizAccommodationsTable[]): ClassRules {
-  const byStudent = Map.groupBy(rows, (row) => row.student_id);
+export function classRulesOf(assigned: Assigned, rows: readonly ExtensionRow[]): ClassRules {
+  const byStudent = Map.groupBy(rows, (row) => row.owner_id);
   const of: ClassRules["of"] = (quiz, studentId) =>
     rulesFor(quiz, assigned.of(quiz.id, studentId), byStudent.get(studentId) ?? []);
   return {
@@ -179,15 +154,7 @@ export function classRulesOf(assigned: Assigned, rows: readonly QuizAccommodatio
           )
           .map((row) => row.updated_at),
       ),
-    closingDates(quiz) {
-      const accommodated = [...byStudent.keys()].filter((id) => assigned.isFor(quiz.id, id));
-      const all = [
-        ...assigned.allDates(quiz.id, datesOfQuiz(quiz)),
-        ...accommodated.map((id) => of(quiz, id)),
-      ];
-      // A quiz that is for no one is still to come.
-      return all.length === 0 ? [Infinity] : [...new Set(all.map(({ closesAt }) => closesAt ?? Infinity))];
-    },
+    closingDates: (quiz) => closingDates(datesOfAll(quizTiming, quiz, assigned, byStudent)),
   };
 }
 

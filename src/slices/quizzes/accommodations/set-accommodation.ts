@@ -1,9 +1,12 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import type { ActivityCommand } from "#slices/activities/api.ts";
+import { saveExtension, selectExtensions } from "#slices/activities/api.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
-import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { obstacleOf } from "../attempts/start-attempt.ts";
 import { accommodationGranted } from "../events.ts";
@@ -27,48 +30,44 @@ export const setAccommodation = operation({
     warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
   }),
   policy: teachesCourse,
-  async handle({ input, found, actor, tx, now, newId, emit }) {
-    const { courseId, quizId, studentId, timeFactor } = input;
-    if ((await roleOf(tx, courseId, studentId)) !== "student")
-      throw invalidField("studentId", "This course doesn't have this student.");
-    const [quiz] = await quizzesByIds(tx, quizId === null ? [] : [quizId]);
-    if (quizId !== null && quiz?.course_id !== courseId)
-      throw invalidField("quizId", "This course doesn't have this quiz.");
-    requireUseful(input, quiz && (await loadAsAssigned(tx, courseId, studentId))(quiz));
-    const scope = { course_id: courseId, scope_id: quizId ?? courseId };
-    const others = await tx
-      .selectFrom("quiz_accommodations")
-      .select("id")
-      .where((each) => each.and(scope))
-      .where("student_id", "!=", studentId)
-      .execute();
-    if (quizId !== null && others.length >= accommodationsMax)
-      throw invalidField("studentId", `A quiz can have at most ${accommodationsMax} accommodations.`);
-    const columns = {
-      time_percent: timeFactor === null ? null : toHundredths(timeFactor),
-      extra_minutes: input.extraMinutes,
-      extra_attempts: input.extraAttempts,
-      opens_at: input.opensAt,
-      closes_at: input.closesAt,
-      updated_by: changedBy(actor),
-      updated_at: now,
-    };
-    if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
-    const { accommodationId } = await withinAssistantLimits({ tx, now, found }, () =>
-      tx
-        .insertInto("quiz_accommodations")
-        .values({ id: newId(), student_id: studentId, ...scope, ...columns })
-        .onConflict((conflict) => conflict.columns(["student_id", "scope_id"]).doUpdateSet(columns))
-        .returning("id as accommodationId")
-        .executeTakeFirstOrThrow(),
-    );
-    const warnings =
-      quiz === undefined
-        ? await unaffectedQuizzes(tx, input, now)
-        : await tooLate(tx, quiz, { studentId, now });
-    return { accommodationId, warnings };
-  },
+  handle: (context) => accommodate(context, context.input),
 });
+
+/** Checks and saves an accommodation, with its event. */
+export async function accommodate(command: ActivityCommand, input: z.output<typeof Input>) {
+  const { found, now, emit } = command;
+  const tx = tablesOf<QuizzesTables>(command.tx);
+  const { courseId, quizId, studentId, timeFactor } = input;
+  if ((await roleOf(tx, courseId, studentId)) !== "student")
+    throw invalidField("studentId", "This course doesn't have this student.");
+  const [quiz] = await quizzesByIds(tx, quizId === null ? [] : [quizId]);
+  if (quizId !== null && quiz?.course_id !== courseId)
+    throw invalidField("quizId", "This course doesn't have this quiz.");
+  requireUseful(input, quiz && (await loadAsAssigned(tx, courseId, studentId))(quiz));
+  const scope = { course_id: courseId, scope_id: quizId ?? courseId };
+  const others = await selectExtensions(tx)
+    .where("scope_id", "=", scope.scope_id)
+    .where("owner_id", "!=", studentId)
+    .execute();
+  if (quizId !== null && others.length >= accommodationsMax)
+    throw invalidField("studentId", `A quiz can have at most ${accommodationsMax} accommodations.`);
+  const columns = {
+    time_percent: timeFactor === null ? null : toHundredths(timeFactor),
+    extra_minutes: input.extraMinutes,
+    extra_attempts: input.extraAttempts,
+    opens_at: input.opensAt,
+    closes_at: input.closesAt,
+  };
+  if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
+  const { id: accommodationId } = await withinAssistantLimits({ tx, now, found }, () =>
+    saveExtension(command, { ...scope, owner_id: studentId }, columns),
+  );
+  const warnings =
+    quiz === undefined
+      ? await unaffectedQuizzes(tx, input, now)
+      : await tooLate(tx, quiz, { studentId, now });
+  return { accommodationId, warnings };
+}
 
 /** Names the quizzes still to come that get no extra time from an accommodation for the whole course. */
 async function unaffectedQuizzes(

@@ -6,7 +6,6 @@ import { sql } from "kysely";
 import type * as Re2 from "re2js";
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
-import { gradedWork } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { withStalledCommit } from "#engines/store/testing/stalled-commit.ts";

@@ -1,8 +1,10 @@
 /** Ends attempts: when students submit them, at their deadline whether anyone is online or not, and when their course is archived. */
-import { type Kysely, sql } from "kysely";
+
+import type { Kysely } from "kysely";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { archivedSince, loadAssigned } from "#slices/courses/api.ts";
+import { withActivities } from "#slices/activities/api.ts";
+import { archivedSince } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
 import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
@@ -69,29 +71,24 @@ async function overdueIds(
   courseIds: readonly string[],
   now: number,
 ): Promise<string[]> {
-  const assigned = await loadAssigned(db, courseIds, []);
-  const closedForSome = [...assigned.ids].filter((id) =>
-    assigned.all(id).some(({ closesAt }) => closesAt !== null && closesAt <= now),
-  );
-  // Accommodations only add time, so these limits find all candidates.
-  const rows = await db
-    .selectFrom("quiz_attempts as attempt")
-    .innerJoin("quizzes as quiz", "quiz.id", "attempt.quiz_id")
-    .select(["attempt.id as attemptId", "student_id", "started_at", "submitted_at"])
-    .select(["quiz.id", "quiz.course_id", "opens_at", "closes_at", "time_limit_minutes", "attempts_max"])
-    .where("submitted_at", "is", null)
-    .where((each) =>
-      each.or([
-        each("closes_at", "<=", now),
-        each(sql<number>`started_at + time_limit_minutes * 60000`, "<=", now),
-        ...(closedForSome.length === 0 ? [] : [each("quiz.id", "in", closedForSome)]),
-      ]),
-    )
+  const attempts = await openAttempts(db)
+    .select(["id", "quiz_id", "student_id", "started_at", "submitted_at"])
     .execute();
-  const rules = await loadClassRules(db, [...new Set(rows.map((row) => row.course_id))]);
-  return rows
-    .filter((row) => !isRunning(row, rules.of(row, row.student_id), now))
-    .map((row) => row.attemptId);
+  const quizzes = await quizzesWithTrash(db, [...new Set(attempts.map((row) => row.quiz_id))]);
+  const rules = await loadClassRules(db, courseIds);
+  return attempts.flatMap((row) => {
+    const quiz = quizzes.get(row.quiz_id);
+    return quiz === undefined || isRunning(row, rules.of(quiz, row.student_id), now) ? [] : row.id;
+  });
+}
+
+/** An attempt also ends on time while its quiz is in the trash. */
+async function quizzesWithTrash(db: Kysely<QuizzesTables>, ids: readonly string[]) {
+  const rows =
+    ids.length === 0
+      ? []
+      : await db.selectFrom("quizzes").select(["id", "attempts_max"]).where("id", "in", ids).execute();
+  return new Map((await withActivities(db, rows, { inTrash: true })).map((quiz) => [quiz.id, quiz]));
 }
 
 /** No one can submit there, so without a deadline these would stay open and ungraded forever. */
@@ -112,9 +109,7 @@ async function idsInArchivedCourses(
 async function finishIfOverdue(step: Step<QuizzesTables>, id: string): Promise<void> {
   const { tx, now } = step;
   const attempt = await tx.selectFrom("quiz_attempts").selectAll().where("id", "=", id).executeTakeFirst();
-  const quiz =
-    attempt &&
-    (await tx.selectFrom("quizzes").selectAll().where("id", "=", attempt.quiz_id).executeTakeFirst());
+  const quiz = attempt && (await quizzesWithTrash(tx, [attempt.quiz_id])).get(attempt.quiz_id);
   if (attempt === undefined || quiz === undefined) return;
   const own = await loadRules(tx, quiz, attempt.student_id);
   const archivedAt = (await archivedSince(tx, [quiz.course_id])).get(quiz.course_id);

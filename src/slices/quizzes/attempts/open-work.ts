@@ -1,12 +1,14 @@
 /** The quizzes that a student is taking, or can take again. The tutor and search follow their rules, on every device. */
+
 import type { Kysely } from "kysely";
-import type { OpenWork } from "#contributions/grades.ts";
 import type { Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import type { OpenWork } from "#slices/activities/api.ts";
+import { activitiesByIds, extensionsOf } from "#slices/activities/api.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
 import { leadingItems, variantOf } from "#slices/question-bank/api.ts";
-import { accommodationsOf, deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
+import { deadlineOf, type QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { itemsMax } from "../quiz/part-schema.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadContents } from "../results/answers.ts";
@@ -21,14 +23,16 @@ const loadedBytesMax = 3_000_000;
 export async function coursesWithExams({ database, actor }: Viewing, courseIds: readonly string[]) {
   const rows = await tablesOf<QuizzesTables>(database)
     .selectFrom("quiz_attempts")
-    .innerJoin("quizzes", "quizzes.id", "quiz_id")
-    .select(["quizzes.course_id", "graded", "time_limit_minutes", "password", "review_grade"])
-    .select(["requires_exam_browser", "requires_school_network"])
+    .select("quiz_id")
     .distinct()
     .where("student_id", "=", personOf(actor).personId)
     .where("quiz_attempts.course_id", "in", courseIds)
     .execute();
-  return rows.filter(isExam).map((row) => row.course_id);
+  const quizzes = await activitiesByIds(
+    database,
+    rows.map((row) => row.quiz_id),
+  );
+  return quizzes.flatMap((quiz) => (quiz.is_exam ? quiz.course_id : []));
 }
 
 /** From the first attempt until none is left. Otherwise a student could submit, look it all up and start again. */
@@ -45,7 +49,7 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
     .execute();
   if (all.length === 0) return [];
   const byQuiz = Map.groupBy(all, (attempt) => attempt.quiz_id);
-  const accommodations = await accommodationsOf(db, { studentId });
+  const accommodations = await extensionsOf(db, { ownerId: studentId });
   const assigned = await loadAssigned(db, [courseId], [studentId]);
   const quizzes = await quizzesByIds(db, [...byQuiz.keys()]);
   // The quiz that is being taken comes first, then the most recent ones.
@@ -66,27 +70,6 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
         ? []
         : { id: quiz.id, ...period, loadText: () => askedTexts(db, attempts, budget) };
     });
-}
-
-/** A quiz doesn't store the preset that it was created with, so its settings decide. */
-export function isExam(
-  quiz: Pick<
-    QuizzesTable,
-    | "graded"
-    | "time_limit_minutes"
-    | "password"
-    | "review_grade"
-    | "requires_exam_browser"
-    | "requires_school_network"
-  >,
-): boolean {
-  const isGuarded =
-    quiz.time_limit_minutes !== null ||
-    quiz.password !== null ||
-    quiz.review_grade === "on_release" ||
-    quiz.requires_exam_browser ||
-    quiz.requires_school_network;
-  return quiz.graded && isGuarded;
 }
 
 interface Taking {

@@ -1,4 +1,5 @@
 /** What answers and attempts are worth. Submitting, checking, grading by hand and regrading all ask here. */
+
 import { stakes } from "#base/certainty.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -6,6 +7,7 @@ import { correctionsOf } from "../quiz/quizzes.ts";
 import type { KeyScores } from "../stored-values.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { answersOf } from "./attempts.ts";
+import { recordAttempts } from "./facts.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import type { Scoring } from "./schema.ts";
 
@@ -90,5 +92,6 @@ export async function scoreAttempt(
     ),
     tx.updateTable("quiz_attempts").set(total).where("id", "=", attempt.id).execute(),
   ]);
+  await recordAttempts(tx, attempt.quiz_id, attempt.student_id);
   return { ...attempt, ...total };
 }

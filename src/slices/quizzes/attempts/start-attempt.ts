@@ -10,6 +10,7 @@ import { quizIdField } from "../schema.ts";
 import { operation, type QuizzesTable, type QuizzesTables, ungradedColumns } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
 import { drawItems, drawRefusals } from "./draw.ts";
+import { recordAttempts } from "./facts.ts";
 import { finishAttempt } from "./finish.ts";
 import { holderOf, isRunning } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
@@ -106,6 +107,7 @@ export const startAttempt = operation({
       .insertInto("quiz_answers")
       .values(drawn.map((item) => ({ ...blank, ...item, id: newId() })))
       .execute();
+    await recordAttempts(tx, quiz.id, personId);
     return { attemptId };
   },
 });

@@ -3,8 +3,8 @@
 import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
+import { loadVisibility } from "#slices/activities/api.ts";
 import { outlineChanged } from "#slices/courses/api.ts";
-import { loadVisibility } from "#slices/materials/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import {
   accommodationGranted,

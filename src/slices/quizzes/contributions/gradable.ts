@@ -16,6 +16,7 @@ import {
   variantOf,
 } from "#slices/question-bank/api.ts";
 import { answerFiles } from "../attempts/answer-files.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, loadReview } from "../quiz/review.ts";
 import { submittedAnswers } from "../results/answers.ts";
 import { writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
@@ -31,7 +32,7 @@ export async function gradableQuestion(
   { courseId, workId, partId: itemId }: TaskAddress,
 ): Promise<GradableTask | null> {
   const db = tablesOf<QuizzesTables>(database);
-  const quiz = await db.selectFrom("quizzes").selectAll().where("id", "=", workId).executeTakeFirst();
+  const [quiz] = await quizzesByIds(db, [workId]);
   if (quiz?.course_id !== courseId) return null;
   const item = (await currentItems(db, courseId, [itemId])).get(itemId);
   if (item === undefined || !(isGradedByHand(item.content.type) || item.content.type === "short_text"))

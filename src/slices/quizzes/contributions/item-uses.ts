@@ -1,17 +1,17 @@
 /** Which questions the quizzes keep secret, and which they have revealed. */
 
-import type { GradeSource, UseState } from "#contributions/grades.ts";
+import type { UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import type { ActivityKind } from "#slices/activities/api.ts";
+import { loadVisibility } from "#slices/activities/api.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
-import { loadVisibility } from "#slices/materials/api.ts";
 import { asAssigned, type ClassRules, classRulesOf, loadClassRules } from "../accommodations/rules.ts";
-import { isExam } from "../attempts/open-work.ts";
 import { fixedIdsOf } from "../quiz/parts.ts";
 import { quizzesIn } from "../quiz/quizzes.ts";
 import { partsShownFrom } from "../quiz/review.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
-export const itemsInQuizzes: Required<GradeSource>["questions"] = async (database, { courseId, now }) => {
+export const itemsInQuizzes: Required<ActivityKind>["questions"] = async (database, { courseId, now }) => {
   const quizzes = await quizzesIn(database, [courseId]);
   if (quizzes.length === 0) return [];
   const isVisible = await loadVisibility(database, quizzes);
@@ -66,7 +66,7 @@ function stateOf(
   rules: ClassRules,
   { now, wasTaken }: { readonly now: number; readonly wasTaken: boolean },
 ): UseState {
-  if (isExam(quiz)) return { state: "reserved" };
+  if (quiz.is_exam) return { state: "reserved" };
   const { closes_at: closesAt } = asAssigned(quiz, rules.assigned.all(quiz.id));
   if (
     wasTaken &&

@@ -1,25 +1,18 @@
-/** Where people come across quizzes: in search, on the calendar and in modules. */
+/** Where people come across quizzes: in search, and from another LMS. */
 
-import { calendarDates } from "#contributions/calendar.ts";
-import { courseContents } from "#contributions/contents.ts";
 import { launchable } from "#contributions/launchable.ts";
-import { changedBy } from "#kernel/declare/actor.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
-import { audienceOfCourse, loadCalendarDates } from "#slices/courses/api.ts";
-import { accommodationsOf, datesOfQuiz, rulesFor } from "../accommodations/rules.ts";
+import { audienceOfCourse } from "#slices/courses/api.ts";
 import {
   attemptRescored,
   attemptSubmitted,
   quizCreated,
   quizDeleted,
-  quizPublished,
-  quizUnpublished,
   quizUpdated,
   resultsHidden,
   resultsReleased,
 } from "../events.ts";
-import { knownQuizzes } from "../policy.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
@@ -52,55 +45,6 @@ export const indexedQuizzes = searchable({
     const seen = await quizSubject.seenBy(viewing, ids);
     return new Map([...seen].map(([id, quiz]) => [id, { ...quiz, edition: editionOf(quiz.title) }]));
   },
-});
-
-/** The closing date is the due date, because nothing is accepted late. */
-export const datedQuizzes = calendarDates({
-  about: quizSubject,
-  async between({ database, actor, courses, from, to }) {
-    const accessByCourse = new Map(courses.map(({ courseId, access }) => [courseId, access]));
-    const quizzes = await quizzesIn(database, [...accessByCourse.keys()]);
-    if (quizzes.length === 0) return [];
-    const own = await accommodationsOf(database, { studentId: changedBy(actor) });
-    const assignedOf = await loadCalendarDates({ database, actor, courses });
-    return (await knownQuizzes({ database, actor }, quizzes, (courseId) => accessByCourse.get(courseId)))
-      .flatMap((quiz) => assignedOf(quiz, datesOfQuiz(quiz)).map((sittings) => ({ quiz, sittings })))
-      .map(({ quiz, sittings }) => {
-        const { opensAt, closesAt, hasOwnDates } = rulesFor(quiz, sittings, own);
-        return {
-          id: quiz.id,
-          courseId: quiz.course_id,
-          title: quiz.title,
-          isDraft: !quiz.published,
-          dates: { available: opensAt, due: closesAt },
-          version: quiz.version,
-          updatedAt: Math.max(quiz.updated_at, ...(hasOwnDates ? own.map((row) => row.updated_at) : [])),
-        };
-      })
-      .filter(({ dates }) => Object.values(dates).some((at) => at !== null && at >= from && at < to));
-  },
-});
-
-/** Students complete a quiz by submitting an attempt. */
-export const quizzesInContents = courseContents({
-  about: quizSubject,
-  inCourse: async (database, courseId) =>
-    (await quizzesIn(database, [courseId])).map(({ id, published }) => ({
-      id,
-      isDraft: !published,
-    })),
-  changes: [
-    on([quizCreated, quizUnpublished], ({ courseId, quizId: id }) => ({ courseId, id, change: "drafted" })),
-    on([quizPublished], ({ courseId, quizId: id }) => ({ courseId, id, change: "published" })),
-    on([quizDeleted], ({ courseId, quizId: id }) => ({ courseId, id, change: "deleted" })),
-    on([attemptSubmitted], ({ courseId, quizId: id, studentId }) => ({
-      courseId,
-      id,
-      change: "completed",
-      studentIds: [studentId],
-      hidesNames: false,
-    })),
-  ],
 });
 
 export const launchableQuizzes = launchable({

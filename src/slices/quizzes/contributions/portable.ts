@@ -1,5 +1,7 @@
 /** Quizzes in imports and exports. Their questions are content of their own, and are imported first. */
+
 import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
 import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
 import { changedSettings } from "../quiz/changes.ts";
 import { insertQuiz, newQuizRow } from "../quiz/create-quiz.ts";
@@ -31,8 +33,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
     await insertQuiz(step, { ...draft, instructions, published: isPublished });
   },
   remove: (step, quizId) => removeQuiz(step, { quizId, courseId: step.courseId }, "it stays."),
-  existing: (db, courseId) =>
-    db.selectFrom("quizzes").select("id").where("course_id", "=", courseId).execute(),
+  existing: (db, courseId) => activitiesIn(db, [courseId], quizSubject.kind),
   async list(db, courseId) {
     const withImages = await courseImageExporter(db, courseId);
     return (await quizzesIn(db, [courseId])).map((row) => {

@@ -1,8 +1,7 @@
 /** What quizzes are called and what can be done with them, to explain who has access. */
-import { actsOn, type ThingKind } from "#kernel/declare/things.ts";
+import { actsOn } from "#kernel/declare/things.ts";
 import { startAttempt } from "../attempts/start-attempt.ts";
 import { getQuiz } from "../quiz/get-quiz.ts";
-import { quizzesByIds } from "../quiz/quizzes.ts";
 import { updateQuiz } from "../quiz/update-quiz.ts";
 import { listResults } from "../results/list-results.ts";
 import { releaseResults } from "../results/release-results.ts";
@@ -10,17 +9,6 @@ import { quizSubject } from "../subjects.ts";
 
 const { kind } = quizSubject;
 const input = ({ id }: { readonly id: string }) => ({ quizId: id });
-
-export const quizThing: ThingKind = {
-  kind,
-  named: async (database, ids) =>
-    new Map(
-      (await quizzesByIds(database, ids)).map(({ id, title, course_id }) => [
-        id,
-        { title, courseId: course_id },
-      ]),
-    ),
-};
 
 export const quizActs = actsOn({
   kind,

@@ -6,12 +6,11 @@ import { roomFor } from "#kernel/declare/room.ts";
 import { teaches, visibleStudents } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isInSession } from "../attempts/holder.ts";
-import { isExam } from "../attempts/open-work.ts";
 import { seesQuiz } from "../policy.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 /** Exams, and ungraded rehearsals in Safe Exam Browser. */
-export const isMonitored = (quiz: QuizzesTable): boolean => isExam(quiz) || quiz.requires_exam_browser;
+export const isMonitored = (quiz: QuizzesTable): boolean => quiz.is_exam || quiz.requires_exam_browser;
 
 type Profile =
   | { readonly role: "student" }

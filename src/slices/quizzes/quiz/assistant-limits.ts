@@ -49,7 +49,7 @@ function whyInstructorOnly(
   const { title, graded } = after.quiz;
   const changes = (...columns: (keyof QuizzesTable)[]) =>
     columns.some((column) => before.quiz[column] !== after.quiz[column]);
-  if (changes("review_grade", "review_answers", "review_solutions"))
+  if (changes("grade_release", "review_answers", "review_solutions"))
     return "Students have started this quiz, so only an instructor can change when they see their results.";
   if (changes("requires_exam_browser", "requires_school_network"))
     return "Students have started this quiz, so only an instructor can change where it can be taken.";

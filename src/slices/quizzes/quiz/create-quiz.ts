@@ -2,11 +2,14 @@ import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { AssignTo, changedBy, courseIdField, saveAssignTo, teachesCourse } from "#slices/courses/api.ts";
+import { activitiesIn, categoryIdField, newActivity, saveCategory } from "#slices/activities/api.ts";
+import { AssignTo, courseIdField, saveAssignTo, teachesCourse } from "#slices/courses/api.ts";
 import { datesOfQuiz } from "../accommodations/rules.ts";
 import { quizCreated, quizPublished } from "../events.ts";
 import { newQuitPassword } from "../exams/exam-browser.ts";
+import { quizRows } from "../policy.ts";
 import { publishedField, quizzesMax, SavedQuiz } from "../schema.ts";
+import { quizSubject } from "../subjects.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { type Changes, changedSettings } from "./changes.ts";
 import { partsField, type QuizPartInput } from "./part-schema.ts";
@@ -26,6 +29,7 @@ export const createQuiz = operation({
     title: QuizSettings.shape.title,
     parts: partsField.default([]),
     assignTo: AssignTo.optional(),
+    categoryId: categoryIdField,
     published: publishedField.default(false),
   }),
   output: SavedQuiz,
@@ -33,11 +37,12 @@ export const createQuiz = operation({
   refusals: { course_quizzes_full: "failed_precondition", quiz_not_ready: "failed_precondition" },
   async handle(context) {
     const { tx, newId, now, slices } = context;
-    const { published, assignTo, ...quiz } = context.input;
+    const { published, assignTo, categoryId, ...quiz } = context.input;
     const row: QuizzesTable = { ...(await newQuizRow(context, newId(), quiz)), published };
     const readiness = await readinessOf(tx, row);
     requireReady(row, readiness);
     await insertQuiz(context, row);
+    await saveCategory(context, row, categoryId);
     await saveAssignTo(context, { courseId: row.course_id, id: row.id, dates: datesOfQuiz(row) }, assignTo);
     return {
       quizId: row.id,
@@ -59,27 +64,26 @@ export async function newQuizRow(
   id: string,
   { courseId, parts, ...settings }: NewQuiz,
 ): Promise<QuizzesTable> {
-  const others = await tx.selectFrom("quizzes").select("id").where("course_id", "=", courseId).execute();
+  const others = await activitiesIn(tx, [courseId], quizSubject.kind);
   if (others.length >= quizzesMax)
     throw new Refusal("course_quizzes_full", `A course can have at most ${quizzesMax} quizzes.`);
-  return {
-    id,
-    course_id: courseId,
-    ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
-    ...(await columnsOfParts(tx, courseId, parts)),
-    quit_password: settings.requiresExamBrowser ? newQuitPassword(random) : null,
-    corrections: {},
-    published: false,
-    released_at: null,
-    version: 1,
-    updated_by: changedBy(actor),
-    updated_at: now,
-  };
+  return newActivity(
+    { actor, now },
+    {
+      id,
+      course_id: courseId,
+      kind: quizSubject.kind,
+      ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
+      ...(await columnsOfParts(tx, courseId, parts)),
+      quit_password: settings.requiresExamBrowser ? newQuitPassword(random) : null,
+      corrections: {},
+    },
+  );
 }
 
 /** Adds the row and sends the events. */
 export async function insertQuiz({ tx, emit }: Step<QuizzesTables>, row: QuizzesTable): Promise<void> {
-  await tx.insertInto("quizzes").values(row).execute();
+  await quizRows.insert(tx, row);
   const facts = { quizId: row.id, courseId: row.course_id };
   emit(quizCreated, facts);
   if (row.published) emit(quizPublished, facts);

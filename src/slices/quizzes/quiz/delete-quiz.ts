@@ -1,9 +1,8 @@
 import { z } from "zod";
 import { translatable } from "#base/languages.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { dropAssignTo } from "#slices/courses/api.ts";
 import { quizDeleted } from "../events.ts";
-import { teachesQuiz } from "../policy.ts";
+import { quizRows, teachesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation, type QuizzesTables } from "../tables.ts";
 import { requireUnattempted } from "./changes.ts";
@@ -30,17 +29,11 @@ export const deleteQuiz = operation({
 
 /** Refuses if students have started the quiz. `consequence` completes that message. */
 export async function removeQuiz(
-  { tx, emit }: Step<QuizzesTables>,
+  step: Step<QuizzesTables>,
   { quizId, courseId }: { readonly quizId: string; readonly courseId: string },
   consequence: string,
 ): Promise<void> {
-  await requireUnattempted(tx, quizId, consequence);
-  await tx
-    .deleteFrom("quiz_accommodations")
-    .where("course_id", "=", courseId)
-    .where("scope_id", "=", quizId)
-    .execute();
-  await tx.deleteFrom("quizzes").where("id", "=", quizId).execute();
-  await dropAssignTo(tx, quizId);
-  emit(quizDeleted, { quizId, courseId });
+  await requireUnattempted(step.tx, quizId, consequence);
+  await quizRows.remove(step, { id: quizId, course_id: courseId });
+  step.emit(quizDeleted, { quizId, courseId });
 }

@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
+import { knownTo } from "#slices/activities/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { knownQuizzes, takesPartInCourse } from "../policy.ts";
+import { takesPartInCourse } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { QuizSummary, summariesOf } from "./quiz-view.ts";
 import { quizzesIn } from "./quizzes.ts";
@@ -21,12 +22,8 @@ export const listQuizzes = operation({
     ),
   policy: takesPartInCourse,
   async handle(context) {
-    const { db, actor, input, found } = context;
-    const known = await knownQuizzes(
-      { database: db, actor },
-      await quizzesIn(db, [input.courseId]),
-      () => found.access,
-    );
+    const { db, actor, input } = context;
+    const known = await knownTo({ database: db, actor }, await quizzesIn(db, [input.courseId]));
     const { items, nextCursor } = pageOfList(known, input);
     return { items: await summariesOf(context, items), nextCursor };
   },

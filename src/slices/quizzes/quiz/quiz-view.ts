@@ -1,8 +1,10 @@
 /** Quizzes as lists and pages show them: with a student's own rules and grade, or with counts for instructors. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { WorkState } from "#contributions/work.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
+import { WorkState } from "#slices/activities/api.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import {
   assignedDatesField,
@@ -56,12 +58,20 @@ export type QuizSummary = z.output<typeof QuizSummary>;
 
 /** Summarizes quizzes of one course that the reader may know of. */
 export async function summariesOf(
-  { db, actor, now, found }: { db: Kysely<QuizzesTables>; actor: Actor; now: number; found: InCourse },
+  {
+    db,
+    actor,
+    now,
+    found,
+    slices,
+  }: { db: Kysely<QuizzesTables>; actor: Actor; now: number; slices: Contributors; found: InCourse },
   quizzes: readonly QuizzesTable[],
 ): Promise<QuizSummary[]> {
   if (quizzes.length === 0) return [];
   const personId = changedBy(actor);
-  const resultOf = studies(found.access) ? await loadStudentResults(db, quizzes, [personId], now) : null;
+  const resultOf = studies(found.access)
+    ? await loadStudentResults({ database: db, slices, now }, quizzes, [personId], "own")
+    : null;
   const countsOf = teaches(found.access) ? await loadCounts(db, found, quizzes) : null;
   const staffDatesOf = await loadStaffDates(db, [found]);
   return quizzes.map((quiz) => {

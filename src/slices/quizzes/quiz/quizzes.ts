@@ -1,7 +1,7 @@
 /** Loads the rows of quizzes, and converts their settings, parts and corrections. */
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import { quizRows } from "../policy.ts";
 import type { Correction } from "../schema.ts";
-import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+import type { QuizzesTable } from "../tables.ts";
 import type { QuizSettings } from "./settings-schema.ts";
 
 /** All settings, including the password. Only for people who teach. */
@@ -23,10 +23,21 @@ export function settingsOf(row: QuizzesTable): QuizSettings {
     triesMax: row.tries_max,
     tryPenaltyPercent: row.try_penalty_percent,
     asksCertainty: row.asks_certainty,
-    reviewGrade: row.review_grade,
+    reviewGrade: row.grade_release,
     reviewAnswers: row.review_answers,
     reviewSolutions: row.review_solutions,
   };
+}
+
+/** A quiz doesn't store the preset that it was created with, so its settings decide. */
+function isExam(settings: QuizSettings): boolean {
+  const isGuarded =
+    settings.timeLimitMinutes !== null ||
+    settings.password !== null ||
+    settings.reviewGrade === "on_release" ||
+    settings.requiresExamBrowser ||
+    settings.requiresSchoolNetwork;
+  return settings.isGraded && isGuarded;
 }
 
 /** The columns for these settings. */
@@ -35,6 +46,7 @@ export function columnsOfSettings(settings: QuizSettings) {
     title: settings.title,
     instructions: settings.instructions,
     graded: settings.isGraded,
+    is_exam: isExam(settings),
     opens_at: settings.opensAt,
     closes_at: settings.closesAt,
     time_limit_minutes: settings.timeLimitMinutes,
@@ -48,7 +60,7 @@ export function columnsOfSettings(settings: QuizSettings) {
     tries_max: settings.triesMax,
     try_penalty_percent: settings.tryPenaltyPercent,
     asks_certainty: settings.asksCertainty,
-    review_grade: settings.reviewGrade,
+    grade_release: settings.reviewGrade,
     review_answers: settings.reviewAnswers,
     review_solutions: settings.reviewSolutions,
   } satisfies Partial<QuizzesTable>;
@@ -60,17 +72,7 @@ export function correctionsOf(row: Pick<QuizzesTable, "corrections">): Map<strin
 }
 
 /** All quizzes of one or more courses, including drafts, by closing date. */
-export async function quizzesIn(database: Database, courseIds: readonly string[]): Promise<QuizzesTable[]> {
-  const rows = await selectQuizzes(database).where("course_id", "in", courseIds).execute();
-  const closing = (row: QuizzesTable) => row.closes_at ?? Number.MAX_SAFE_INTEGER;
-  return rows.sort((one, other) => closing(one) - closing(other));
-}
+export const quizzesIn = quizRows.inCourses;
 
 /** The quizzes among `ids`. */
-export async function quizzesByIds(database: Database, ids: readonly string[]): Promise<QuizzesTable[]> {
-  return ids.length === 0 ? [] : selectQuizzes(database).where("id", "in", ids).execute();
-}
-
-function selectQuizzes(database: Database) {
-  return tablesOf<QuizzesTables>(database).selectFrom("quizzes").selectAll().orderBy("id");
-}
+export const quizzesByIds = quizRows.byIds;

@@ -1,5 +1,7 @@
 /** What students may see of submitted attempts. Pages, the gradebook, notifications and exports all ask here. */
+
 import type { Kysely } from "kysely";
+import { activitiesByIds, shownFrom } from "#slices/activities/api.ts";
 import { type ClassRules, datesOfQuiz, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
@@ -18,7 +20,7 @@ type ReviewedQuiz = RuledQuiz &
   Pick<
     QuizzesTable,
     | "graded"
-    | "review_grade"
+    | "grade_release"
     | "review_answers"
     | "review_solutions"
     | "released_at"
@@ -35,7 +37,7 @@ export async function loadReview(
   const rules = await loadClassRules(db, [quiz.course_id]);
   const grade = gradeShownFrom(quiz, rules) <= now;
   const answers = answersShownFrom(quiz, rules) <= now;
-  return { grade, answers, solutions: answers && shownFrom(quiz.review_solutions, quiz, rules) <= now };
+  return { grade, answers, solutions: answers && shownAt(quiz.review_solutions, quiz, rules) <= now };
 }
 
 /** The same for one student. While they have an attempt open, earlier ones would give its answers away. */
@@ -60,10 +62,15 @@ async function sharesItemWithOpenAttempt(
     .selectFrom("quiz_attempts as attempt")
     .select("attempt.id")
     .where("attempt.student_id", "=", studentId);
-  const open = attempts
-    .innerJoin("quizzes", "quizzes.id", "attempt.quiz_id")
-    .where("graded", "=", true)
-    .where("submitted_at", "is", null);
+  const running = await attempts.select("attempt.quiz_id").where("submitted_at", "is", null).execute();
+  const quizzes = await activitiesByIds(
+    db,
+    running.map((row) => row.quiz_id),
+  );
+  const open = running.flatMap((row) =>
+    quizzes.some(({ id, graded }) => id === row.quiz_id && graded) ? row.id : [],
+  );
+  if (open.length === 0) return false;
   const items = db.selectFrom("quiz_answers").select("item_id");
   const shared = await items
     .where("attempt_id", "in", open)
@@ -75,14 +82,14 @@ async function sharesItemWithOpenAttempt(
 
 /** From when students see their grades. Infinity if no such time is known. */
 export function gradeShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
-  return shownFrom(quiz.review_grade, quiz, rules);
+  return shownAt(quiz.grade_release, quiz, rules);
 }
 
 /** From when students see which of their answers were right. */
 export function answersShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
   return Math.max(
     gradeShownFrom(quiz, rules),
-    shownFrom(quiz.review_answers, quiz, rules),
+    shownAt(quiz.review_answers, quiz, rules),
     heldUntil(quiz, rules),
   );
 }
@@ -99,7 +106,7 @@ function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
   );
   if (!quiz.graded) return 0;
   const isInRoom = quiz.requires_exam_browser || quiz.requires_school_network;
-  if (sittings.size < 2) return isInRoom ? shownFrom("after_close", quiz, rules) : 0;
+  if (sittings.size < 2) return isInRoom ? shownAt("after_close", quiz, rules) : 0;
   return Math.max(...rules.closingDates(quiz).map((at) => (at === Infinity ? (quiz.released_at ?? at) : at)));
 }
 
@@ -107,7 +114,7 @@ function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
 export function partsShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number[] {
   const held = heldUntil(quiz, rules);
   const keys = [quiz.review_answers, quiz.review_solutions].map((time) =>
-    Math.max(held, shownFrom(time, quiz, rules)),
+    Math.max(held, shownAt(time, quiz, rules)),
   );
   return [gradeShownFrom(quiz, rules), ...keys];
 }
@@ -120,7 +127,7 @@ export function reviewWaitsFor(
 ): "open_attempt" | "never" | "release" | "close" | null {
   if (own.solutions) return null;
   if (answersShownFrom(quiz, rules) <= now && !own.answers) return "open_attempt";
-  const times = own.answers ? [quiz.review_solutions] : [quiz.review_grade, quiz.review_answers];
+  const times = own.answers ? [quiz.review_solutions] : [quiz.grade_release, quiz.review_answers];
   if (times.includes("never")) return "never";
   const held = heldUntil(quiz, rules);
   if (held > now && quiz.released_at !== null) return "close";
@@ -129,18 +136,12 @@ export function reviewWaitsFor(
 
 /** Whether grades stay hidden until an instructor releases them. */
 export function gradeAwaitsRelease(quiz: ReviewedQuiz, rules: ClassRules): boolean {
-  return quiz.released_at === null && needsRelease(quiz.review_grade, quiz, rules);
+  return quiz.released_at === null && needsRelease(quiz.grade_release, quiz, rules);
 }
 
 function needsRelease(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): boolean {
   return time === "on_release" || (time === "after_close" && rules.closingDates(quiz).includes(Infinity));
 }
 
-function shownFrom(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): number {
-  if (time === "after_submit") return 0;
-  if (time === "never") return Infinity;
-  const released = quiz.released_at ?? Infinity;
-  if (time === "on_release") return released;
-  // Otherwise classmates could pass the answers to someone who has more time.
-  return Math.min(released, Math.max(...rules.closingDates(quiz)));
-}
+const shownAt = (time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules) =>
+  shownFrom(time, quiz, () => rules.closingDates(quiz));

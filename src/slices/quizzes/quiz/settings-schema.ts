@@ -1,11 +1,12 @@
 /** The API's types and limits for what instructors can set for a quiz. */
+
 import { z } from "zod";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { minutesMax } from "#slices/activities/api.ts";
 
 /** Attempts per student and quiz, whatever the quiz allows. */
 export const attemptsMax = 100;
-export const minutesMax = 24 * 60;
 export const instructionsLengthMax = 20_000;
 export const passwordLengthMax = 100;
 

@@ -1,8 +1,9 @@
 /** Attempts in a person's export. It has their own answers, but no more of the results than they may review. */
+
 import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
-import { loadVisibility } from "#slices/materials/api.ts";
+import { loadVisibility } from "#slices/activities/api.ts";
 import { variantOf } from "#slices/question-bank/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";

@@ -35,7 +35,7 @@ export const exportResults = operation({
   input: z.strictObject({ quizId: quizIdField, sectionId: sectionFilterField }),
   output: TextFile,
   policy: teachesQuiz,
-  async handle({ input, found: { row: quiz, courseId, access }, db, now }) {
+  async handle({ input, found: { row: quiz, courseId, access }, db, slices, now }) {
     const titleOf = new Map((await askedItems(db, quiz)).map(({ itemId, title }) => [itemId, title]));
     // A column for each item of a pool would make thousands, nearly all empty.
     const places = quiz.parts
@@ -53,7 +53,7 @@ export const exportResults = operation({
       const studentIds = page.items.map(({ personId }) => personId);
       if (studentIds.length === 0) break;
       const people = await peopleByIds(db, studentIds);
-      const resultOf = await loadStudentResults(db, [quiz], studentIds, now);
+      const resultOf = await loadStudentResults({ database: db, slices, now }, [quiz], studentIds, "staff");
       const submitted = db
         .selectFrom("quiz_attempts")
         .select("id")

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { WorkState } from "#contributions/work.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { WorkState } from "#slices/activities/api.ts";
 import {
   assignedStudents,
   onlyAmong,
@@ -54,14 +54,14 @@ export const listResults = operation({
   }),
   output: pageOf(QuizResult),
   policy: teachesQuiz,
-  async handle({ input, found: { row: quiz, courseId, access }, db, now }) {
+  async handle({ input, found: { row: quiz, courseId, access }, db, slices, now }) {
     const among = onlyAmong(
       await studentsWith(db, quiz, input.filter),
       await visibleStudents(db, { courseId, access }, input.sectionId),
     );
     const page = await studentsByName(db, quiz.course_id, { ...input, among });
     const studentIds = page.items.map(({ personId }) => personId);
-    const resultOf = await loadStudentResults(db, [quiz], studentIds, now);
+    const resultOf = await loadStudentResults({ database: db, slices, now }, [quiz], studentIds, "staff");
     const open = studentIds
       .flatMap((id) => resultOf(quiz, id).attempts)
       .filter((row) => row.submitted_at === null);

@@ -1,4 +1,5 @@
 /** Brings the reviews of one round up to date with its class. */
+
 import { hash } from "node:crypto";
 import { dayMs } from "#base/time-units.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
@@ -7,6 +8,7 @@ import { loadContributors, loadSubmitters } from "#slices/assignments/api.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { extraReviewsRequested, reviewsAssigned } from "../events.ts";
 import { mayReview } from "../policy.ts";
+import { recordReviews } from "../review/facts.ts";
 import { selectReviews, stateOf } from "../review/reviews.ts";
 import { dueAfter, type LoadedRound } from "../rounds/rounds.ts";
 import type { ReviewsTables } from "../tables.ts";
@@ -36,6 +38,11 @@ export async function allocateRound(step: Step<ReviewsTables>, round: LoadedRoun
       .set({ assigned_at: deadlineOf.get(reviewer_id) ?? now })
       .where("id", "=", id)
       .execute();
+  await recordReviews(
+    tx,
+    round.id,
+    postponed.slice(0, changesPerStep).map((row) => row.reviewer_id),
+  );
   if (postponed.length > 0) return now;
 
   const changes = allocate({
@@ -109,6 +116,11 @@ async function apply(
         })
         .execute();
   }
+  await recordReviews(
+    tx,
+    round.id,
+    changes.map(({ reviewerId }) => reviewerId),
+  );
   const added = changes.filter(({ change }) => change === "add");
   for (const [assignedAt, some] of Map.groupBy(added, (each) => (each.isExtra ? null : each.assignedAt))) {
     const facts = {

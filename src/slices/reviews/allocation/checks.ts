@@ -1,4 +1,5 @@
 /** When rounds are allocated: at each deadline, and soon after anything changes who takes part. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
@@ -6,20 +7,20 @@ import type { Subscriber } from "#kernel/declare/subscriber.ts";
 import {
   assignmentDueChanged,
   assignmentPublished,
+  assignmentRestored,
   extensionGranted,
   extensionRevoked,
   submissionReceived,
   submissionWithdrawn,
 } from "#slices/assignments/api.ts";
 import {
-  archivedSince,
   courseStateChanged,
   enrollmentEnded,
   enrollmentRoleChanged,
   enrollmentStarted,
   groupJoined,
-  isLiveCourse,
   outlineChanged,
+  runningAmong,
   sectionsChanged,
 } from "#slices/courses/api.ts";
 import { reviewSubmitted } from "../events.ts";
@@ -46,6 +47,7 @@ const triggers = [
     [
       assignmentDueChanged,
       assignmentPublished,
+      assignmentRestored,
       extensionGranted,
       extensionRevoked,
       submissionReceived,
@@ -102,8 +104,7 @@ export const allocateReviews = scheduleFor<ReviewsTables>()({
     await write(async (step) => {
       const { tx } = step;
       const [round] = await roundsWith(tx, "id", [due.id]);
-      const isOpen =
-        (await isLiveCourse(tx, due.course_id)) && (await archivedSince(tx, [due.course_id])).size === 0;
+      const isOpen = (await runningAmong(tx, [due.course_id])).size > 0;
       const next =
         isOpen && round !== undefined && isRunning(round) ? await allocateRound(step, round) : null;
       if (next === null) await tx.deleteFrom("review_checks").where("id", "=", due.id).execute();

@@ -1,4 +1,5 @@
 /** How reviews are reported, classified and hidden. */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
@@ -6,6 +7,7 @@ import { changedBy } from "#slices/courses/api.ts";
 import { moderatedContent } from "#slices/moderation/api.ts";
 import { checkAt } from "../allocation/checks.ts";
 import { reviewSubmitted } from "../events.ts";
+import { recordReviews } from "../review/facts.ts";
 import { isReceivedBy, selectReviews } from "../review/reviews.ts";
 import type { ReviewsTable, ReviewsTables } from "../tables.ts";
 
@@ -46,9 +48,11 @@ export async function setHidden(
     .updateTable("peer_reviews")
     .set({ hidden_at: isHidden ? now : null })
     .where("id", "=", id)
-    .returning(["round_id as id", "course_id"])
+    .returning(["round_id as id", "course_id", "reviewer_id"])
     .executeTakeFirst();
-  if (round !== undefined) await checkAt(db, round, now);
+  if (round === undefined) return;
+  await recordReviews(db, round.id, [round.reviewer_id]);
+  await checkAt(db, round, now);
 }
 
 /** The reviewer's own words, without what they quote from the work. */

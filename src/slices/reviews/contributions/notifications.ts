@@ -1,13 +1,10 @@
 /** Who is notified about reviews. Each notification is about the round, so none names a classmate. */
-import { dayMs } from "#base/time-units.ts";
+
 import { notification } from "#contributions/notifications.ts";
-import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
+import { dueSoon } from "#slices/activities/api.ts";
 import { extraReviewsRequested, reviewSubmitted, reviewsAssigned } from "../events.ts";
-import { loadProgress } from "../review/reviews.ts";
-import { dueAfter, roundSubject, roundsWith } from "../rounds/rounds.ts";
-import { daysMax } from "../schema.ts";
-import type { ReviewsTables } from "../tables.ts";
+import { roundSubject } from "../rounds/rounds.ts";
 
 const tell = (
   { courseId, roundId }: Readonly<Record<"courseId" | "roundId", string>>,
@@ -41,32 +38,7 @@ export const reviewNotifications = [
   notification({
     kind: "reviews_due_soon",
     about: roundSubject,
-    when: {
-      async dates(database, { from, to, limit }) {
-        const rows = await tablesOf<ReviewsTables>(database)
-          .selectFrom("peer_reviews")
-          .innerJoin("review_rounds as round", "round.id", "round_id")
-          .select(["round.id", "round.course_id", "days", "assigned_at"])
-          .distinct()
-          .where("submitted_at", "is", null)
-          .where("assigned_at", ">", from - daysMax * dayMs)
-          .execute();
-        return rows
-          .map((row) => ({ courseId: row.course_id, id: row.id, dueAt: dueAfter(row, row.assigned_at) }))
-          .filter(({ dueAt }) => from < dueAt && dueAt <= to)
-          .sort((one, other) => one.dueAt - other.dueAt)
-          .slice(0, limit);
-      },
-      async owing(database, { id, dueAt }, studentIds) {
-        const [round] = await roundsWith(database, "id", [id]);
-        if (round === undefined) return [];
-        const progressIn = await loadProgress(database, [round], studentIds, dueAt);
-        return studentIds.filter((studentId) => {
-          const progress = progressIn(round, studentId);
-          return progress?.finishedAt === null && progress.dueAt === dueAt;
-        });
-      },
-    },
+    when: dueSoon(roundSubject),
     mail: "at_once",
     line: (title) => `Due soon and not submitted yet: ${title}`,
     because: "you're a student in the course",

@@ -4,6 +4,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { loadAttempt, type Submitter } from "#slices/assignments/api.ts";
 import { dueAfter } from "../rounds/rounds.ts";
 import type { ReviewState } from "../schema.ts";
@@ -72,7 +73,7 @@ export async function receivedReviews(
 }
 
 /** How far one student is with their reviews in a round, without optional ones. Null if they have none. */
-export function progressOf(round: RoundsTable, reviews: readonly ReviewHead[], now: number) {
+export function progressOf(round: ActivityRow, reviews: readonly ReviewHead[], now: number) {
   const required = reviews.filter(({ is_extra }) => !is_extra);
   if (required.length === 0) return null;
   const times = required.flatMap(({ submitted_at }) => submitted_at ?? []);
@@ -86,7 +87,7 @@ export function progressOf(round: RoundsTable, reviews: readonly ReviewHead[], n
     finishedAt,
     isOverdue: finishedAt === null && now > dueAt,
     isLate: finishedAt !== null && finishedAt > dueAt,
-    hundredths: Math.round((round.points_hundredths * counted) / required.length),
+    hundredths: Math.round((round.points_max_hundredths * counted) / required.length),
   };
 }
 

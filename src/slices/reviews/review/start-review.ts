@@ -5,6 +5,7 @@ import { prepareCopies } from "../files/files.ts";
 import { startsReview } from "../policy.ts";
 import { reviewIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { recordReviews } from "./facts.ts";
 
 /** Ties the review to the latest attempt, so that a resubmission can't change the paper under its notes. */
 export const startReview = operation({
@@ -28,6 +29,7 @@ export const startReview = operation({
       throw new Refusal("withdrawn", "This work was just withdrawn. Check your reviews again in a minute.");
     const { attempt, files } = work;
     await tx.updateTable("peer_reviews").set({ attempt }).where("id", "=", row.id).execute();
+    await recordReviews(tx, row.round_id, [row.reviewer_id]);
     if (parent.anonymous) await prepareCopies(context, { course_id, submission_id, attempt }, files);
     return {};
   },

@@ -13,6 +13,7 @@ import { loadWork } from "../files/files.ts";
 import { writesReview } from "../policy.ts";
 import { commentLengthMax, reviewIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { recordReviews } from "./facts.ts";
 import { requireUnsubmitted } from "./reviews.ts";
 
 /** Also works after the due date, because late feedback is better than none. It never changes the author's grade. */
@@ -56,6 +57,7 @@ export const submitReview = operation({
       })
       .where("id", "=", row.id)
       .execute();
+    await recordReviews(tx, parent.id, [row.reviewer_id]);
     const { authorIds } = await loadWork(tx, found);
     emit(reviewSubmitted, { roundId: parent.id, courseId: parent.course_id, reviewId: row.id, authorIds });
     return {};

@@ -1,15 +1,11 @@
 /** Loads rounds together with their assignments. */
+
 import { dayMs } from "#base/time-units.ts";
-import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import type { ThingKind } from "#kernel/declare/things.ts";
-import {
-  assignmentsSeenBy,
-  fromHundredths,
-  type ReviewedAssignment,
-  reviewedAssignments,
-} from "#slices/assignments/api.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
+import { activitySubject, withActivities } from "#slices/activities/api.ts";
+import { fromHundredths, type ReviewedAssignment, reviewedAssignments } from "#slices/assignments/api.ts";
 import type { Round } from "../schema.ts";
 import type { ReviewsTables, RoundsTable } from "../tables.ts";
 
@@ -22,12 +18,13 @@ export async function roundsWith(
   values: readonly string[],
 ): Promise<LoadedRound[]> {
   if (values.length === 0) return [];
-  const rows = await tablesOf<ReviewsTables>(database)
+  const own = await tablesOf<ReviewsTables>(database)
     .selectFrom("review_rounds")
     .selectAll()
     .where(column, "in", values)
     .orderBy("id")
     .execute();
+  const rows = await withActivities(database, own);
   const assignments = await reviewedAssignments(
     database,
     rows.map((row) => row.assignment_id),
@@ -46,13 +43,13 @@ export async function loadRound(database: Database, row: RoundsTable): Promise<L
 }
 
 /** Whether students can take part now. */
-export function isRunning({ enabled, assignment }: LoadedRound): boolean {
-  return enabled && assignment.isVisible;
+export function isRunning({ published, assignment }: LoadedRound): boolean {
+  return published && assignment.isVisible;
 }
 
 /** The due date of reviews that were assigned at this time. */
-export function dueAfter({ days }: Pick<RoundsTable, "days">, assignedAt: number): number {
-  return assignedAt + days * dayMs;
+export function dueAfter({ due_after_ms }: ActivityRow, assignedAt: number): number {
+  return assignedAt + (due_after_ms ?? 0);
 }
 
 /** The round as the API returns it. */
@@ -61,36 +58,16 @@ export function toRound(row: RoundsTable): Round {
     roundId: row.id,
     assignmentId: row.assignment_id,
     title: row.title,
-    enabled: row.enabled,
+    enabled: row.published,
     reviewsEach: row.reviews_each,
-    days: row.days,
+    days: dueAfter(row, 0) / dayMs,
     anonymous: row.anonymous,
-    points: fromHundredths(row.points_hundredths),
+    points: fromHundredths(row.points_max_hundredths),
     version: row.version,
   };
 }
 
-export const roundSubject: Subject = {
-  kind: "review_round",
-  keepsTitle: true,
-  path: ({ courseId, id }) => `/courses/${courseId}/peer-review/${id}`,
-  async seenBy({ database, actor, now }, ids) {
-    const rounds = (await roundsWith(database, "id", ids)).filter(({ enabled }) => enabled);
-    const assignmentIds = rounds.map((round) => round.assignment_id);
-    const seen = await assignmentsSeenBy(database, actor, { assignmentIds, now });
-    return new Map(
-      rounds.filter((round) => seen.has(round.assignment_id)).map(({ id, title }) => [id, { title }]),
-    );
-  },
-};
-
-export const roundNames: ThingKind = {
-  kind: roundSubject.kind,
-  named: async (database, ids) =>
-    new Map(
-      (await roundsWith(database, "id", ids)).map(({ id, title, course_id }) => [
-        id,
-        { title, courseId: course_id },
-      ]),
-    ),
-};
+export const roundSubject = activitySubject(
+  "review_round",
+  ({ courseId, id }) => `/courses/${courseId}/peer-review/${id}`,
+);

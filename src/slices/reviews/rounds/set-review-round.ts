@@ -1,19 +1,26 @@
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import {
+  categoryIdField,
+  newActivity,
+  recordAllFacts,
+  saveCategory,
+  withActivities,
+} from "#slices/activities/api.ts";
 import {
   assignmentIdField,
   pointsMaxField,
   teachesAssignment,
   toHundredths,
 } from "#slices/assignments/api.ts";
-import { changedBy, nextVersion } from "#slices/courses/api.ts";
 import { checkAt } from "../allocation/checks.ts";
 import { roundRows } from "../policy.ts";
 import { hasStartedReviews } from "../review/reviews.ts";
 import { daysMax, Round, reviewsEachMax } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { roundsWith, toRound } from "./rounds.ts";
+import { roundSubject, toRound } from "./rounds.ts";
 
 /** Replaces all settings. Turning peer review off deletes nothing, so it can be turned on again. */
 export const setReviewRound = operation({
@@ -37,33 +44,53 @@ export const setReviewRound = operation({
       .meta({ description: "How long students have, from when they get their reviews." }),
     anonymous: z.boolean().meta({ description: "Whether reviewers and authors are hidden from each other." }),
     points: pointsMaxField,
+    categoryId: categoryIdField,
   }),
   output: Round,
   policy: teachesAssignment,
   refusals: { stale_version: "conflict" },
-  async handle({ input, found: { courseId }, actor, tx, now, newId }) {
+  async handle(context) {
+    const {
+      input,
+      found: { row: assignment, courseId },
+      actor,
+      tx,
+      now,
+      newId,
+    } = context;
     const settings = {
       title: input.title,
-      enabled: input.enabled,
+      published: input.enabled,
       reviews_each: input.reviewsEach,
-      days: input.days,
+      due_after_ms: input.days * dayMs,
       anonymous: input.anonymous,
-      points_hundredths: toHundredths(input.points),
+      points_max_hundredths: toHundredths(input.points),
+      graded: input.enabled && input.points > 0,
     } as const;
-    const [known] = await roundsWith(tx, "assignment_id", [input.assignmentId]);
-    const address = { id: known?.id ?? newId(), course_id: courseId, assignment_id: input.assignmentId };
+    const own = await tx
+      .selectFrom("review_rounds")
+      .selectAll()
+      .where("assignment_id", "=", assignment.id)
+      .execute();
+    const [known] = await withActivities(tx, own, { inTrash: true });
+    const address = { id: known?.id ?? newId(), course_id: courseId, assignment_id: assignment.id };
     await checkAt(tx, address, now);
     if (known === undefined) {
-      const row = { ...address, ...settings, ...nextVersion({ version: 0 }, changedBy(actor), now) };
-      await tx.insertInto("review_rounds").values(row).execute();
+      const inherited = { parent_id: assignment.id, hides_names: assignment.hides_names };
+      const row = newActivity(context, { ...address, ...settings, ...inherited, kind: roundSubject.kind });
+      await roundRows.insert(tx, row);
+      await saveCategory(context, row, input.categoryId);
       return toRound(row);
     }
-    await roundRows.requireVersion(tx, known, input.version);
+    await saveCategory(context, known, input.categoryId);
+    if (settings.due_after_ms !== known.due_after_ms) await recordAllFacts(tx, known.id);
+    // An assignment has one round, so setting it up again takes it out of the trash.
+    if (known.deleted_at === null) await roundRows.requireVersion(tx, known, input.version);
     if (settings.anonymous !== known.anonymous && (await hasStartedReviews(tx, known.id)))
       throw invalidField(
         "anonymous",
         "Students have started their reviews, so you can't change whether they're anonymous.",
       );
-    return toRound(await roundRows.update({ tx, actor, now }, known, settings));
+    return toRound(await roundRows.update({ tx, actor, now }, known, { ...settings, deleted_at: null }));
   },
 });

@@ -1,9 +1,13 @@
 /** Loads how far students are, and what that is worth. */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { FactSource } from "#slices/activities/api.ts";
+import { selectPackages } from "../package/packages.ts";
 import type { ScormPackagesTable, ScormTables } from "../tables.ts";
 import { gradeShare, notStarted, type Progress, storedProgress } from "./progress.ts";
 
 export interface Result {
+  readonly isStarted: boolean;
   readonly parts: readonly Progress[];
   /** Both are null until all parts are finished. */
   readonly hundredths: number | null;
@@ -31,8 +35,21 @@ export async function loadResults(
       (_, at) => own.filter(({ part }) => part === at).map(storedProgress)[0] ?? notStarted,
     );
     const share = gradeShare(parts);
-    if (share === null) return { parts, hundredths: null, finishedAt: null };
+    if (share === null) return { isStarted: own.length > 0, parts, hundredths: null, finishedAt: null };
     const finishedAt = Math.max(...own.map((attempt) => attempt.finished_at ?? 0));
-    return { parts, hundredths: Math.round(share * row.points_max_hundredths), finishedAt };
+    return { isStarted: true, parts, hundredths: Math.round(share * row.points_max_hundredths), finishedAt };
   };
 }
+
+/** A package shows its score itself, so there is nothing to release. */
+export const packageFacts: FactSource = async (database, activity, studentIds) => {
+  const row = await selectPackages(database).where("id", "=", activity.id).executeTakeFirst();
+  if (row === undefined) return [];
+  const resultOf = await loadResults(database, { ...row, ...activity }, studentIds);
+  return studentIds.map((studentId) => {
+    const { isStarted: is_started, hundredths, finishedAt } = resultOf(studentId);
+    if (finishedAt === null) return [studentId, { is_started, is_in_progress: is_started }];
+    const grade = activity.graded ? { hundredths, graded_at: finishedAt, released_at: 0 } : {};
+    return [studentId, { is_started, is_submitted: true, submitted_at: finishedAt, ...grade }];
+  });
+};

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { packageFinished } from "../events.ts";
+import { recordFacts } from "#slices/activities/api.ts";
 import { studiesPackage } from "../policy.ts";
 import { packageIdField, partField, ScormValue, valuesLengthMax, valuesMax } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -14,7 +14,7 @@ import {
   progressOf,
   storedProgress,
 } from "./progress.ts";
-import { loadResults } from "./results.ts";
+import { packageFacts } from "./results.ts";
 
 /** The values replace those saved before, so an empty list starts over. That never lowers the result. It's safe to repeat. */
 export const saveScormAttempt = operation({
@@ -29,7 +29,7 @@ export const saveScormAttempt = operation({
   }),
   output: z.object({}),
   policy: studiesPackage,
-  async handle({ input, found: { row, courseId }, tx, actor, now, newId, emit, skipAudit }) {
+  async handle({ input, found: { row, courseId }, tx, actor, now, newId, skipAudit }) {
     const data = input.values;
     if (JSON.stringify(data).length > valuesLengthMax)
       throw invalidField("values", "This package wants to save more than SCORM allows.");
@@ -62,9 +62,7 @@ export const saveScormAttempt = operation({
       .execute();
     // Only what can change a grade is worth an entry.
     if (best.status === attempt?.status && best.score === attempt.score) skipAudit();
-    const hasJustFinished = changes.finished_at !== null && attempt?.finished_at == null;
-    if (hasJustFinished && (await loadResults(tx, row, [studentId]))(studentId).finishedAt !== null)
-      emit(packageFinished, { packageId: row.id, courseId, studentId });
+    await recordFacts(tx, packageFacts, row.id, [studentId]);
     return {};
   },
 });

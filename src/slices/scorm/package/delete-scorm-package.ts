@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { packageDeleted } from "../events.ts";
 import { teachesPackage } from "../policy.ts";
 import { packageIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -15,9 +14,8 @@ export const deleteScormPackage = operation({
   policy: teachesPackage,
   refusals: { package_has_attempts: "failed_precondition" },
   async handle(context) {
-    const { row, courseId } = context.found;
-    await dropPackage(context, row);
-    context.emit(packageDeleted, { packageId: row.id, courseId });
+    await dropPackage(context, context.found.row);
+
     return {};
   },
 });

@@ -1,28 +1,30 @@
 /** Loads, adds and deletes the rows of packages, with their two files. */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { removeActivity } from "#slices/activities/api.ts";
+import { packageRows } from "../policy.ts";
 import type { ScormPackagesTable, ScormTables } from "../tables.ts";
 
 /** Students can set their own score, so points only count once the instructor says so. */
-export const isGraded = (row: ScormPackagesTable) => row.is_graded && row.points_max_hundredths > 0;
+export const isGraded = (row: ScormPackagesTable) => row.in_total && row.graded;
 
 export const selectPackages = (database: Database) =>
   tablesOf<ScormTables>(database).selectFrom("scorm_packages").selectAll().orderBy("id");
 
 /** All packages of a course, drafts included. */
 export const packagesIn = (database: Database, courseId: string) =>
-  selectPackages(database).where("course_id", "=", courseId).execute();
+  packageRows.inCourses(database, [courseId]);
 
-const filesOf = (row: ScormPackagesTable) => [row, { sha256: row.index_sha256, bytes: row.index_bytes }];
-const holderOf = (row: ScormPackagesTable) => `scorm_packages:${row.id}`;
+type OwnRow = ScormTables["scorm_packages"];
 
-export async function insertPackage(
-  { tx, blobs }: Pick<Step<ScormTables>, "tx" | "blobs">,
-  row: ScormPackagesTable,
-): Promise<void> {
+const filesOf = (row: OwnRow) => [row, { sha256: row.index_sha256, bytes: row.index_bytes }];
+const holderOf = (row: OwnRow) => `scorm_packages:${row.id}`;
+
+/** Holds the files of a new package. */
+export async function holdFiles({ blobs }: Pick<Step<ScormTables>, "blobs">, row: OwnRow): Promise<void> {
   for (const file of filesOf(row)) await blobs.hold(file, holderOf(row));
-  await tx.insertInto("scorm_packages").values(row).execute();
 }
 
 /** Whether any student has started it. */
@@ -44,14 +46,12 @@ export async function dropPackage(step: Step<ScormTables>, row: ScormPackagesTab
       "package_has_attempts",
       "Students have started this package, so it stays. To hide it, unpublish it.",
     );
+  await removeActivity(step, row);
   await dropWithFiles(step, row);
 }
 
 /** Deletes a package and releases its files, even if it has attempts. */
-export async function dropWithFiles(
-  { tx, blobs }: Step<ScormTables>,
-  row: ScormPackagesTable,
-): Promise<void> {
+export async function dropWithFiles({ tx, blobs }: Step<ScormTables>, row: OwnRow): Promise<void> {
   for (const { sha256 } of filesOf(row)) await blobs.release(sha256, holderOf(row));
   await tx.deleteFrom("scorm_packages").where("id", "=", row.id).execute();
 }

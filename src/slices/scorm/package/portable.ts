@@ -1,17 +1,18 @@
 /** Packages come into a course through an import, on their own or inside a Moodle backup, and leave with an export. */
+
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { portableKindFor } from "#contributions/portable.ts";
 import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
-import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
+import { newActivity } from "#slices/activities/api.ts";
 import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
-import { packageDeleted, packageSaved } from "../events.ts";
+import { packageRows } from "../policy.ts";
 import { descriptionLengthMax, Part, packagesMax, partsMax, pointsMaxField, Standard } from "../schema.ts";
 import { packageSubject } from "../subjects.ts";
 import type { ScormTables } from "../tables.ts";
-import { dropPackage, insertPackage, packagesIn, selectPackages } from "./packages.ts";
+import { dropPackage, holdFiles, packagesIn } from "./packages.ts";
 import type { Chunk } from "./read-process.ts";
 
 const program = new URL("./read-process.ts", import.meta.url);
@@ -50,34 +51,34 @@ export const portablePackages = portableKindFor<ScormTables>()({
     return { settings, notes: services.servesPackages ? found.notes : [noHost, ...found.notes] };
   },
   async add(step, item) {
-    const { courseId, tx, now, emit } = step;
+    const { courseId, tx } = step;
     if ((await packagesIn(tx, courseId)).length >= packagesMax)
       throw new Refusal("failed_precondition", `A course can have at most ${packagesMax} SCORM packages.`);
     const settings = Settings.parse(item.settings);
-    await insertPackage(step, {
+    const hundredths = Math.round(settings.pointsMax * 100);
+    const row = newActivity(step, {
       id: item.id,
+      kind: packageSubject.kind,
       course_id: courseId,
       title: item.title,
       description: await importCourseImages(step, item),
       standard: settings.standard,
       parts: settings.parts,
-      points_max_hundredths: Math.round(settings.pointsMax * 100),
-      is_graded: false,
+      points_max_hundredths: hundredths,
+      graded: hundredths > 0,
+      in_total: false,
       published: item.isPublished,
       ...columnsOfFile(present(item.file, "a package without its file is refused")),
       index_sha256: settings.indexSha256,
       index_bytes: settings.indexBytes,
-      version: 1,
-      updated_by: changedBy(step.actor),
-      updated_at: now,
     });
-    emit(packageSaved, { packageId: item.id, courseId, isPublished: item.isPublished });
+    await holdFiles(step, row);
+    await packageRows.insert(tx, row);
   },
   async remove(step, packageId) {
-    const row = await selectPackages(step.tx).where("id", "=", packageId).executeTakeFirst();
+    const [row] = await packageRows.byIds(step.tx, [packageId]);
     if (row === undefined) return;
     await dropPackage(step, row);
-    step.emit(packageDeleted, { packageId, courseId: step.courseId });
   },
   existing: packagesIn,
   async list(db, courseId) {

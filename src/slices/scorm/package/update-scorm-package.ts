@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { packageSaved } from "../events.ts";
 import { packageRows, teachesPackage } from "../policy.ts";
 import { descriptionLengthMax, packageIdField, pointsMaxField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -22,25 +22,29 @@ export const updateScormPackage = operation({
       description:
         "Whether its points count in the gradebook, although students can set their own score. Default: yes, if you set `pointsMax`.",
     }),
+    categoryId: categoryIdField,
     published: z.boolean().optional().meta({ description: "Whether students can open it." }),
   }),
   output: z.object({ version: z.int() }),
   policy: teachesPackage,
   async handle(context) {
-    const { input, tx, emit } = context;
-    const { row, courseId } = context.found;
+    const { input, tx } = context;
+    const { row } = context.found;
     await packageRows.requireVersion(tx, row, input.version);
     const isPublished = input.published ?? row.published;
     const counts = input.isGraded ?? (input.pointsMax === undefined ? null : true);
+    const hundredths =
+      input.pointsMax === undefined ? row.points_max_hundredths : Math.round(input.pointsMax * 100);
+    await saveCategory(context, row, input.categoryId);
     const { version } = await packageRows.update(context, row, {
       title: cleanLine(input.title ?? row.title),
       description: input.description ?? row.description,
-      points_max_hundredths:
-        input.pointsMax === undefined ? row.points_max_hundredths : Math.round(input.pointsMax * 100),
-      ...(counts !== null && { is_graded: counts }),
+      points_max_hundredths: hundredths,
+      graded: hundredths > 0,
+      ...(counts !== null && { in_total: counts }),
       published: isPublished,
     });
-    emit(packageSaved, { packageId: row.id, courseId, isPublished });
+
     return { version };
   },
 });

@@ -1,11 +1,11 @@
 /** Matches the questions and rubric criteria of a course to its skills. An instructor's choice is never changed. */
 
-import { activityPlaces } from "#contributions/contents.ts";
 import { type GradedCriterion, learningEvidence } from "#contributions/evidence.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
+import { activityPositions } from "#slices/activities/api.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
 import { itemTexts } from "#slices/question-bank/api.ts";
 import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
@@ -104,7 +104,7 @@ async function* taskPages(run: Run, skills: readonly DescribedSkill[]): AsyncGen
   }
   const { criteria, positions } = await run.read(async (db) => ({
     criteria: await courseCriteria(db, slices, courseId),
-    positions: new Map(await gather(activityPlaces.of(slices), ({ positions }) => positions(db, courseId))),
+    positions: await activityPositions(db, courseId),
   }));
   for (let start = 0; start < criteria.length; start += tasksPerStep)
     yield criteria.slice(start, start + tasksPerStep).map(({ id, activityId, title, description }) => ({

@@ -1,7 +1,9 @@
 /** What the tutor knows about due dates, grades and instructors. The slices that own them decide what is visible. */
+
 import { translatable } from "#base/languages.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { dueWorkOf, membersOfCourse } from "#slices/courses/api.ts";
+import { workOfStudent } from "#slices/activities/api.ts";
+import { membersOfCourse } from "#slices/courses/api.ts";
 import { gradesOfStudent } from "#slices/grades/api.ts";
 import { languageOf, peopleByIds, timeZonesOf } from "#slices/identity/api.ts";
 import type { SchoolFacts, WorkFact } from "../pipeline/tools.ts";
@@ -31,12 +33,14 @@ export async function schoolFacts(
       ? null
       : translatable(`${cell.points} of ${column.pointsMax}`);
   };
-  const due = (await dueWorkOf({ database, slices }, { personId, courseIds: [courseId], now })).map(
+  const due = (
+    await workOfStudent({ database, slices, now }, { personId, courseIds: [courseId], reader: "own" })
+  ).map(
     (work): WorkFact => ({
       title: work.title,
       path: work.path,
       dueAt: work.dueAt,
-      submittedAt: work.receivedAt,
+      submittedAt: work.submittedAt,
       grade: gradeIn(work.id),
     }),
   );

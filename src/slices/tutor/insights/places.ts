@@ -1,10 +1,11 @@
 /** Where in the course a question belongs: to the graded work that it's about, or to the first place that was cited. */
+
 import { z } from "zod";
 import { placeAddress } from "#base/place-address.ts";
-import { gradedWork } from "#contributions/grades.ts";
 import { pathField, type Viewing } from "#contributions/subject.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
+import { activityKind } from "#slices/activities/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { answerKinds, webPageKind } from "../pipeline/tools.ts";
 import type { SharedTurn } from "./shared-turns.ts";
@@ -37,7 +38,7 @@ export async function placesOf(
   }
   const workIds = [...new Set(turns.flatMap(({ work_id }) => work_id ?? []))];
   if (workIds.length > 0)
-    for (const { about } of gradedWork.of(viewing.slices))
+    for (const { about } of activityKind.of(viewing.slices))
       for (const [id, { title }] of await about.seenBy(viewing, workIds))
         things.set(id, { title, path: about.path({ courseId, id }) });
   return (turn) => {

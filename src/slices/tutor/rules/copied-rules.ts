@@ -19,11 +19,13 @@ export const copiedRules = coursePartFor<TutorTables>()({
 
 export const copiedModes = coursePartFor<TutorTables>()({
   choice: "work_modes",
-  async read({ db, courseId }) {
+  withActivity: "always",
+  async read({ db, courseId, only }) {
     return db
       .selectFrom("tutor_work_modes")
       .selectAll()
       .where("course_id", "=", courseId)
+      .$if(only !== undefined, (query) => query.where("id", "in", only?.activityIds ?? []))
       .orderBy("id")
       .execute();
   },

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
-import { belongsToCourse, courseIdField, workSeenBy } from "#slices/courses/api.ts";
+import { isTask, pathsOf, workSeenBy } from "#slices/activities/api.ts";
+import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
 import { courseRulesRow, modesIn, schoolRow } from "./stored-rules.ts";
@@ -29,12 +30,12 @@ export const listWorkModes = operation({
     const modeOf = await modesIn(db, courseId);
     const seen = await workSeenBy({ database: db, actor, now, slices }, courseId);
     const items = seen
-      .filter(({ source }) => !source.isParticipation)
+      .filter((work) => isTask(work.declared, work))
       .map((work) => ({
         workId: work.id,
-        kind: work.source.about.kind,
+        kind: work.kind,
         title: work.title,
-        path: work.source.about.path({ courseId, id: work.id }),
+        path: pathsOf(work.declared, work).path,
         mode: modeOf(work),
       }));
     return { enabled: rules.every(({ enabled }) => enabled), items };

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { courseIdField, idField, loadAssigned, managesCourse, workInCourse } from "#slices/courses/api.ts";
+import { isTask, usualDates, workInCourse } from "#slices/activities/api.ts";
+import { courseIdField, idField, loadAssigned, managesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
 
@@ -15,10 +16,17 @@ export const setWorkMode = operation({
   policy: managesCourse,
   async handle({ input: { courseId, workId, mode }, tx, slices }) {
     const all = await workInCourse({ database: tx, slices }, courseId);
-    const work = all.find(({ id }) => id === workId);
+    const work = all.find((each) => each.id === workId && isTask(each.declared, each));
     if (work === undefined) throw refusalOfDecision(denyNotFound("assignment"));
-    const dates = (await loadAssigned(tx, [courseId], [])).allDates(work.id, work);
-    if (mode === "closed_book" && dates.some((own) => (own.closesAt ?? own.dueAt) === null) && !work.isExam)
+    const dates = (await loadAssigned(tx, [courseId], [])).allDates(
+      work.id,
+      usualDates(
+        work.declared,
+        work,
+        all.find(({ id }) => id === work.parent_id),
+      ),
+    );
+    if (mode === "closed_book" && dates.some((own) => (own.closesAt ?? own.dueAt) === null) && !work.is_exam)
       throw invalidField("mode", "Set a due date first, so that students get the tutor and search back.");
     await tx
       .insertInto("tutor_work_modes")

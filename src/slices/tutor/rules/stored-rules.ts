@@ -1,8 +1,8 @@
 /** What admins and instructors have set, with defaults for the rest. */
 
-import type { DeclaredWork } from "#contributions/grades.ts";
-import { instructorSettings } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
+import { hundredthsMaxOf, instructorSettings, usualDates } from "#slices/activities/api.ts";
 import { defaultSwitches, type StageSwitches, SwitchName } from "../pipeline/stage-names.ts";
 import type { TutorCourseRulesTable, TutorSchoolRulesTable, TutorTables } from "../tables.ts";
 import type { CourseRules, SchoolRules, StageSetting, StageSwitch, WorkMode } from "./schema.ts";
@@ -38,24 +38,33 @@ export async function courseRulesRow(database: Database, courseId: string): Prom
 export async function modesIn(
   database: Database,
   courseId: string,
-): Promise<(work: DeclaredWork) => WorkMode> {
+): Promise<(work: ActivityRow) => WorkMode> {
   const rows = await tablesOf<TutorTables>(database)
     .selectFrom("tutor_work_modes")
     .select(["id", "mode"])
     .where("course_id", "=", courseId)
     .execute();
   const chosen = new Map(rows.map(({ id, mode }) => [id, mode]));
-  return ({ id, hundredthsMax, counts, isExam }) =>
-    chosen.get(id) ?? (isExam ? "closed_book" : counts && hundredthsMax > 0 ? "hints" : "full");
+  return (work) =>
+    chosen.get(work.id) ??
+    (work.is_exam ? "closed_book" : work.in_total && hundredthsMaxOf(work) > 0 ? "hints" : "full");
 }
 
 /** Closed book begins when such work opens, before anyone has submitted. Its dates decide how long the course is paused. */
 export const closedBookDates = instructorSettings(async ({ database, now }, courseId, work) => {
   const modeOf = await modesIn(database, courseId);
   return work
-    .filter((each) => !each.isExam && modeOf(each) === "closed_book")
-    .map(({ id, title, isVisible, assigned, ...dates }) => {
-      const all = assigned.allDates(id, dates);
+    .filter((each) => !each.is_exam && modeOf(each) === "closed_book")
+    .map((each) => {
+      const { id, title, isVisible, assigned, declared, parent_id } = each;
+      const all = assigned.allDates(
+        id,
+        usualDates(
+          declared,
+          each,
+          work.find((other) => other.id === parent_id),
+        ),
+      );
       return {
         id,
         title,

@@ -1,6 +1,5 @@
 /** Decides what the tutor and search may do for one person in one course, right now. */
 
-import { gradedWork } from "#contributions/grades.ts";
 import type { Asking } from "#contributions/subject.ts";
 import type { ClosedBook } from "#contributions/work-limits.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
@@ -8,7 +7,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { workOpenTo } from "#slices/courses/api.ts";
+import { activityKind, pathsOf, topIdOf, workOpenTo } from "#slices/activities/api.ts";
 import { languageOf, timeZonesOf } from "#slices/identity/api.ts";
 import type { StageSwitches } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
@@ -64,13 +63,9 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
     showsNames: school.names_shown_at !== null,
     // Late work can stay open forever. It no longer closes the course, but still gets no help.
     openWork: await gather(work, async (each) => {
-      const {
-        id,
-        title,
-        source: { about },
-      } = each;
+      const { id, title, kind } = each;
       const mode = modeOf(each);
-      const place = { kind: about.kind, path: about.path({ courseId, id }) };
+      const place = { kind, path: pathsOf(each.declared, each).path };
       return [
         { id, title, ...place, text: await each.loadText(), mode: mode === "closed_book" ? "off" : mode },
       ];
@@ -110,7 +105,7 @@ export async function closedBooksAmong(asking: Asking, courseIds: readonly strin
     .orderBy("course_id")
     .execute();
   const withExams = await gather(
-    gradedWork.of(asking.slices),
+    activityKind.of(asking.slices),
     async ({ coursesWithExams }) => (await coursesWithExams?.(asking, courseIds)) ?? [],
   );
   return gather([...new Set([...chosen.map(({ courseId }) => courseId), ...withExams])], async (courseId) => {
@@ -132,7 +127,7 @@ async function closedBy(
   const open = work.filter(({ endsAt }) => now <= (endsAt ?? now));
   const active = open.filter(({ attempt }) => attempt !== "unused");
   // An exam also pauses other closed-book work, because classmates may write there.
-  const exams = active.filter((each) => each.isExam);
+  const exams = active.filter((each) => each.is_exam);
   const running = exams.length > 0 ? exams : active;
   const exam = running.at(-1) ?? open.at(-1);
   if (exam === undefined) return [];
@@ -153,7 +148,7 @@ async function closedBy(
     unused: `“${title}” is closed book. The tutor and search are paused until it closes or you've used all your attempts.`,
     none: `“${title}” is closed book. Most of its course is paused until ${until}.`,
   }[attempt ?? "none"];
-  const activityIds = running.map(({ activityId }) => activityId);
+  const activityIds = running.map(topIdOf);
   return [{ courseId, activityIds, isBetweenAttempts: active.length === 0, message }];
 }
 

@@ -25,16 +25,20 @@ const builder = new Kysely<unknown>({
 });
 
 const namePattern = /^[a-z0-9-]+\/\d{4}-[a-z0-9-]+$/;
-const allowed = /^(create table|create (unique )?index|alter table|drop table|drop index) /i;
+const allowed =
+  /^(create table|create (unique )?index|alter table|drop table|drop index|insert into|update) /i;
 
-/** Creates the SQL text of a migration for SQLite: STRICT tables, no parameters, and only schema changes. */
+/** Creates the SQL text of a migration for SQLite: STRICT tables, no parameters, and nothing that changesets can't carry. */
 export function compileMigration(migration: Migration): CompiledMigration {
   const { name } = migration;
   assert(namePattern.test(name), `a migration is named <slice>/<4 digits>-<what>, not ${name}`);
   const statements = migration.up(builder.schema).map((statement) => {
     const { sql, parameters } = statement.compile();
     assert(parameters.length === 0, `${name}: a schema change has no parameters: ${sql}`);
-    assert(allowed.test(sql), `${name}: only tables and indexes may be changed in a migration, not: ${sql}`);
+    assert(
+      allowed.test(sql),
+      `${name}: a migration only changes tables and indexes, and moves rows, not: ${sql}`,
+    );
     return /^create table /i.test(sql) ? `${sql} strict` : sql;
   });
   return { name, statements };

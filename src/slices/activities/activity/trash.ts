@@ -1,0 +1,55 @@
+/** The trash. What is in it counts nowhere and is hidden from everyone, but keeps its students' work for as long as its course. */
+
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { manages } from "#slices/courses/api.ts";
+import { hasWork } from "../guards/assistant-limits.ts";
+import { kindOf } from "../kind.ts";
+import { teachesAnyActivity } from "../policy.ts";
+import { activityIdField, CourseActivity } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { activitiesByIds, moveToTrash, setDeleted } from "./rows.ts";
+import { shownActivity } from "./shown-activities.ts";
+
+export const deleteActivity = operation({
+  name: "activities.deleteActivity",
+  summary: "Moves an activity of any kind to the trash, with its submissions and grades. You can restore it.",
+  kind: "command",
+  input: z.strictObject({ activityId: activityIdField }),
+  output: z.object({ activityId: z.string() }),
+  policy: teachesAnyActivity,
+  async handle(context) {
+    const { tx, now, slices } = context;
+    const { row, access } = context.found;
+    if (row.deleted_at !== null) return { activityId: row.id };
+    // The general limits only protect work with points, and a survey may be about the assistant.
+    if (!manages(access) && (await hasWork({ database: tx, slices }, row)))
+      throw new Refusal(
+        "forbidden",
+        `Students have started “${row.title}”, so only an instructor can make this change.`,
+      );
+    await moveToTrash(context, row);
+    await kindOf(slices, row).announce?.(context, { ...row, deleted_at: now }, "deleted");
+    return { activityId: row.id };
+  },
+});
+
+export const restoreActivity = operation({
+  name: "activities.restoreActivity",
+  summary: "Takes an activity out of the trash, as it was.",
+  kind: "command",
+  input: z.strictObject({ activityId: activityIdField }),
+  output: CourseActivity,
+  policy: teachesAnyActivity,
+  async handle(context) {
+    const { tx, slices } = context;
+    const { row } = context.found;
+    if (row.deleted_at !== null) {
+      if (row.parent_id !== null && (await activitiesByIds(tx, [row.parent_id])).length === 0)
+        throw new Refusal("failed_precondition", "It belongs to a deleted activity. Restore that first.");
+      await setDeleted(tx, row, null);
+      await kindOf(slices, row).announce?.(context, { ...row, deleted_at: null }, "restored");
+    }
+    return shownActivity(context, row.id);
+  },
+});

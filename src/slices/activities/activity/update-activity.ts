@@ -1,0 +1,164 @@
+/** Changes what all activities have. A kind with rules of its own applies them, as if its own operation had been called. */
+
+import { z } from "zod";
+import { cleanLine } from "#base/folding.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import {
+  AssignTo,
+  courseIdField,
+  requireVersion,
+  saveAssignTo,
+  teachesCourse,
+  versionField,
+} from "#slices/courses/api.ts";
+import type { ActivityChanges, ActivityCommand } from "../kind.ts";
+import { canBeDraft, isPlaceable, kindOf } from "../kind.ts";
+import { anyActivityRows, teachesActivity } from "../policy.ts";
+import {
+  activityIdField,
+  CourseActivity,
+  categoryIdField,
+  DateName,
+  dateFields,
+  titleLengthMax,
+} from "../schema.ts";
+import { settableDates } from "../standing/dates.ts";
+import type { ActivityRow } from "../tables.ts";
+import { operation } from "../tables.ts";
+import { activitiesByIds, saveActivity, setActivity } from "./rows.ts";
+import { datesOfKind, shownActivity } from "./shown-activities.ts";
+
+/** What kinds can refuse a change with. */
+const refusals = {
+  stale_version: "conflict",
+  has_submissions: "failed_precondition",
+  quiz_not_ready: "failed_precondition",
+  quiz_has_attempts: "failed_precondition",
+} as const;
+
+/** Saves the common changes as the next version, and returns the new row. For kinds that add to it. */
+export async function saveChanges(
+  command: ActivityCommand,
+  row: ActivityRow,
+  changes: ActivityChanges,
+): Promise<ActivityRow> {
+  const { title = row.title, published = row.published, assignTo } = changes;
+  const { opensAt = row.opens_at, dueAt = row.due_at, closesAt = row.closes_at } = changes;
+  if ((dueAt ?? closesAt ?? Infinity) <= (opensAt ?? 0))
+    throw invalidField("opensAt", "It must open before it's due or closes. Choose an earlier time.");
+  if ((closesAt ?? Infinity) < (dueAt ?? 0))
+    throw invalidField("closesAt", "The closing date is before the due date. Choose the due date or later.");
+  const dates = { opens_at: opensAt, due_at: dueAt, closes_at: closesAt };
+  const saved = await saveActivity(command, row, { title: cleanLine(title), published, ...dates });
+  const kind = kindOf(command.slices, row);
+  const settable = datesOfKind(kind, row).length === 0 ? {} : settableDates(kind, saved);
+  await saveAssignTo(command, { courseId: row.course_id, id: row.id, dates: settable }, assignTo);
+  return saved;
+}
+
+/** Puts an activity into a category of its course. Does nothing for undefined. */
+export async function saveCategory(
+  { tx, slices }: Pick<ActivityCommand, "tx" | "slices">,
+  { id, course_id }: Pick<ActivityRow, "id" | "course_id">,
+  categoryId: string | null | undefined,
+): Promise<void> {
+  if (categoryId === undefined) return;
+  if (categoryId !== null) {
+    const known = await gather(gradebookFacts.of(slices), ({ categoryIds }) => categoryIds(tx, course_id));
+    if (!known.includes(categoryId))
+      throw invalidField("categoryId", "This course doesn't have this category. Use null for no category.");
+  }
+  await setActivity(tx, id, {
+    category_id: categoryId,
+    ...(categoryId !== null && { skips_default_category: false }),
+  });
+}
+
+/** Counts an activity in the total, or leaves it out. Does nothing for undefined. */
+export async function saveInTotal(
+  { tx, slices }: Pick<ActivityCommand, "tx" | "slices">,
+  row: ActivityRow,
+  in_total: boolean | undefined,
+): Promise<void> {
+  if (in_total === undefined || in_total === row.in_total) return;
+  if (in_total && kindOf(slices, row).isSelfReported)
+    throw new Refusal("invalid_input", `To count “${row.title}”, open it and choose Edit.`);
+  await setActivity(tx, row.id, { in_total });
+}
+
+async function change(command: ActivityCommand, row: ActivityRow, changes: ActivityChanges): Promise<void> {
+  if (Object.values(changes).every((value) => value === undefined)) return;
+  const kind = kindOf(command.slices, row);
+  const foreign = DateName.options.find(
+    (name) => changes[name] != null && !datesOfKind(kind, row).includes(name),
+  );
+  if (foreign !== undefined) throw invalidField(foreign, `“${row.title}” has no such date.`);
+  if (changes.published === false && !canBeDraft(kind))
+    throw invalidField("published", "A column can't be a draft. You can hide it in the gradebook.");
+  if (changes.assignTo !== undefined && !isPlaceable(kind, row))
+    throw invalidField("assignTo", `“${row.title}” can't be assigned to only some students.`);
+  await (kind.update ?? saveChanges)(command, row, changes);
+}
+
+/** What is left out stays as it is. */
+export const updateActivity = operation({
+  name: "activities.updateActivity",
+  summary:
+    "Renames or publishes an activity of any kind, or changes its dates, its category or who it's for.",
+  kind: "command",
+  input: z.strictObject({
+    activityId: activityIdField,
+    version: versionField("the activity").optional(),
+    title: lineField(titleLengthMax, "The title.").optional(),
+    published: z.boolean().optional().meta({ description: "Whether students can see it." }),
+    ...dateFields,
+    assignTo: AssignTo.optional(),
+    categoryId: categoryIdField,
+    countsInTotal: z.boolean().optional().meta({ description: "False leaves it out of the total." }),
+  }),
+  output: CourseActivity,
+  policy: teachesActivity,
+  refusals,
+  async handle(context) {
+    const { row } = context.found;
+    const { activityId, version = row.version, categoryId, countsInTotal, ...changes } = context.input;
+    await anyActivityRows.requireVersion(context.tx, row, version);
+    await change(context, row, changes);
+    await saveCategory(context, row, categoryId);
+    await saveInTotal(context, row, countsInTotal);
+    return shownActivity(context, activityId);
+  },
+});
+
+const DateChange = z
+  .strictObject({ activityId: activityIdField, version: versionField("the activity"), ...dateFields })
+  .meta({ id: "ActivityDateChange" });
+
+/** Changes all of them or none. Sections and students with dates of their own keep those. */
+export const changeDates = operation({
+  name: "activities.changeDates",
+  summary: "Changes the dates of many activities of a course at once.",
+  kind: "command",
+  input: z.strictObject({ courseId: courseIdField, changes: z.array(DateChange).min(1).max(100) }),
+  output: z.object({}),
+  policy: teachesCourse,
+  refusals,
+  async handle(context) {
+    const { input, tx } = context;
+    for (const [at, { activityId, version, ...dates }] of input.changes.entries()) {
+      const [row] = await activitiesByIds(tx, [activityId]);
+      if (row?.course_id !== input.courseId)
+        throw invalidField(`changes.${at}.activityId`, "This course doesn't have this activity.");
+      await requireVersion(tx, `“${row.title}”`, row, version);
+      await change(context, row, dates).catch((error: unknown) => {
+        // Among many rows, a refusal must say which one it's about.
+        if (!(error instanceof Refusal) || error.code !== "invalid_input") throw error;
+        throw invalidField(`changes.${at}`, `“${row.title}”: ${error.message}`);
+      });
+    }
+    return {};
+  },
+});

@@ -1,0 +1,93 @@
+/** What other slices may use from activities. Everything else in this folder is private. */
+export { activityRows } from "./activity/activity-row.ts";
+export {
+  type Activity,
+  workInCourse,
+  workInGradebook,
+  workOpenTo,
+  workSeenBy,
+} from "./activity/course-work.ts";
+export { activityPositions } from "./activity/places.ts";
+export {
+  activitiesByIds,
+  activitiesIn,
+  allActivitiesIn,
+  anyActivitiesById,
+  dueKey,
+  insertActivity,
+  moveToTrash,
+  newActivity,
+  recordAllFacts,
+  removeActivity,
+  saveActivity,
+  setActivity,
+  setDeleted,
+  setHidesNames,
+  withActivities,
+} from "./activity/rows.ts";
+export { saveCategory, saveChanges, saveInTotal } from "./activity/update-activity.ts";
+export {
+  activitySubject,
+  activityThing,
+  isVisibleToStudents,
+  knownTo,
+  loadIsInHiddenModule,
+  loadVisibility,
+  topIdOf,
+  visibleToStudents,
+  withParents,
+} from "./activity/visibility.ts";
+export { activityPartFor, copiedIds } from "./copies/activity-part.ts";
+export { activityDeleted, activityRemoved } from "./events.ts";
+export {
+  dropExtension,
+  extensionRowsFor,
+  extensionsIn,
+  extensionsOf,
+  loadDates,
+  noExtras,
+  postponeExtensions,
+  requireOwner,
+  saveExtension,
+  selectExtensions,
+  studentsOfOwner,
+  timeFactorMax,
+} from "./extensions/extensions.ts";
+export { instructorSettings } from "./guards/assistant-limits.ts";
+export {
+  type ActivityChanges,
+  type ActivityCommand,
+  type ActivityKind,
+  activityKind,
+  type FactSource,
+  hundredthsMaxOf,
+  isDue,
+  isPlaceable,
+  isTask,
+  kindOf,
+  kindsOf,
+  type OpenWork,
+  pathsOf,
+} from "./kind.ts";
+export { categoryIdField, WorkCounts, WorkState } from "./schema.ts";
+export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";
+export {
+  assignedDates,
+  closingDates,
+  commonDates,
+  type DatedActivity,
+  datesOfAll,
+  minutesMax,
+  scaledMinutes,
+  shownDates,
+  shownFrom,
+  type Timing,
+  termsOf,
+  usualDates,
+} from "./standing/dates.ts";
+export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
+export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
+export { dueFor, dueSoon } from "./standing/reminders.ts";
+export type { Reader, Standing } from "./standing/standing.ts";
+export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";
+export type { ActivityRow, ExtensionRow, Facts } from "./tables.ts";

@@ -1,0 +1,215 @@
+/** More time for a student, in one place for every kind. */
+
+import { z } from "zod";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
+import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
+import {
+  courseIdField,
+  groupsByIds,
+  idField,
+  loadAssigned,
+  membersOfGroups,
+  teachesCourse,
+  visibleStudents,
+} from "#slices/courses/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
+import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
+import { extensionParts } from "../activity/shown-activities.ts";
+import { activityKind, kindOf } from "../kind.ts";
+import { activityIdField, ExtensionPart } from "../schema.ts";
+import { assignedDates, minutesMax } from "../standing/dates.ts";
+import type { ActivityRow } from "../tables.ts";
+import { operation } from "../tables.ts";
+import type { ExtensionRules } from "./extensions.ts";
+import {
+  dropExtension,
+  extensionRowsFor,
+  extensionsIn,
+  extraAttemptsMax,
+  requireOwner,
+  saveExtension,
+  timeFactorMax,
+} from "./extensions.ts";
+
+const date = (description: string) => instantField("end", description).nullable().default(null);
+
+const extraFields = {
+  opensAt: instantField("start", "An earlier opening date.").nullable().default(null),
+  dueAt: date("A later due date."),
+  closesAt: date("A later closing date."),
+  timeFactor: z
+    .number()
+    .min(1)
+    .max(timeFactorMax)
+    .nullable()
+    .default(null)
+    .meta({ description: "1.5 is time and a half. An activity's factor replaces the course's." }),
+  extraMinutes: z.int().min(0).max(minutesMax).default(0),
+  extraAttempts: z.int().min(0).max(extraAttemptsMax).default(0),
+  reason: z
+    .string()
+    .max(2_000)
+    .default("")
+    .meta({ description: "Only for staff. It isn't kept for timed work." }),
+};
+
+const scopeField = activityIdField
+  .nullable()
+  .default(null)
+  .meta({ description: "The activity, or null for all timed work of the course." });
+
+const ActivityExtension = z
+  .object({
+    extensionId: z.string(),
+    activityId: scopeField,
+    activityTitle: z.string().meta({ description: "Empty if it's for the whole course." }),
+    studentId: z.string().nullable(),
+    groupId: z.string().nullable(),
+    name: z.string().meta({ description: "The name of the student or group." }),
+    ...extraFields,
+    version: z.int(),
+  })
+  .meta({ id: "ActivityExtension" });
+
+export const listExtensions = operation({
+  name: "activities.listExtensions",
+  grpcMethod: "ListActivityExtensions",
+  summary: "Lists who has more time or attempts in a course, newest first.",
+  kind: "read",
+  input: z.strictObject({
+    courseId: courseIdField,
+    activityId: idField("an activity, to list only what applies to it").optional(),
+    studentId: idField("a student, to list only theirs and their groups'").optional(),
+    ...pageFields,
+  }),
+  output: pageOf(ActivityExtension),
+  policy: teachesCourse,
+  async handle({ input: { courseId, activityId, studentId, ...page }, found, db, slices }) {
+    const activities = new Map((await activitiesIn(db, [courseId])).map((row) => [row.id, row]));
+    const asked = activities.get(activityId ?? "");
+    const isTimed = activityId === undefined || (asked !== undefined && kindOf(slices, asked).isTimed);
+    const among = studentId === undefined ? await visibleStudents(db, found) : new Set([studentId]);
+    const inScope = (await extensionsIn(db, [courseId])).filter(({ scope_id }) =>
+      scope_id === courseId ? isTimed : activities.has(scope_id) && (activityId ?? scope_id) === scope_id,
+    );
+    const ownerIds = [...new Set(inScope.map((row) => row.owner_id))];
+    const members = await membersOfGroups(db, ownerIds);
+    const rows = inScope
+      .filter(({ owner_id }) =>
+        [owner_id, ...(members.get(owner_id) ?? [])].some((id) => among?.has(id) ?? true),
+      )
+      .sort((one, other) => (one.id < other.id ? 1 : -1));
+    const { items, nextCursor } = pageOfList(rows, page);
+    const groups = await groupsByIds(db, ownerIds);
+    const nameOf = await namesForStaff(db, ownerIds);
+    return {
+      nextCursor,
+      items: items.map((row) => ({
+        extensionId: row.id,
+        activityId: row.scope_id === courseId ? null : row.scope_id,
+        activityTitle: activities.get(row.scope_id)?.title ?? "",
+        studentId: groups.has(row.owner_id) ? null : row.owner_id,
+        groupId: groups.has(row.owner_id) ? row.owner_id : null,
+        name: groups.get(row.owner_id)?.name ?? nameOf(row.owner_id),
+        opensAt: row.opens_at,
+        dueAt: row.due_at,
+        closesAt: row.closes_at,
+        timeFactor: row.time_percent === null ? null : row.time_percent / 100,
+        extraMinutes: row.extra_minutes,
+        extraAttempts: row.extra_attempts,
+        reason: row.reason,
+        version: row.version,
+      })),
+    };
+  },
+});
+
+/** The rules for an activity's extensions. Those for a whole course are the rules of the timed kind. */
+function rulesFor(slices: Contributors, activity: ActivityRow | undefined): ExtensionRules {
+  const kind = activity ? kindOf(slices, activity) : activityKind.of(slices).find(({ isTimed }) => isTimed);
+  return kind?.extensions ?? laterDeadline;
+}
+
+/** For kinds that only have dates. */
+const laterDeadline: ExtensionRules = {
+  parts: [],
+  async set(command, { activity, ownerId, extras }) {
+    if (activity === null) throw invalidField("activityId", "Choose the activity.");
+    const { id, course_id } = activity;
+    const assigned = await loadAssigned(command.tx, [course_id], [ownerId]);
+    const usual = assignedDates(kindOf(command.slices, activity), activity, assigned.of(id, ownerId));
+    const given = { dueAt: extras.due_at, closesAt: extras.closes_at };
+    for (const field of ["dueAt", "closesAt"] as const)
+      if (given[field] !== null && given[field] <= (usual[field] ?? Infinity))
+        throw invalidField(field, "This gives them no more time than they have. Choose a later date.");
+    if ((given.dueAt ?? given.closesAt) === null) throw invalidField("dueAt", "Choose a later date.");
+    const row = await saveExtension(command, { course_id, scope_id: id, owner_id: ownerId }, extras);
+    return {
+      id: row.id,
+      warnings: activity.ended_at === null ? [] : ["It has been ended, so this has no effect."],
+    };
+  },
+  remove: ({ tx }, { id }) => dropExtension(tx, id),
+};
+
+/** Replaces what the student or group had for this activity, or for the course. It also applies to an open attempt. */
+export const setExtension = operation({
+  name: "activities.setExtension",
+  summary:
+    "Gives a student or group more time or attempts, in one activity or in all timed work of a course.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    activityId: scopeField,
+    studentId: idField("the student, unless groups submit together").optional(),
+    groupId: idField("the group, if groups submit together").optional(),
+    ...extraFields,
+  }),
+  output: z.object({
+    extensionId: z.string(),
+    warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
+  }),
+  policy: teachesCourse,
+  async handle(context) {
+    const { input, tx, slices } = context;
+    const { courseId, activityId } = input;
+    const [activity] = await activitiesByIds(tx, activityId === null ? [] : [activityId]);
+    if (activityId !== null && activity?.course_id !== courseId)
+      throw invalidField("activityId", "This course doesn't have this activity.");
+    const rules = rulesFor(slices, activity);
+    const parts = activity ? extensionParts(kindOf(slices, activity), activity) : rules.parts;
+    const foreign = ExtensionPart.options.find((name) => input[name] && !parts.includes(name));
+    if (foreign !== undefined) throw invalidField(foreign, "This has no effect here. Leave it empty.");
+    const ownerId = await requireOwner(tx, activity ?? { course_id: courseId, group_set_id: null }, input);
+    const extras = {
+      opens_at: input.opensAt,
+      due_at: input.dueAt,
+      closes_at: input.closesAt,
+      time_percent: input.timeFactor === null ? null : Math.round(input.timeFactor * 100),
+      extra_minutes: input.extraMinutes,
+      extra_attempts: input.extraAttempts,
+      reason: input.reason,
+    };
+    const { id, warnings } = await rules.set(context, { activity: activity ?? null, ownerId, extras });
+    return { extensionId: id, warnings: [...warnings] };
+  },
+});
+
+/** An open attempt loses its extra time too. */
+export const removeExtension = operation({
+  name: "activities.removeExtension",
+  summary: "Removes an extension. The usual dates and limits apply again.",
+  kind: "command",
+  input: z.strictObject({ extensionId: idField("the extension") }),
+  output: z.object({}),
+  policy: extensionRowsFor("extension", "extensionId").teaches(),
+  async handle(context) {
+    const { row } = context.found;
+    const [activity] = await activitiesByIds(context.tx, [row.scope_id]);
+    await rulesFor(context.slices, activity).remove(context, row);
+    return {};
+  },
+});

@@ -1,0 +1,153 @@
+/** What teaching assistants can't do to work that is started, or for other sections. We compare it before and after their commands. */
+
+import { isDeepStrictEqual } from "node:util";
+import type { Assigned, Dates } from "#contributions/assigned.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import type { Asking, School } from "#contributions/subject.ts";
+import { changeGuards } from "#kernel/access/guards.ts";
+import { contributionPoint, gather } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import {
+  everyoneElse,
+  isLimited,
+  loadAssigned,
+  loadCourseAccess,
+  manages,
+  ownActivityIds,
+  permittedCourses,
+  teaches,
+} from "#slices/courses/api.ts";
+import type { Activity } from "../activity/course-work.ts";
+import { workInCourse } from "../activity/course-work.ts";
+import { loadVisibility, topIdOf } from "../activity/visibility.ts";
+import { hundredthsMaxOf } from "../kind.ts";
+import { commonDates, shownDates } from "../standing/dates.ts";
+import { isStarted } from "../standing/facts.ts";
+import type { ActivityRow } from "../tables.ts";
+
+export type ComparedWork = Activity & { readonly isVisible: boolean; readonly assigned: Assigned };
+
+/** What is fixed about some work once it's started, as values to compare. */
+export interface Settings {
+  readonly id: string;
+  readonly title: string;
+  readonly values: readonly unknown[];
+  /** By default, whether any student has begun the activity or has a grade in it. */
+  isStarted?(): Promise<boolean>;
+}
+
+/** More that only instructors can change, such as how the gradebook counts a column. */
+export const instructorSettings =
+  contributionPoint<
+    (asking: Asking, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
+  >();
+
+/** Whether any student has begun it, or has a grade for it in the gradebook. */
+export async function hasWork(school: School, activity: ActivityRow): Promise<boolean> {
+  for (const { hasGrades } of gradebookFacts.of(school.slices))
+    if (await hasGrades(school.database, activity.id)) return true;
+  return isStarted(school, activity);
+}
+
+async function loadCompared(asking: Asking, courseId: string) {
+  const { database, slices } = asking;
+  const rows = await workInCourse(asking, courseId);
+  const isVisible = await loadVisibility(database, rows);
+  const assigned = await loadAssigned(database, [courseId]);
+  const access = await loadCourseAccess(database, asking.actor, courseId);
+  const ownIds = isLimited(access) ? await ownActivityIds(database, { courseId, access }) : null;
+  const all = rows.map((work) => ({
+    ...work,
+    isVisible: isVisible(work),
+    assigned,
+    isForOtherSections: ownIds?.includes(topIdOf(work)) === false,
+  }));
+  const settings = new Map<string, Settings>();
+  for (const [at, load] of instructorSettings.of(slices).entries())
+    for (const each of await load(asking, courseId, all)) settings.set(`${at} ${each.id}`, each);
+  return { work: new Map(all.map((work) => [work.id, work])), settings };
+}
+
+export const assistantGuard = changeGuards(async (permission, question, { leavesWorkAlone }) => {
+  if (leavesWorkAlone) return [];
+  const assisted = await permittedCourses(
+    permission,
+    question,
+    (access) => teaches(access) && !manages(access),
+  );
+  return gather(assisted, async (courseId) => {
+    const before = await loadCompared(question, courseId);
+    // The command may delete the work that it names, with every sign that it was started.
+    const startedIds = await gather(Object.values(question.input ?? {}), async (id) => {
+      const work = before.work.get(String(id));
+      return work !== undefined && (await hasWork(question, work)) ? [id] : [];
+    });
+    async function check() {
+      const after = await loadCompared(question, courseId);
+      const changedWork = [...new Map([...after.work, ...before.work]).values()].filter(({ id }) =>
+        needsInstructor(before.work.get(id), after.work.get(id), question.now),
+      );
+      const changed: Omit<Settings, "values">[] = [
+        ...changedWork,
+        ...[...before.settings].flatMap(([key, old]) =>
+          isDeepStrictEqual(old.values, (after.settings.get(key) ?? old).values) ? [] : old,
+        ),
+      ];
+      for (const { id, title, isStarted } of changed) {
+        const work = after.work.get(id) ?? before.work.get(id);
+        const hasBegun = await (isStarted?.() ?? (work !== undefined && hasWork(question, work)));
+        if (startedIds.includes(id) || hasBegun)
+          throw new Refusal(
+            "forbidden",
+            `Students have started “${title}”, so only an instructor can make this change.`,
+          );
+      }
+    }
+    return [check];
+  });
+});
+
+/** Whether it counts differently, is hidden or shortened, is no longer an exam, or opens again after it has shown its keys. */
+function needsInstructor(
+  before: ComparedWork | undefined,
+  after: ComparedWork | undefined,
+  now: number,
+): boolean {
+  if (before === undefined || after === undefined)
+    return [before, after].some((work) => work && hundredthsMaxOf(work) !== 0);
+  const isOver = ({ ended_at, closes_at }: ActivityRow) => (ended_at ?? closes_at ?? Infinity) <= now;
+  return (
+    hundredthsMaxOf(before) !== hundredthsMaxOf(after) ||
+    before.graded !== after.graded ||
+    before.in_total !== after.in_total ||
+    (hundredthsMaxOf(before) > 0 &&
+      before.isVisible &&
+      (!after.isVisible || isShortened(before, after, now))) ||
+    (before.is_exam && !after.is_exam) ||
+    (before.declared.showsKeys === true && isOver(before) && !isOver(after))
+  );
+}
+
+/** Assistants can give students more time, but not less, and can't take work away from anyone. */
+function isShortened(before: ComparedWork, after: ComparedWork, now: number): boolean {
+  const { id } = before;
+  const owners = [before, after].flatMap(({ assigned }) => (assigned.ids.has(id) ? assigned.ownerIds() : []));
+  return [everyoneElse, ...new Set(owners)].some((ownerId) => {
+    if (!before.assigned.isFor(id, ownerId)) return false;
+    const old = datesOfWork(before, ownerId);
+    const { opensAt, dueAt, closesAt } = datesOfWork(after, ownerId);
+    return (
+      !after.assigned.isFor(id, ownerId) ||
+      (opensAt ?? 0) > Math.max(now, old.opensAt ?? 0) ||
+      (dueAt ?? Infinity) < (old.dueAt ?? Infinity) ||
+      (closesAt ?? Infinity) < (old.closesAt ?? Infinity)
+    );
+  });
+}
+
+function datesOfWork(work: ComparedWork, ownerId: string): Dates {
+  const dates = work.assigned.datesOf(work.id, ownerId, commonDates(work));
+  // A review is due some time after its assignment.
+  const own = work.due_after_ms === null ? dates : { ...dates, dueAt: work.due_after_ms };
+  return shownDates(work.declared, work, own);
+}

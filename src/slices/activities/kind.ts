@@ -1,0 +1,173 @@
+/**
+ * A kind of work, declared once. Lists, modules, the calendar, reminders, the gradebook, progress, copies, the trash, the
+ * tutor's modes and the limits of teaching assistants all follow from this and from the activity's row.
+ */
+
+import { present } from "#base/assert.ts";
+import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
+import type { ItemUse } from "#contributions/grades.ts";
+import type { Asking, Subject, SubjectAddress, Viewing } from "#contributions/subject.ts";
+import type { Database } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
+import { contributionPoint } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import type { AssignTo, InCourse } from "#slices/courses/api.ts";
+import type { ExtensionRules } from "./extensions/extensions.ts";
+import type { DateName } from "./schema.ts";
+import type { ActivityRow, Facts } from "./tables.ts";
+
+/** A command of any slice, with what its policy found. */
+export type ActivityCommand = Omit<Step<never>, "tx"> & {
+  readonly tx: Database;
+  readonly actor: Actor;
+  readonly slices: readonly Slice[];
+  readonly found: InCourse;
+};
+
+/** What every kind lets staff change. What is left out stays as it is. */
+export interface ActivityChanges {
+  readonly title?: string | undefined;
+  readonly published?: boolean | undefined;
+  readonly opensAt?: number | null | undefined;
+  readonly dueAt?: number | null | undefined;
+  readonly closesAt?: number | null | undefined;
+  readonly assignTo?: AssignTo | undefined;
+}
+
+/** Reads what these students, or groups, have done from the kind's own tables. It leaves out those who have done nothing. */
+export type FactSource = (
+  database: Database,
+  activity: ActivityRow,
+  ownerIds: readonly string[],
+) => Promise<Iterable<readonly [ownerId: string, facts: Partial<Facts>]>>;
+
+/** Work that one student can do now. */
+export interface OpenWork {
+  readonly id: string;
+  /** When their time is up, or null. Late work can stay open after that. */
+  readonly endsAt: number | null;
+  /** For work that is taken in attempts: whether one is running, or the student only has one left. */
+  readonly attempt?: "running" | "unused";
+  /** Replaces the kind's `loadText`, if the task differs by student. */
+  loadText?(): Promise<string>;
+}
+
+/** A student's facts in an activity as they would be without a fault of an earlier version. */
+export interface CorrectedFacts {
+  readonly activityId: string;
+  readonly studentId: string;
+  readonly facts: Partial<Facts>;
+}
+
+export interface ActivityKind {
+  /** From `activitySubject`. */
+  readonly about: Subject;
+  /** The dates that staff can set. Without `dueAt`, it's due when it closes, and nothing is accepted late. */
+  readonly dates: readonly DateName[];
+  /** Whether this one has those dates. By default, all have. */
+  hasDates?(activity: ActivityRow): boolean;
+  /** Without this, students have nothing to do, and it's only a column of the gradebook. */
+  readonly facts?: FactSource;
+  /** Its grades follow from something else, such as attending. It has no drafts, and is in no module. */
+  readonly isOnlyColumn?: true;
+  /** Points for taking part. There is nothing to solve, so it doesn't count as progress. */
+  readonly isParticipation?: true;
+  /** It's taken in sittings, and a student's time factor and extra minutes move its closing date. */
+  readonly isTimed?: true;
+  /** A course has at most one. */
+  readonly isSingle?: true;
+  /** Students always see the keys as they go. */
+  readonly showsKeys?: true;
+  /** Students can set their own score, so it only counts once an instructor says so on its page. */
+  readonly isSelfReported?: true;
+  /** The part of a course that it fills, for `courses.listFilledParts`. */
+  readonly part?: string;
+  /** Whether students have to do it. By default, if it's graded or has a deadline. */
+  isDue?(activity: ActivityRow): boolean;
+  /** Whether a student who doesn't do it in time has missed it. By default, if it's due. */
+  canBeMissing?(activity: ActivityRow): boolean;
+  /** Whether the tutor has a mode for it. By default, unless it's only for taking part. */
+  isTask?(activity: ActivityRow): boolean;
+  /** The page where it's graded. By default, its own. */
+  gradingPath?(address: SubjectAddress): string;
+  /** Saves common changes, if the kind has rules or events for them. By default, `saveChanges` does. */
+  update?(command: ActivityCommand, activity: ActivityRow, changes: ActivityChanges): Promise<unknown>;
+  /** Runs after it was made as a copy, moved to the trash or restored, for the kind's own events. */
+  announce?(
+    command: ActivityCommand,
+    activity: ActivityRow,
+    what: "copied" | "deleted" | "restored",
+  ): Promise<void> | void;
+  /** For extensions that give more than a later deadline, or have rules of their own. */
+  readonly extensions?: ExtensionRules;
+  /** The task, so that the tutor recognizes it. */
+  loadText?(database: Database, activity: ActivityRow): Promise<string>;
+  /** What a student has open. By default, that follows from their standing. */
+  openTo?(student: Asking, courseId: string): Promise<readonly OpenWork[]>;
+  /** The courses in which the student may have an exam open. Most of their requests ask, so it must be quick. */
+  coursesWithExams?(student: Viewing, courseIds: readonly string[]): Promise<readonly string[]>;
+  /** What it asks from the question bank, drafts included. */
+  questions?(
+    database: Database,
+    question: { readonly courseId: string; readonly now: number },
+  ): Promise<readonly ItemUse[]>;
+  /** Offers it for grading with AI. Returns null if the slice has no such task in that course. */
+  gradableTask?(database: Database, address: TaskAddress): Promise<GradableTask | null>;
+  /** What 0.3 got wrong, and the update has left as it was. `accept` makes it right. */
+  readonly corrections?: {
+    find(database: Database, courseId: string): Promise<readonly CorrectedFacts[]>;
+    accept(tx: Database, courseId: string): Promise<void>;
+  };
+}
+
+/** Declares a kind of work. */
+export const activityKind = contributionPoint<ActivityKind>();
+
+/** The declared kinds by name, in the order of the slices. */
+export function kindsOf(slices: Contributors): ReadonlyMap<string, ActivityKind> {
+  return new Map(activityKind.of(slices).map((kind) => [kind.about.kind, kind]));
+}
+
+/** The declaration of an activity's kind. */
+export function kindOf(slices: Contributors, { kind }: Pick<ActivityRow, "kind">): ActivityKind {
+  return present(kindsOf(slices).get(kind), "the kind of an activity is declared");
+}
+
+/** Whether it's in students' lists of what is due. */
+export function isDue(kind: ActivityKind, activity: ActivityRow): boolean {
+  const hasDeadline = (activity.due_at ?? activity.closes_at) !== null;
+  return !kind.isOnlyColumn && (kind.isDue?.(activity) ?? (activity.graded || hasDeadline));
+}
+
+/** Whether the tutor has a mode for it. */
+export function isTask(kind: ActivityKind, activity: ActivityRow): boolean {
+  return kind.isTask?.(activity) ?? !(kind.isOnlyColumn || kind.isParticipation);
+}
+
+/** Whether it can be in a module. What belongs to another activity is shown with that. */
+export function isPlaceable(kind: ActivityKind, activity: ActivityRow): boolean {
+  return !kind.isOnlyColumn && activity.parent_id === null;
+}
+
+/** Whether staff can publish and unpublish it. A column is hidden with `posted` instead. */
+export const canBeDraft = (kind: ActivityKind) => !kind.isOnlyColumn;
+
+/** What belongs to another activity is copied with that. */
+export const canBeDuplicated = (kind: ActivityKind, activity: ActivityRow) =>
+  !kind.isSingle && activity.parent_id === null;
+
+/** What it's worth in the gradebook. */
+export const hundredthsMaxOf = (activity: ActivityRow) =>
+  activity.graded ? activity.points_max_hundredths : 0;
+
+/** Its page, and the page where it's graded. */
+export function pathsOf({ about, gradingPath = about.path }: ActivityKind, activity: ActivityRow) {
+  const address = {
+    courseId: activity.course_id,
+    id: activity.id,
+    parentId: activity.parent_id ?? undefined,
+  };
+  return { path: about.path(address), gradingPath: gradingPath(address) };
+}

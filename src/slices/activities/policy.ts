@@ -1,0 +1,48 @@
+/** Who may see and change activities, whatever their kind. */
+
+import { present } from "#base/assert.ts";
+import type { Decision } from "#kernel/declare/policy.ts";
+import { allow, denyNotFound } from "#kernel/declare/policy.ts";
+import type { CourseRule, FoundRow, InCourse } from "#slices/courses/api.ts";
+import { courseRow, onlyStaff, teaches } from "#slices/courses/api.ts";
+import { kindOf } from "./kind.ts";
+import type { ActivitiesTables, ActivityRow } from "./tables.ts";
+
+const options = { table: "activities", noun: "activity", idField: "activityId" } as const;
+
+/** All activities, with those in the trash. */
+export const anyActivityRows = courseRow<ActivitiesTables>()({ ...options, partOf: (row) => row.parent_id });
+
+const notDeleted = { exists: ({ row }: { readonly row: ActivityRow }) => row.deleted_at === null };
+
+/** Students only learn that staff can change what they see themselves. */
+const seenOr =
+  (rule: (found: InCourse) => Decision): CourseRule<FoundRow<ActivityRow>> =>
+  async (found, question) => {
+    const { about } = kindOf(present(question.slices, "the kernel asks with its slices"), found.row);
+    const isSeen = teaches(found.access) || (await about.seenBy(question, [found.row.id])).has(found.row.id);
+    return isSeen ? rule(found) : denyNotFound("activity");
+  };
+
+/** People who teach the course, and those whom its kind shows it to. */
+export const seesActivity = anyActivityRows.policy(
+  "can see the activity",
+  seenOr(() => allow),
+  notDeleted,
+);
+
+/** Instructors and teaching assistants. */
+export const teachesActivity = anyActivityRows.policy(
+  "teaches the activity's course",
+  seenOr(onlyStaff),
+  notDeleted,
+);
+
+/** The same, for copying from a course that may be archived. */
+export const readsWholeActivity = anyActivityRows.policy("teaches the activity's course", seenOr(onlyStaff), {
+  ...notDeleted,
+  evenIfArchived: true,
+});
+
+/** The same, also in the trash. */
+export const teachesAnyActivity = anyActivityRows.policy("teaches the activity's course", seenOr(onlyStaff));

@@ -1,0 +1,77 @@
+/** What all work has, whatever its kind, and where each student stands in it. See the README. */
+
+import type { Question } from "#kernel/declare/policy.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
+import { getActivity, listActivities } from "./activity/shown-activities.ts";
+import { deleteActivity, restoreActivity } from "./activity/trash.ts";
+import { changeDates, updateActivity } from "./activity/update-activity.ts";
+import { activitiesOfGroupSet, activityDates, activityParts } from "./contributions.ts";
+import { copyActivity, duplicateActivity } from "./copies/duplicate-activity.ts";
+import { studentsOfOwner } from "./extensions/extensions.ts";
+import { listExtensions, removeExtension, setExtension } from "./extensions/operations.ts";
+import { assistantGuard } from "./guards/assistant-limits.ts";
+import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
+import { migrations } from "./migrations.ts";
+import { activitiesPerson } from "./person-life.ts";
+import { dropFactsJob } from "./standing/drop-facts.ts";
+import { recordFactsAgain } from "./standing/facts.ts";
+import { activityDueSoon } from "./standing/reminders.ts";
+import { progressOfWork } from "./standing/work.ts";
+import type { ExtensionRow } from "./tables.ts";
+import { activitiesTables } from "./tables.ts";
+
+export const activitiesSlice = {
+  name: "activities",
+  grpcService: "ActivitiesService",
+  summary: "Work of every kind: its dates, points and extensions, its copies, and the trash.",
+  operations: [
+    listActivities,
+    getActivity,
+    updateActivity,
+    changeDates,
+    duplicateActivity,
+    copyActivity,
+    deleteActivity,
+    restoreActivity,
+    listExtensions,
+    setExtension,
+    removeExtension,
+  ],
+  staysOpen: [{ reason: "The list of work, with its dates.", only: [listActivities, getActivity] }],
+  withinSections: [
+    { reason: "Filtered by `visibleStudents`.", only: [listActivities, getActivity, listExtensions] },
+    {
+      reason: "Their own activities.",
+      only: [updateActivity, duplicateActivity, deleteActivity, restoreActivity],
+      changesActivity: true,
+    },
+    {
+      reason: "The input names the student or group.",
+      only: [setExtension],
+      needsAllStudents: true,
+      students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
+        studentsOfOwner(database, input.groupId ?? input.studentId ?? ""),
+    },
+    {
+      reason: "The extension of one student or group.",
+      only: [removeExtension],
+      needsAllStudents: true,
+      students: ({ row }: FoundRow<ExtensionRow>, { database }) => studentsOfOwner(database, row.owner_id),
+    },
+  ],
+  migrations,
+  tables: activitiesTables,
+  person: activitiesPerson,
+  schedules: [recordFactsAgain],
+  jobs: [dropFactsJob],
+  contributes: [
+    hiddenActivityGuard,
+    assistantGuard,
+    progressOfWork,
+    activityDates,
+    activityParts,
+    activitiesOfGroupSet,
+    activityDueSoon,
+  ],
+} as const satisfies Slice;

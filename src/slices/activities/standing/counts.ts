@@ -1,0 +1,158 @@
+/** What staff see of a whole class: the counts of an activity, and what waits for them. A group's work counts once. */
+
+import { dayMs } from "#base/time-units.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import type { AttendedCourse } from "#contributions/membership.ts";
+import type { Looking, School } from "#contributions/subject.ts";
+import type { Database } from "#engines/store/port.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import type { InCourse } from "#slices/courses/api.ts";
+import { studentsQuery, visibleStudents } from "#slices/courses/api.ts";
+import { activitiesIn } from "../activity/rows.ts";
+import { kindOf, kindsOf, pathsOf } from "../kind.ts";
+import type { WorkCounts } from "../schema.ts";
+import type { ActivityRow, FactsRow } from "../tables.ts";
+import { closingDates } from "./dates.ts";
+import { factsOfAll, waitingFacts } from "./facts.ts";
+import { loadStandings } from "./load-standings.ts";
+import { loadDatesOfAll } from "./reminders.ts";
+import type { Standing } from "./standing.ts";
+
+/**
+ * Whether a student's work is counted. That of people who have left isn't, unless names are hidden. Then ending an
+ * enrollment would show whether that student's work is among the graded ones.
+ */
+async function loadIsCounted(database: Database, found: InCourse) {
+  const among = await visibleStudents(database, found);
+  const rows = await studentsQuery(database, found.courseId).execute();
+  const isEnrolled = new Map(
+    rows
+      .filter(({ personId }) => among?.has(personId) ?? true)
+      .map((row) => [row.personId, row.isEnrolled === 1]),
+  );
+  return {
+    studentIds: [...isEnrolled.keys()],
+    isEnrolled: (studentId: string) => isEnrolled.get(studentId) === true,
+    isCounted: (activity: ActivityRow, studentId: string) =>
+      isEnrolled.get(studentId) === true || (activity.hides_names && isEnrolled.has(studentId)),
+  };
+}
+
+/** The counts of each of `activities`, all of one course, by id. A limited assistant counts their own students. */
+export async function countWork(
+  looking: Looking,
+  found: InCourse,
+  activities: readonly ActivityRow[],
+): Promise<ReadonlyMap<string, WorkCounts>> {
+  if (activities.length === 0) return new Map();
+  const { studentIds, isEnrolled, isCounted } = await loadIsCounted(looking.database, found);
+  const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
+  return new Map(
+    activities.map((activity) => {
+      const submitted = new Map<string | null, Standing>();
+      const [expected, missing] = [new Set<string | null>(), new Set<string | null>()];
+      for (const studentId of studentIds.filter((id) => isCounted(activity, id))) {
+        const standing = standings(activity, studentId);
+        const { ownerId, isAssigned, isExcused, isMissing } = standing;
+        if (standing.isSubmitted) submitted.set(ownerId, standing);
+        else if (isEnrolled(studentId) && ownerId !== null && isAssigned && !isExcused) {
+          expected.add(ownerId);
+          if (isMissing) missing.add(ownerId);
+        }
+      }
+      const work = [...submitted.values()];
+      const counts = {
+        expected: expected.union(submitted).size,
+        submitted: submitted.size,
+        late: work.filter(({ isLate }) => isLate).length,
+        toGrade: sumOf(work, ({ toGrade }) => toGrade),
+        missing: missing.difference(submitted).size,
+      };
+      return [activity.id, counts];
+    }),
+  );
+}
+
+const sumOf = <Item>(items: readonly Item[], value: (item: Item) => number) =>
+  items.reduce((sum, item) => sum + value(item), 0);
+
+/** What there is to grade or release in the courses that someone teaches, longest waiting first. */
+export async function waitingWork(looking: Looking, courses: readonly AttendedCourse[]) {
+  const { database, slices } = looking;
+  const taught = new Map(
+    courses.filter((course) => course.teaches).map((course) => [course.courseId, course]),
+  );
+  const kinds = kindsOf(slices);
+  const activities = (await activitiesIn(database, [...taught.keys()])).filter(
+    (row) => row.published && kinds.has(row.kind),
+  );
+  const mayRelease = (row: ActivityRow) => taught.get(row.course_id)?.manages === true;
+  const held = await awaitingRelease(looking, activities.filter(mayRelease));
+  const rows = [
+    ...(await waitingFacts(
+      looking,
+      activities.filter((row) => !held.includes(row)),
+    )),
+    ...(await factsOfAll(looking, held)),
+  ];
+  const byActivity = Map.groupBy(rows, (row) => row.activity_id);
+  const waiting = await gather([...taught.values()], async (course) => {
+    const some = activities.filter((row) => row.course_id === course.courseId && byActivity.has(row.id));
+    if (some.length === 0) return [];
+    const { isCounted } = await loadIsCounted(database, course);
+    return gather(some, async (activity) => {
+      const counted = (byActivity.get(activity.id) ?? []).filter((row) => isCounted(activity, row.owner_id));
+      const work = [...new Map(counted.map((row) => [row.group_id ?? row.owner_id, row])).values()];
+      const toGrade = work.filter((row) => row.to_grade > 0);
+      const toRelease = work.filter(
+        (row) => mayRelease(activity) && row.to_grade === 0 && row.hundredths !== null,
+      );
+      if (toGrade.length + toRelease.length === 0) return [];
+      return [
+        {
+          id: activity.id,
+          courseId: activity.course_id,
+          kind: activity.kind,
+          title: activity.title,
+          path: pathsOf(kindOf(slices, activity), activity).gradingPath,
+          toGrade: sumOf(toGrade, (row) => row.to_grade),
+          toRelease: toRelease.length,
+          waitingSince: await waitingSince(looking, activity, toGrade.length > 0 ? toGrade : toRelease),
+        },
+      ];
+    });
+  });
+  return waiting.sort((one, other) => one.waitingSince - other.waitingSince);
+}
+
+/** Those whose grades stay hidden from the whole class until an instructor releases them. */
+async function awaitingRelease({ database, slices }: School, activities: readonly ActivityRow[]) {
+  const unreleased = activities.filter((row) => row.released_at === null);
+  const afterClosing = unreleased.filter((row) => row.grade_release === "after_close");
+  const datesOf = await loadDatesOfAll({ database, slices }, afterClosing);
+  return [
+    ...unreleased.filter((row) => row.grade_release === "on_release"),
+    ...afterClosing.filter((row) => closingDates(datesOf(row)).includes(Infinity)),
+  ];
+}
+
+/**
+ * When the oldest of this work came in. Anonymous work waits since the day (UTC) of the first submission. The time of
+ * the oldest ungraded one would change with each grade, and so tell when that work came in.
+ */
+async function waitingSince(
+  school: School,
+  activity: ActivityRow,
+  waiting: readonly FactsRow[],
+): Promise<number> {
+  const rows = activity.hides_names ? await factsOfAll(school, [activity]) : waiting;
+  const times = rows.flatMap((row) => row.submitted_at ?? []);
+  const first = times.length === 0 ? activity.updated_at : Math.min(...times);
+  return activity.hides_names ? Math.floor(first / dayMs) * dayMs : first;
+}
+
+/** What was entered in the gradebook for an activity, for a kind's own list of its students. */
+export async function cellsOfActivity({ database, slices }: School, { id, course_id }: ActivityRow) {
+  const question = { courseIds: [course_id], studentIds: null, columnId: id };
+  return gather(gradebookFacts.of(slices), ({ cells }) => cells(database, question));
+}

@@ -1,0 +1,147 @@
+/** Loads what standings depend on, in the same few statements for any number of courses, activities and students. */
+
+import { present } from "#base/assert.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import { gradeKey } from "#contributions/grades.ts";
+import type { Asking, Looking } from "#contributions/subject.ts";
+import type { Database } from "#engines/store/port.ts";
+import { isLookedAs } from "#kernel/access/view.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
+import {
+  changedBy,
+  groupsOfPersonAnywhere,
+  loadAssigned,
+  loadEnrollmentPeriods,
+  membersBySet,
+} from "#slices/courses/api.ts";
+import { topIdOf, withParents } from "../activity/visibility.ts";
+import { extensionsIn } from "../extensions/extensions.ts";
+import type { CorrectedFacts } from "../kind.ts";
+import { kindsOf } from "../kind.ts";
+import type { ActivityRow, Facts } from "../tables.ts";
+import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
+import { loadFacts, namedOwnersMax } from "./facts.ts";
+import type { Reader, Situation, Standing } from "./standing.ts";
+import { noFacts, standingOf } from "./standing.ts";
+
+export interface StandingsQuestion {
+  readonly studentIds: readonly string[];
+  readonly reader: Reader;
+  /** Replaces what is stored, to preview the corrections after the update from 0.3. */
+  readonly corrected?: {
+    readonly facts: readonly CorrectedFacts[];
+    readonly since: ReadonlyMap<string, number>;
+  };
+}
+
+/** Returns a function that gives the standing of each of the students in each of the activities. */
+export async function loadStandings(
+  looking: Looking,
+  activities: readonly ActivityRow[],
+  { studentIds, reader, corrected }: StandingsQuestion,
+): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
+  const { database, slices, now } = looking;
+  const kinds = kindsOf(slices);
+  const byId = await withParents(database, studentIds.length === 0 ? [] : activities);
+  const all = [...byId.values()];
+  const courseIds = [...new Set(all.map((row) => row.course_id))].sort();
+  const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
+  // Grades that wait for the last student depend on the sections of everyone with an extension.
+  const isWaitingForAll = all.some((row) => row.grade_release === "after_close");
+  const assigned = await loadAssigned(database, courseIds, [
+    ...studentIds,
+    ...(isWaitingForAll ? extensions.keys() : []),
+  ]);
+  const periodsOf = await loadEnrollmentPeriods(database, { courseIds, personIds: studentIds });
+  const groups = await loadGroups(database, all, studentIds);
+  const factRows = await loadFacts(looking, all, [...studentIds, ...new Set(groups.values())]);
+  const facts = new Map<string, Facts>(factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), row]));
+  for (const each of corrected?.facts ?? [])
+    facts.set(gradeKey(each.activityId, each.studentId), { ...noFacts, ...each.facts });
+  const cellRows = await gather(courseIds.length === 0 ? [] : gradebookFacts.of(slices), (gradebook) =>
+    gradebook.cells(database, {
+      courseIds,
+      studentIds: studentIds.length > namedOwnersMax ? null : studentIds,
+    }),
+  );
+  const cells = new Map(cellRows.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
+
+  const prepared = new Map(
+    all.map((activity) => {
+      const kind = present(kinds.get(activity.kind), "the kind of an activity is declared");
+      const closings = () => closingDates(datesOfAll(kind, activity, assigned, extensions));
+      const common = termsOf(kind, activity, [], []);
+      const shown = shownFrom(activity.grade_release, activity, closings);
+      return [activity.id, { kind, activity, common, shown }];
+    }),
+  );
+
+  function standingIn(id: string, studentId: string, asReader: Reader): Standing {
+    const { kind, activity, common, shown } = present(prepared.get(id), "its standings were loaded");
+    const { group_set_id: setId, parent_id: parentId } = activity;
+    const ownerId = setId === null ? studentId : (groups.get(gradeKey(setId, studentId)) ?? null);
+    const own = facts.get(gradeKey(id, studentId)) ?? noFacts;
+    const hasGroupDraft = setId !== null && facts.get(gradeKey(id, ownerId ?? ""))?.is_in_progress === true;
+    const { since, absences, stoppedAt } = periodsOf(activity.course_id, studentId);
+    const topId = topIdOf(activity);
+    const situation: Situation = {
+      kind,
+      activity,
+      // Reports ask for every student and activity, and most have the same dates.
+      termsOf(given) {
+        const owner = given || studentId;
+        return assigned.ids.has(id) || extensions.has(owner)
+          ? termsOf(kind, activity, assigned.of(id, owner), extensions.get(owner) ?? [])
+          : common;
+      },
+      isAssigned: assigned.isFor(topId, studentId),
+      ownerId,
+      since: Math.max(corrected?.since.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
+      absences,
+      stoppedAt,
+      facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,
+      cell: cells.get(gradeKey(id, studentId)),
+      shownFrom: shown,
+      parent:
+        parentId === null || activity.due_after_ms === null
+          ? undefined
+          : standingIn(parentId, studentId, asReader),
+    };
+    return standingOf(situation, asReader, now);
+  }
+  return ({ id }, studentId) => standingIn(id, studentId, reader);
+}
+
+/** The groups of these students, by the `gradeKey` of group set and student. */
+async function loadGroups(
+  database: Database,
+  activities: readonly ActivityRow[],
+  studentIds: readonly string[],
+): Promise<Map<string, string>> {
+  const setIds = new Set(activities.flatMap((row) => row.group_set_id ?? []));
+  const [only] = studentIds;
+  if (setIds.size > 0 && only !== undefined && studentIds.length === 1) {
+    const own = [...(await groupsOfPersonAnywhere(database, only))].filter(([setId]) => setIds.has(setId));
+    return new Map(own.map(([setId, groupId]) => [gradeKey(setId, only), groupId]));
+  }
+  const asked = new Set(studentIds);
+  return new Map(
+    await gather([...setIds], async (setId) =>
+      [...(await membersBySet(database, setId))].flatMap(([groupId, members]) =>
+        members.filter((id) => asked.has(id)).map((id) => [gradeKey(setId, id), groupId] as const),
+      ),
+    ),
+  );
+}
+
+/** The reader for what the actor sees of their own work. People who view as a student learn nothing of anonymous work. */
+export const ownReader = (actor: Actor): Reader => (isLookedAs(actor) ? "staff_as_student" : "own");
+
+/** `loadStandings` for the actor. */
+export async function ownStandings(asking: Asking, activities: readonly ActivityRow[]) {
+  const personId = changedBy(asking.actor);
+  const question = { studentIds: [personId], reader: ownReader(asking.actor) };
+  const standings = await loadStandings(asking, activities, question);
+  return (activity: Pick<ActivityRow, "id">) => standings(activity, personId);
+}

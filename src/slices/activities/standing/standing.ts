@@ -1,0 +1,193 @@
+/**
+ * Where one student stands in one activity: their dates, their state and their grade. Every page, count, reminder,
+ * calendar, forecast and export asks this function, and nothing else decides what is late or missing.
+ */
+
+import type { Dates } from "#contributions/assigned.ts";
+import type { GradebookCell } from "#contributions/gradebook.ts";
+import type { Absence } from "#slices/courses/api.ts";
+import type { ActivityKind } from "../kind.ts";
+import { isDue } from "../kind.ts";
+import type { WorkState } from "../schema.ts";
+import type { ActivityRow, Facts } from "../tables.ts";
+import { shownDates } from "./dates.ts";
+
+/**
+ * Who is looking. `own` is the student or their observer, who see released grades only. `staff` see all grades, but
+ * nothing of anonymous work, and `staff_as_student` have both limits. `counter` is for numbers without names.
+ */
+export type Reader = "own" | "staff" | "staff_as_student" | "counter";
+
+/** Everything that a standing depends on. */
+export interface Situation {
+  readonly kind: ActivityKind;
+  readonly activity: ActivityRow;
+  /** What an owner was assigned, and their extensions. An owner is a student or a group. */
+  termsOf(ownerId: string): { readonly dates: Dates; readonly isExtended: boolean };
+  readonly isAssigned: boolean;
+  /** The student's id or, for group work, their group's. Null if they have no group. */
+  readonly ownerId: string | null;
+  /** When they joined the course, or a change of sections gave them the activity. */
+  readonly since: number;
+  /** When they weren't in the course, between leaving and coming back. */
+  readonly absences: readonly Absence[];
+  /** When the course was archived, or null. */
+  readonly stoppedAt: number | null;
+  readonly facts: Facts;
+  readonly cell: GradebookCell | undefined;
+  /** From when the class sees its grades. */
+  readonly shownFrom: number;
+  /** Their standing in the parent, for work that follows it. */
+  readonly parent: Standing | undefined;
+}
+
+export interface Standing extends Dates {
+  readonly state: WorkState;
+  readonly isAssigned: boolean;
+  readonly isExtended: boolean;
+  /** When it becomes missing. Null if it never does for this student. */
+  readonly missingAfter: number | null;
+  readonly isMissing: boolean;
+  readonly isInProgress: boolean;
+  readonly isSubmitted: boolean;
+  readonly submittedAt: number | null;
+  readonly isLate: boolean;
+  readonly isExcused: boolean;
+  /** Whether they no longer owe it: it's submitted, graded or excused. */
+  readonly isDone: boolean;
+  /** Whose work it is or would be: a group's or the student's. Null if they need a group and have none. */
+  readonly ownerId: string | null;
+  readonly toGrade: number;
+  /** The grade that the reader may see. */
+  readonly hundredths: number | null;
+  readonly gradedAt: number | null;
+  readonly gradedBy: string | null;
+  /** Whether the grade was entered in the gradebook. */
+  readonly isOverride: boolean;
+  /** Whether the student sees the grade. */
+  readonly isReleased: boolean;
+  /** Since when they see the grade that the work itself got, or null. 0 if that was as they finished. */
+  readonly releasedAt: number | null;
+  /** Whether the reader must not learn anything about this student's work. */
+  readonly isConcealed: boolean;
+  readonly cellVersion: number;
+}
+
+/** A student who has done nothing yet. */
+export const noFacts: Facts = {
+  is_started: false,
+  is_in_progress: false,
+  is_submitted: false,
+  submitted_at: null,
+  group_id: null,
+  to_grade: 0,
+  hundredths: null,
+  partial_hundredths: null,
+  graded_at: null,
+  graded_by: null,
+  released_at: null,
+  own_due_at: null,
+};
+
+/** The standing at `now`, as far as the reader may know it. */
+export function standingOf(situation: Situation, reader: Reader, now: number): Standing {
+  const { kind, activity, stoppedAt } = situation;
+  const isStudents = reader === "own" || reader === "staff_as_student";
+  const isConcealed = activity.hides_names && (reader === "staff" || reader === "staff_as_student");
+  // A cell has a name, so a count that followed it would tell who has submitted anonymously.
+  const cell = reader === "counter" && activity.hides_names ? undefined : situation.cell;
+  const recorded = isConcealed ? noFacts : situation.facts;
+
+  const { dates, isExtended } = ownDates(situation, recorded, situation.ownerId);
+  const deadline = dates.dueAt ?? dates.closesAt;
+  const acceptsLate = kind.dates.includes("dueAt") || activity.due_after_ms !== null;
+  // A due date includes its last millisecond. A window that only closes doesn't.
+  const isAfter = (at: number, limit: number | null) =>
+    limit !== null && (acceptsLate ? at > limit : at >= limit);
+  const isOverdue = isAfter(Math.min(now, stoppedAt ?? now), deadline);
+  const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;
+
+  const isShown = facts.hundredths !== null && facts.released_at !== null && situation.shownFrom <= now;
+  const override = isStudents && !activity.posted ? null : (cell?.hundredths ?? null);
+  const isReleased = activity.posted && (override !== null || isShown);
+  const isExcused = cell?.excused === true;
+  const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
+  const isExpected = !isConcealed && isExpectedOf(situation, facts, dates, isAfter);
+  const isMissing = isExpected && isOverdue && !isDone;
+  // The group that submitted it. The student may be in another one now.
+  const ownerId = facts.group_id ?? situation.ownerId;
+  const dueAt = facts.group_id === null ? dates.dueAt : ownDates(situation, facts, ownerId).dates.dueAt;
+  const isLate = acceptsLate && facts.submitted_at !== null && isAfter(facts.submitted_at, dueAt);
+
+  // The order of the checks matters.
+  function stateOf(): WorkState {
+    if (kind.isTimed && facts.is_in_progress) return "draft";
+    if (override !== null || isShown) return "graded";
+    if (facts.is_submitted) return isLate ? "late" : "submitted";
+    if (isExcused) return "excused";
+    if (isMissing) return "missing";
+    if (stoppedAt !== null || isAfter(now, dates.closesAt)) return "closed";
+    const isWaiting = activity.due_after_ms !== null && facts.own_due_at === null;
+    if (isWaiting) return isOverdue ? "closed" : "upcoming";
+    if (now < (dates.opensAt ?? now)) return "upcoming";
+    return facts.is_in_progress ? "draft" : "to_do";
+  }
+
+  return {
+    ...dates,
+    state: stateOf(),
+    isAssigned: situation.isAssigned,
+    isExtended,
+    missingAfter: isExpected ? deadline : null,
+    isMissing,
+    isInProgress: facts.is_in_progress,
+    isSubmitted: facts.is_submitted,
+    submittedAt: facts.submitted_at,
+    isLate,
+    isExcused,
+    isDone,
+    ownerId,
+    toGrade: facts.to_grade,
+    hundredths: isStudents && !isReleased ? null : (override ?? facts.hundredths),
+    gradedAt: isStudents && !isShown ? null : facts.graded_at,
+    gradedBy: isStudents && !isShown ? null : facts.graded_by,
+    isOverride: override !== null,
+    isReleased,
+    releasedAt: isShown ? Math.max(facts.released_at ?? 0, situation.shownFrom) : null,
+    isConcealed,
+    cellVersion: cell?.version ?? 1,
+  };
+}
+
+function ownDates({ kind, activity, parent, termsOf }: Situation, facts: Facts, ownerId: string | null) {
+  const { dates, isExtended } = termsOf(ownerId ?? "");
+  if (activity.due_after_ms === null) return { dates: shownDates(kind, activity, dates), isExtended };
+  const start = parent?.dueAt ?? parent?.closesAt ?? null;
+  const dueAt = facts.own_due_at ?? (start === null ? null : start + activity.due_after_ms);
+  return { dates: { ...dates, dueAt }, isExtended };
+}
+
+/** Unfinished work that has earned something counts as submitted once its time is up. */
+function countedAsItIs({ graded: isGraded }: ActivityRow, facts: Facts, at: number | null): Facts {
+  if (facts.is_submitted || facts.partial_hundredths === null) return facts;
+  const graded = isGraded ? { hundredths: facts.partial_hundredths, graded_at: at, released_at: 0 } : {};
+  return { ...facts, ...graded, is_submitted: true, submitted_at: at, is_in_progress: false };
+}
+
+/** Work that a student couldn't submit in time is never missing. */
+function isExpectedOf(
+  { kind, activity, isAssigned, ownerId, since, absences, parent }: Situation,
+  facts: Facts,
+  { opensAt, dueAt, closesAt }: Dates,
+  isAfter: (at: number, limit: number | null) => boolean,
+): boolean {
+  const deadline = dueAt ?? closesAt;
+  if (!isAssigned || ownerId === null || !(kind.canBeMissing?.(activity) ?? isDue(kind, activity)))
+    return false;
+  if (absences.some(({ from, until }) => !isAfter(from, deadline) && isAfter(until, deadline))) return false;
+  if (activity.due_after_ms === null)
+    return !isAfter(since, deadline) && !(activity.ended_at !== null && isAfter(opensAt ?? 0, deadline));
+  // A student who was given nothing to do has only missed it if they missed the work that it follows.
+  const hasMissedParent = parent !== undefined && parent.missingAfter !== null && !parent.isDone;
+  return facts.own_due_at !== null || (activity.graded && hasMissedParent);
+}

@@ -1,0 +1,162 @@
+/** The tables of the activities slice. Points are whole hundredths, and times are milliseconds UTC. */
+
+import { flag, integer, type RowOf, text, versioned } from "#kernel/declare/column.ts";
+import { operationFor } from "#kernel/declare/operation.ts";
+import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+
+/** When students see a grade that its kind has released. */
+export type GradeRelease = "after_submit" | "after_close" | "on_release" | "never";
+
+/** What a kind knows about one student's work. */
+const factColumns = {
+  /** Whether there is work that must not be lost: a submission, an attempt or a score. A draft doesn't count. */
+  is_started: flag,
+  /** Whether they have a draft or an open attempt. */
+  is_in_progress: flag,
+  is_submitted: flag,
+  /** Null if the time isn't known, or must not be. */
+  submitted_at: integer.orNull,
+  /** The group whose work counts for them, which may no longer be their group. */
+  group_id: text.orNull,
+  /** How many attempts wait for a grader. */
+  to_grade: integer,
+  /** Their grade, even if they can't see it yet. */
+  hundredths: integer.orNull,
+  /** What unfinished work earns once its time is up. */
+  partial_hundredths: integer.orNull,
+  graded_at: integer.orNull,
+  graded_by: text.orNull,
+  /** Null while they can't see the grade. 0 if they saw it as they finished, so that it's no news. */
+  released_at: integer.orNull,
+  /** For work with `due_after_ms`: their due date, once they have been given something to do. */
+  own_due_at: integer.orNull,
+};
+export type Facts = RowOf<typeof factColumns>;
+
+export const activitiesTables = declareTables({
+  /** What all work has. The kind's own table has a row with the same id. */
+  activities: table({
+    columns: {
+      id: text,
+      course_id: text,
+      /** The `about.kind` of its declaration. */
+      kind: text,
+      /** The activity that it belongs to. That one decides who sees it and who it's for. */
+      parent_id: text.orNull,
+      title: text,
+      published: flag,
+      /** Null if it isn't in the course's contents, and empty if it's there outside all modules. */
+      module_id: text.orNull,
+      /** Its order among the materials of the module. */
+      place: integer.withDefault(0),
+      opens_at: integer.orNull,
+      due_at: integer.orNull,
+      closes_at: integer.orNull,
+      /** When it was ended for everyone, whatever their dates say. */
+      ended_at: integer.orNull,
+      /** For work that follows its parent: how long after the student's deadline there it's due. */
+      due_after_ms: integer.orNull,
+      time_limit_minutes: integer.orNull,
+      /** Groups of this set submit together. Null if each student submits. */
+      group_set_id: text.orNull,
+      /** An exam is closed book, unless an instructor chooses otherwise. */
+      is_exam: flag.withDefault(false),
+      /** Whether graders don't see names. Then nothing may appear next to one. */
+      hides_names: flag.withDefault(false),
+      /** Whether it has a column in the gradebook. */
+      graded: flag,
+      points_max_hundredths: integer,
+      /** Null for none. With weights, that means the course's default category. */
+      category_id: text.orNull,
+      /** Set by the update from 0.3, which gave work without a category no weight. See `grades/corrections`. */
+      skips_default_category: flag.withDefault(false),
+      /** False if someone chose to leave it out of the total. */
+      in_total: flag.withDefault(true),
+      /** Whether students see its column. */
+      posted: flag.withDefault(true),
+      grade_release: text.as<GradeRelease>().withDefault("after_submit"),
+      /** When an instructor released the results of the whole class. */
+      released_at: integer.orNull,
+      /** Null unless everyone's facts are being recorded again. Then it's the last owner that is done. */
+      facts_cursor: text.orNull,
+      /** When it was moved to the trash. */
+      deleted_at: integer.orNull,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: {
+      activities_by_course: ["course_id", "kind"],
+      activities_by_parent: ["parent_id"],
+      activities_by_due_date: ["due_at"],
+      activities_by_closing: ["closes_at"],
+      activities_by_facts_cursor: ["facts_cursor"],
+    },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
+
+  /** One student's facts in one activity. A group has a row only for its draft. Without a row, nothing has happened. */
+  activity_facts: table({
+    columns: {
+      activity_id: text,
+      /** The student's id, or the group's. */
+      owner_id: text,
+      course_id: text,
+      /** Whether staff have to grade or release it. For their home page. */
+      is_waiting: flag,
+      ...factColumns,
+    },
+    key: ["activity_id", "owner_id"],
+    indexes: {
+      activity_facts_by_course: ["course_id", "is_waiting"],
+      activity_facts_by_owner: ["owner_id", "course_id"],
+      activity_facts_by_due_date: ["own_due_at"],
+    },
+    leavesRoom: true,
+    personal: ["owner_id", "hundredths", "partial_hundredths", "graded_by"],
+    person: {
+      theirs: ["owner_id"],
+      authored: ["graded_by"],
+      shown: { never: "a summary of work that is included in full" },
+    },
+  }),
+
+  /** More time or attempts for one student or group. A date only ever widens the window. */
+  extensions: table({
+    columns: {
+      id: text,
+      course_id: text,
+      /** The id of the activity, or of the course if it applies to all its timed work. */
+      scope_id: text,
+      /** The student's id, or the group's. */
+      owner_id: text,
+      opens_at: integer.orNull,
+      due_at: integer.orNull,
+      closes_at: integer.orNull,
+      /** 150 is time and a half. Null if this row doesn't set it. */
+      time_percent: integer.orNull,
+      extra_minutes: integer,
+      extra_attempts: integer,
+      /** Always empty for timed work, where it's often medical. */
+      reason: text,
+      ...versioned,
+    },
+    key: ["id"],
+    unique: { extensions_by_owner: ["owner_id", "scope_id"] },
+    indexes: {
+      extensions_by_course: ["course_id"],
+      extensions_by_scope: ["scope_id"],
+      extensions_by_due_date: ["due_at"],
+      extensions_by_closing: ["closes_at"],
+    },
+    personal: ["owner_id", "time_percent", "extra_minutes", "reason", "updated_by"],
+    person: { theirs: ["owner_id"], authored: ["updated_by"], shown: "Extensions and accommodations" },
+  }),
+});
+export type ActivitiesTables = RowsOf<typeof activitiesTables>;
+export type ActivityRow = ActivitiesTables["activities"];
+export type FactsRow = ActivitiesTables["activity_facts"];
+export type ExtensionRow = ActivitiesTables["extensions"];
+
+/** Declares an operation with these tables. */
+export const operation = operationFor<ActivitiesTables>();

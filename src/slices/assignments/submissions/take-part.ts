@@ -1,0 +1,144 @@
+/** Decides whose work a group's submission is, when an attempt comes in. `belonging.ts` reads the decision. */
+import type { Kysely } from "kysely";
+import { sql } from "kysely";
+import { gradeKey } from "#contributions/grades.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { ActivityKind } from "#slices/activities/api.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
+import { peopleOfAttempt } from "../assignment/whom-it-concerns.ts";
+import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import type { CountedWork } from "./belonging.ts";
+import { byTimes, partsOf, workThatCounts } from "./belonging.ts";
+import { factsOfWork, recordWork } from "./facts.ts";
+
+type Db = Kysely<AssignmentsTables>;
+type Work = Pick<SubmissionsTable, "id" | "assignment_id" | "student_id" | "group_id" | "attempt">;
+
+const decisionsIn = (db: Db, assignmentId: string) =>
+  db.selectFrom("counted_submissions").where("assignment_id", "=", assignmentId);
+
+/** Everyone for whom a submission counts, even if only by the grade of an earlier attempt. */
+export async function countedFor(db: Db, work: Pick<Work, "id" | "assignment_id">): Promise<string[]> {
+  const rows = await decisionsIn(db, work.assignment_id)
+    .select("student_id")
+    .where("submission_id", "=", work.id)
+    .orderBy("student_id")
+    .execute();
+  return rows.map((row) => row.student_id);
+}
+
+/** Everyone the latest attempt counts for: the student, or the members of the group who took part in it. */
+export async function countedMembers(db: Db, work: Work): Promise<readonly string[]> {
+  if (work.group_id === null) return [work.student_id];
+  const members = await peopleOfAttempt(db, { submissionId: work.id, attempt: work.attempt });
+  return (await countedFor(db, work)).filter((id) => members.includes(id));
+}
+
+/** A condition on a query's submissions, under this alias. False for a group's work that all its members have replaced. */
+export function countsForAnyone(db: Db, assignmentId: string, alias: string) {
+  const counted = decisionsIn(db, assignmentId).select("submission_id");
+  return sql<boolean>`(${sql.ref(`${alias}.group_id`)} is null or ${sql.ref(`${alias}.id`)} in ${counted})`;
+}
+
+/**
+ * Call it before a group's attempt is stored. It counts for each member, who then leaves any other group's work. Only a
+ * member who has already seen a grade for that keeps it. Returns for whom it counts, and whose facts change.
+ */
+export async function takePart(
+  tx: Db,
+  assignmentId: string,
+  submissionId: string,
+  memberIds: readonly string[],
+) {
+  const earlierIds = await countedFor(tx, { id: submissionId, assignment_id: assignmentId });
+  const changedIds = [...new Set([...memberIds, ...earlierIds])];
+  const before = await workThatCounts(tx, { assignments: [assignmentId], studentIds: changedIds });
+  const workOf = (studentId: string) => before.get(gradeKey(assignmentId, studentId));
+  const countedIds = memberIds.filter(
+    (id) => workOf(id)?.submissionId === submissionId || workOf(id)?.grade?.released_at == null,
+  );
+  if (countedIds.length === 0)
+    throw new Refusal(
+      "already_graded",
+      "You already have a grade for the work of your earlier group, so this wouldn't count. Ask your instructor.",
+    );
+  // Without a grade, someone who has left the group has no part in it once it submits again.
+  for (const id of earlierIds.filter((each) => !memberIds.includes(each) && !workOf(each)?.grade))
+    await tx
+      .deleteFrom("counted_submissions")
+      .where("assignment_id", "=", assignmentId)
+      .where("student_id", "=", id)
+      .execute();
+  for (const studentId of countedIds)
+    await countFor(tx, { assignmentId, studentId, submissionId }, workOf(studentId)?.submissionId);
+  return { countedIds, changedIds };
+}
+
+/** Makes a submission the one that counts for a student, instead of the one that they leave. */
+async function countFor(
+  tx: Db,
+  { assignmentId, studentId, submissionId }: Pick<CountedWork, "assignmentId" | "studentId" | "submissionId">,
+  leftId: string | undefined,
+): Promise<void> {
+  const decision = { submission_id: submissionId, is_from_update: false };
+  await tx
+    .insertInto("counted_submissions")
+    .values({ assignment_id: assignmentId, student_id: studentId, ...decision })
+    .onConflict((conflict) => conflict.columns(["assignment_id", "student_id"]).doUpdateSet(decision))
+    .execute();
+  if (leftId === undefined || leftId === submissionId) return;
+  // Its release would announce a grade that doesn't count. The history keeps it.
+  await tx
+    .deleteFrom("grades")
+    .where("submission_id", "=", leftId)
+    .where("student_id", "=", studentId)
+    .where("released_at", "is", null)
+    .execute();
+  const left = await tx
+    .selectFrom("submissions")
+    .selectAll()
+    .where("id", "=", leftId)
+    .executeTakeFirstOrThrow();
+  const [student_id] = left.student_id === studentId ? await countedMembers(tx, left) : [];
+  if (student_id !== undefined)
+    await tx.updateTable("submissions").set({ student_id }).where("id", "=", leftId).execute();
+}
+
+/** The work that should count for the students to whom 0.3 gave another group's, by the order of grading. */
+async function wrongDecisions(db: Db, courseId: string) {
+  const ids = (await activitiesIn(db, [courseId])).flatMap((row) =>
+    row.group_set_id === null ? [] : row.id,
+  );
+  return gather(ids, async (assignmentId) => {
+    const rows = await decisionsIn(db, assignmentId).selectAll().where("is_from_update", "=", true).execute();
+    const parts = await partsOf(db, {
+      assignments: [assignmentId],
+      studentIds: rows.map((row) => row.student_id),
+    });
+    return rows.flatMap((row) => {
+      const all = parts.get(gradeKey(assignmentId, row.student_id)) ?? [];
+      const right = all.length > 1 ? byTimes(all) : undefined;
+      return right === undefined || right.submissionId === row.submission_id
+        ? []
+        : { right, wrongId: row.submission_id };
+    });
+  });
+}
+
+export const teamCorrections: NonNullable<ActivityKind["corrections"]> = {
+  find: async (database, courseId) =>
+    (await wrongDecisions(tablesOf(database), courseId)).map(({ right }) => ({
+      activityId: right.assignmentId,
+      studentId: right.studentId,
+      facts: factsOfWork(right),
+    })),
+  async accept(database, courseId) {
+    const tx = tablesOf<AssignmentsTables>(database);
+    for (const { right, wrongId } of await wrongDecisions(tx, courseId)) {
+      await countFor(tx, right, wrongId);
+      await recordWork(tx, right.assignmentId, [right.studentId]);
+    }
+  },
+};

@@ -1,0 +1,6 @@
+/** Values that the tables of the courses slice store as JSON. */
+import { z } from "zod";
+
+/** From leaving a course until coming back, in milliseconds UTC. */
+export const Absence = z.object({ from: z.number(), until: z.number() });
+export type Absence = z.output<typeof Absence>;

@@ -1,0 +1,61 @@
+/** How a course calculates its totals, and in which category each activity counts. */
+
+import type { CategoryOf } from "#contributions/gradebook.ts";
+import type { Database } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { Versioned } from "#slices/courses/api.ts";
+import type { GradingScheme } from "./schema.ts";
+import type { GradesTables, GradingSchemesTable } from "./tables.ts";
+
+export const usualScheme: Omit<GradingSchemesTable, "course_id" | keyof Versioned> = {
+  method: "points",
+  missing: "ignored",
+  letters: [],
+  shows_total: true,
+  default_category_id: null,
+};
+
+export async function loadScheme(database: Database, courseId: string): Promise<GradingScheme> {
+  const db = tablesOf<GradesTables>(database);
+  const row = await db
+    .selectFrom("grading_schemes")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .executeTakeFirst();
+  const categories = await db
+    .selectFrom("grade_categories")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .orderBy("position")
+    .execute();
+  const scheme = row ?? usualScheme;
+  const weighted = scheme.method === "weighted" ? categories.filter(({ weight }) => weight > 0) : [];
+  return {
+    method: scheme.method,
+    missing: scheme.missing,
+    letters: scheme.letters.map(({ letter, from }) => ({ letter, from: from / 100 })),
+    showsTotal: scheme.shows_total,
+    categories: categories.map(({ id, title, weight, drop_lowest }) => ({
+      categoryId: id,
+      title,
+      weight: weight / 100,
+      dropLowest: drop_lowest,
+    })),
+    defaultCategoryId:
+      (weighted.find(({ id }) => id === scheme.default_category_id) ?? weighted[0])?.id ?? null,
+    version: row?.version ?? 1,
+  };
+}
+
+/** With weights, work without a category counts in the default one. So does work whose category was removed. */
+export function categoryIn({ method, categories, defaultCategoryId }: GradingScheme): CategoryOf {
+  const byId = new Map(categories.map((category) => [category.categoryId, category]));
+  return ({ category_id, skips_default_category }) => {
+    const category =
+      byId.get(category_id ?? "") ?? byId.get(skips_default_category ? "" : (defaultCategoryId ?? ""));
+    return {
+      categoryId: category?.categoryId ?? null,
+      isWeightless: method === "weighted" && !category?.weight,
+    };
+  };
+}

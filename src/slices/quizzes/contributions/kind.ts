@@ -1,0 +1,69 @@
+/** Quizzes as a kind of activity. Practice quizzes have no column, and are never due. */
+
+import { present } from "#base/assert.ts";
+import { lastActive } from "#contributions/last-active.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { activityKind } from "#slices/activities/api.ts";
+import { dropAccommodation } from "../accommodations/remove-accommodation.ts";
+import { quizTiming } from "../accommodations/rules.ts";
+import { accommodate } from "../accommodations/set-accommodation.ts";
+import { quizFacts } from "../attempts/facts.ts";
+import { coursesWithExams, openQuizzes } from "../attempts/open-work.ts";
+import { quizCreated, quizDeleted, quizUpdated } from "../events.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
+import { changeQuiz } from "../quiz/update-quiz.ts";
+import { quizSubject } from "../subjects.ts";
+import type { QuizzesTables } from "../tables.ts";
+import { gradableQuestion } from "./gradable.ts";
+import { itemsInQuizzes } from "./item-uses.ts";
+
+export const quizKind = activityKind({
+  about: quizSubject,
+  ...quizTiming,
+  part: "quizzes",
+  facts: quizFacts,
+  isDue: ({ graded }) => graded,
+  gradingPath: (address) => `${quizSubject.path(address)}/results`,
+  gradableTask: gradableQuestion,
+  openTo: openQuizzes,
+  coursesWithExams,
+  questions: itemsInQuizzes,
+
+  async update(command, { id }, { dueAt: _, ...changes }) {
+    const [row] = await quizzesByIds(command.tx, [id]);
+    return changeQuiz(command, present(row, "the activity is a quiz"), changes);
+  },
+
+  announce({ emit }, { id: quizId, course_id: courseId }, what) {
+    emit({ copied: quizCreated, deleted: quizDeleted, restored: quizUpdated }[what], { quizId, courseId });
+  },
+
+  extensions: {
+    parts: ["opensAt", "closesAt", "timeFactor", "extraMinutes", "extraAttempts"],
+    async set(command, { activity, ownerId, extras }) {
+      const { accommodationId: id, warnings } = await accommodate(command, {
+        courseId: command.found.courseId,
+        quizId: activity?.id ?? null,
+        studentId: ownerId,
+        timeFactor: extras.time_percent === null ? null : extras.time_percent / 100,
+        extraMinutes: extras.extra_minutes,
+        extraAttempts: extras.extra_attempts,
+        opensAt: extras.opens_at,
+        closesAt: extras.closes_at,
+      });
+      return { id, warnings };
+    },
+    remove: dropAccommodation,
+  },
+});
+
+/** Practice counts as being active. */
+export const lastAttempts = lastActive(async (database, courseId) => {
+  const rows = await tablesOf<QuizzesTables>(database)
+    .selectFrom("quiz_attempts")
+    .select(({ fn }) => ["student_id", fn.max("started_at").as("at")])
+    .where("course_id", "=", courseId)
+    .groupBy("student_id")
+    .execute();
+  return new Map(rows.map((row) => [row.student_id, Number(row.at)]));
+});
