@@ -20,7 +20,7 @@ import { withoutModel } from "../testing/environment.ts";
 export const keptFolder = join(import.meta.dirname, "testdata");
 
 /** A session's token, an operation and its input. */
-export type Call = readonly [token: string, operation: string, input: JsonObject];
+export type Call = readonly [token: string | null, operation: string, input: JsonObject];
 
 export interface Release {
   readonly names: readonly string[];
@@ -40,10 +40,10 @@ export function storedNames(): string[] {
 export type OpenSchool = Awaited<ReturnType<typeof openSchool>>;
 
 /** Opens the school in `folder`. Its clock is stopped, so that sessions and imports never expire. */
-export async function openSchool(folder: string) {
+export async function openSchool(folder: string, now = Date.UTC(2027, 0, 11, 9)) {
   const flags = { data: join(folder, "data"), "public-url": "http://localhost" };
   const { config } = readConfig({ flags, environment: withoutModel, file: null });
-  const clock = new ManualClock(Date.UTC(2027, 0, 11, 9));
+  const clock = new ManualClock(now);
   const errors: unknown[] = [];
   const { kernel, close } = await openNode({
     config,
@@ -72,7 +72,7 @@ export async function openSchool(folder: string) {
   return { kernel, clock, tokens: kernel.services.tokens, errors, call, finishWork, close };
 }
 
-export async function pack(folder: string, release: Release, file: string): Promise<void> {
+export async function pack<Kept = Release>(folder: string, release: Kept, file: string): Promise<void> {
   const zip = new yazl.ZipFile();
   zip.addBuffer(Buffer.from(JSON.stringify(release, null, 2)), "release.json");
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
@@ -83,12 +83,12 @@ export async function pack(folder: string, release: Release, file: string): Prom
   await pipeline(zip.outputStream, createWriteStream(file));
 }
 
-export async function unpack(file: string, folder: string): Promise<Release> {
+export async function unpack<Kept = Release>(file: string, folder: string): Promise<Kept> {
   const zip = await yauzl.fromBufferPromise(await readFile(file), { lazyEntries: true });
   for await (const entry of zip.eachEntry()) {
     const path = join(folder, entry.fileName);
     await mkdir(dirname(path), { recursive: true, mode: 0o700 });
     await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(path, { mode: 0o600 }));
   }
-  return JSON.parse(await readFile(join(folder, "release.json"), "utf8")) as Release;
+  return JSON.parse(await readFile(join(folder, "release.json"), "utf8")) as Kept;
 }

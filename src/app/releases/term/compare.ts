@@ -1,0 +1,29 @@
+/** Updates the school with a term's work, and compares what it answers then with what 0.3 answered. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { openSchool } from "../kept-school.ts";
+import { type KeptTerm, termFile } from "./kept-term.ts";
+import { readTerm } from "./read-term.ts";
+import type { Part } from "./readings.ts";
+import { differences } from "./tables.ts";
+
+/** Starts this version on the school in `folder`, waits until the update and all waiting work are done, and reads it. */
+export async function differencesAfterUpdate(
+  folder: string,
+  kept: KeptTerm,
+): Promise<Record<Part, string[]>> {
+  const school = await openSchool(folder, kept.now);
+  const answers = await school
+    .finishWork()
+    .then(() => readTerm(school, kept))
+    .finally(school.close);
+  assert.deepEqual(school.errors, []);
+  const of = (part: Part) => differences(readFileSync(termFile(`${part}.txt`), "utf8"), answers[part]);
+  return { facts: of("facts"), states: of("states"), lists: of("lists") };
+}
+
+/** The file that lists what differs from 0.3 on purpose. Dates, totals and settings have none. */
+export const intendedFile = (part: Exclude<Part, "facts">) => termFile(`${part}-changed.txt`);
+
+export const intended = (part: Exclude<Part, "facts">) =>
+  readFileSync(intendedFile(part), "utf8").split(/\r?\n/).filter(Boolean);

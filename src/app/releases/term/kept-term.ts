@@ -1,0 +1,39 @@
+/** A school of 0.3 with a term's work, and what is needed to read it. `keep.ts` made it. */
+import { join } from "node:path";
+
+export const termFile = (name: string) => join(import.meta.dirname, "testdata", name);
+export const termZip = termFile("0.3.0.zip");
+
+export type WorkKind =
+  | "assignment"
+  | "quiz"
+  | "survey"
+  | "game"
+  | "review"
+  | "class"
+  | "scorm"
+  | "link"
+  | "column";
+
+export interface Work {
+  readonly kind: WorkKind;
+  readonly id: string;
+  /** Unique in its course. */
+  readonly title: string;
+}
+
+export interface KeptTerm {
+  /** When the answers were recorded. */
+  readonly now: number;
+  /** By first name. The instructor is `grace`. */
+  readonly people: Readonly<Record<string, { readonly id: string; readonly token: string }>>;
+  readonly courses: readonly {
+    readonly code: string;
+    readonly courseId: string;
+    /** Also students who have left. */
+    readonly students: readonly string[];
+    readonly work: readonly Work[];
+  }[];
+  /** What to write instead of each id. */
+  readonly names: Readonly<Record<string, string>>;
+}

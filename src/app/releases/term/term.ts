@@ -1,0 +1,89 @@
+/** Plays a term in a school, through its operations: people act, and days pass. */
+import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
+import { seededRandom } from "#base/random.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
+import { buildPerson, buildSchool, fixturePassword } from "#slices/identity/fixtures.ts";
+import { toolAt } from "#slices/lti/fixtures.ts";
+import { openSchool } from "../kept-school.ts";
+
+/** A time in the term, in UTC. Day 0 is a Monday. */
+export const day = (number: number, hour = 22) => Date.UTC(2027, 0, 11) + number * dayMs + hour * hourMs;
+
+const students = ["ada", "ben", "cleo", "dev", "eli", "fay", "gus", "hana", "ivo", "jo", "kim"] as const;
+export type Student = (typeof students)[number];
+type Person = Student | "grace";
+
+export type Term = Awaited<ReturnType<typeof beginTerm>>;
+
+/** Creates a school in `folder`, with an instructor, eleven students and an LTI tool. */
+export async function beginTerm(folder: string) {
+  let school = await openSchool(folder, day(0, 8));
+  const { admin, instructor, student } = await buildSchool(school);
+  const people = new Map([
+    ["noor", admin],
+    ["grace", instructor],
+    ["ada", student],
+  ]);
+  const random = seededRandom(53);
+  for (const name of students.slice(1)) {
+    const person = { name: name.replace(/^./, (first) => first.toUpperCase()), roles: ["student"] as const };
+    people.set(name, await buildPerson(school, { ...person, email: `${name}@lindenhof.example` }, random));
+  }
+  const tokens = new Map([...people].map(([name, { token }]) => [name, token]));
+  const names = new Map([...people].map(([name, { id }]) => [id, name]));
+  const tool = toolAt("https://tool.example");
+  const { toolId } = await school.call<{ toolId: string }>(admin.token, "lti.saveTool", tool);
+
+  const person = (name: string) => present(people.get(name), `${name} is in the school`);
+  const asLyceum = async <Output>(operation: string, input: JsonObject) =>
+    (await school.kernel.callAs({ kind: "system", name: "term" }, operation, input)).output as Output;
+
+  async function tokenOf(name: string): Promise<string> {
+    const input = { email: person(name).email, password: fixturePassword };
+    const token =
+      tokens.get(name) ?? (await school.call<{ token: string }>(null, "identity.signIn", input)).token;
+    tokens.set(name, token);
+    return token;
+  }
+
+  /** Each call takes five seconds. That gives them an order, and keeps students below their limit of posts. */
+  async function act<Output = JsonObject>(who: Person, operation: string, input: JsonObject) {
+    school.clock.advance(5_000);
+    return school.call<Output>(await tokenOf(who), operation, input).catch((cause: unknown) => {
+      throw new Error(`${who} can't call ${operation} with ${JSON.stringify(input)}`, { cause });
+    });
+  }
+
+  async function close(): Promise<void> {
+    await school.close();
+    if (school.errors.length > 0) throw new Error(JSON.stringify(school.errors));
+  }
+
+  return {
+    toolId,
+    names,
+    person,
+    tokenOf,
+    act,
+    asLyceum,
+    close,
+    school: () => school,
+    teach: <Output = JsonObject>(operation: string, input: JsonObject) =>
+      act<Output>("grace", operation, input),
+    /** The instructor creates something. Returns its id, which is in `field` of the answer. */
+    async create(name: string, field: string, operation: string, input: JsonObject): Promise<string> {
+      const id = present((await act<Record<string, string>>("grace", operation, input))[field], field);
+      names.set(id, name);
+      return id;
+    },
+    /** Starts the school again at a later time, which is quicker than running all its timers until then. */
+    async skipTo(now: number): Promise<void> {
+      await school.finishWork();
+      await close();
+      school = await openSchool(folder, now);
+      tokens.clear();
+      await school.finishWork();
+    },
+  };
+}
