@@ -22,10 +22,10 @@ import { operation } from "./tables.ts";
 
 const studentsShownMax = 200;
 
-const Reason = z.enum(["category", "team", "enrollment"]).meta({
+const Reason = z.enum(["category", "team", "enrollment", "review"]).meta({
   id: "CorrectionReason",
   description:
-    "`category`: work without one had no weight. `team`: an earlier team's grade counted. `enrollment`: adding them again erased their missing work.",
+    "`category`: work without one had no weight. `team`: an earlier team's grade counted. `enrollment`: adding them again erased their missing work. `review`: they missed the peer review of work that was excused or graded by hand.",
 });
 
 const Correction = z
@@ -69,17 +69,19 @@ export const listCorrections = operation({
     const columns = book.columns.map((each) =>
       isUncategorized(each.columnId) ? { ...each, categoryId: defaultCategoryId } : each,
     );
+    const reviewIds = new Set(book.activities.flatMap((row) => (row.ignores_parent_cell ? row.id : [])));
+    const activities = book.activities.map((row) => ({ ...row, ignores_parent_cell: false }));
     const corrected = {
       facts: await gather(correctedKinds(slices), ({ find }) => find(db, courseId)),
       since: await overwrittenStarts(db, courseId),
     };
     const changedTeams = new Set(corrected.facts.map(({ studentId }) => studentId));
     const studentIds = [...(await studentIdsOf(db, courseId))].filter(
-      (id) => uncategorized.length > 0 || changedTeams.has(id) || corrected.since.has(id),
+      (id) => uncategorized.length + reviewIds.size > 0 || changedTeams.has(id) || corrected.since.has(id),
     );
     const question = { studentIds, reader: "staff", now } as const;
     const before = await loadLines(db, book, question);
-    const after = await loadLines(db, { ...book, columns }, { ...question, corrected });
+    const after = await loadLines(db, { ...book, columns, activities }, { ...question, corrected });
     const nameOf = await namesForStaff(db, studentIds);
     const students = studentIds.flatMap((personId) => {
       const [old, right] = [before.get(personId), after.get(personId)];
@@ -88,6 +90,9 @@ export const listCorrections = operation({
         category: old.cells.some(({ columnId, fate }) => fate === "weightless" && isUncategorized(columnId)),
         team: changedTeams.has(personId),
         enrollment: corrected.since.has(personId),
+        review: old.cells.some(
+          (cell, index) => reviewIds.has(cell.columnId) && cell.isMissing && !right.cells[index]?.isMissing,
+        ),
       };
       const reasons = Reason.options.filter((reason) => applies[reason]);
       return {
@@ -116,8 +121,9 @@ export const acceptCorrections = operation({
   output: z.object({}),
   policy: managesCourse,
   async handle({ input: { courseId }, tx, slices, emit }) {
-    for (const { id, skips_default_category } of await allActivitiesIn(tx, [courseId]))
-      if (skips_default_category) await setActivity(tx, id, { skips_default_category: false });
+    for (const row of await allActivitiesIn(tx, [courseId]))
+      if (row.skips_default_category || row.ignores_parent_cell)
+        await setActivity(tx, row.id, { skips_default_category: false, ignores_parent_cell: false });
     for (const { accept } of correctedKinds(slices)) await accept(tx, courseId);
     await restoreStarts(tx, courseId);
     emit(schemeUpdated, { courseId });

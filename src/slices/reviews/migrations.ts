@@ -80,11 +80,12 @@ export const migrations = [
   migration("reviews/0002-move-to-activities", [
     {
       moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
-          facts_cursor, parent_id, due_after_ms, hides_names, graded, points_max_hundredths)
+          facts_cursor, parent_id, due_after_ms, hides_names, ignores_parent_cell, graded,
+          points_max_hundredths)
         select own.id, own.course_id, 'review_round', own.title, own.enabled, own.version,
           own.updated_by, own.updated_at, '', own.assignment_id, own.days * 86400000,
-          coalesce(parent.hides_names, 0), case when own.enabled = 1 and own.points_hundredths > 0 then
-          1 else 0 end, own.points_hundredths
+          coalesce(parent.hides_names, 0), 1,
+          case when own.enabled = 1 and own.points_hundredths > 0 then 1 else 0 end, own.points_hundredths
         from review_rounds as own left join activities as parent on parent.id = own.assignment_id`,
     },
     ...dropColumns("review_rounds", [

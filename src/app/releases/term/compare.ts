@@ -19,7 +19,9 @@ export async function differencesAfterUpdate(
     .finally(school.close);
   assert.deepEqual(school.errors, []);
   const of = (part: Part) => differences(readFileSync(termFile(`${part}.txt`), "utf8"), answers[part]);
-  return { facts: of("facts"), states: of("states"), lists: of("lists") };
+  // A graded live game now has its empty column before it's played, so that it can be given a category.
+  const facts = of("facts").filter((line) => !/, Live game, \w+: new, /.test(line));
+  return { facts, states: of("states"), lists: of("lists") };
 }
 
 /** The file that lists what differs from 0.3 on purpose. Dates, totals and settings have none. */

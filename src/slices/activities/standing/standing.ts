@@ -188,6 +188,7 @@ function isExpectedOf(
   if (activity.due_after_ms === null)
     return !isAfter(since, deadline) && !(activity.ended_at !== null && isAfter(opensAt ?? 0, deadline));
   // A student who was given nothing to do has only missed it if they missed the work that it follows.
-  const hasMissedParent = parent !== undefined && parent.missingAfter !== null && !parent.isDone;
+  const isParentDone = activity.ignores_parent_cell ? parent?.isSubmitted : parent?.isDone;
+  const hasMissedParent = parent !== undefined && parent.missingAfter !== null && !isParentDone;
   return facts.own_due_at !== null || (activity.graded && hasMissedParent);
 }
