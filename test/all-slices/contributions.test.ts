@@ -13,15 +13,14 @@ import { copyChoice, groupSetUses, partsCopiedBy } from "#contributions/course-s
 import { news } from "#contributions/news.ts";
 import { notification } from "#contributions/notifications.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { on } from "#kernel/declare/event.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { plansOf } from "#kernel/person/plans.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
+import { activityKind } from "#slices/activities/api.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { kindNames as searchKinds } from "#slices/search/kinds.ts";
 import { talk, talksWith } from "./talks/contributions.ts";
-import { talkAdded } from "./talks/events.ts";
 import { talksSlice } from "./talks/slice.ts";
 import type { TalksTables } from "./talks/tables.ts";
 
@@ -32,49 +31,25 @@ const talks: Slice = {
   ...talksSlice,
   contributes: [
     ...talksSlice.contributes,
-    dueWork({
-      about: talk,
-      ofPerson: async (database, { personId, courseIds }) =>
-        (await talksWith(database, "course_id", courseIds))
-          .filter(({ studentId }) => studentId === personId)
-          .map((row) => ({
-            ...row,
-            state: "to_do",
-            untilAt: null,
-            isOwnDate: false,
-            receivedAt: null,
-            hidesNames: false,
-          })),
-      async progress(database, { courseId }) {
-        const one = { expected: 1, submitted: 0, late: 0, missing: 0, lastSubmittedAt: null };
-        const rows = await talksWith(database, "course_id", [courseId]);
-        return { unnamed: 0, students: new Map(rows.map(({ studentId }) => [studentId, one])) };
-      },
-    }),
     notification({
       kind: "talk_due_soon",
       about: talk,
       when: {
-        dates: (database, { from, to }) =>
+        dates: ({ database }, { from, to }) =>
           tablesOf<TalksTables>(database)
             .selectFrom("talks")
             .select(["id", "course_id as courseId", "due_at as dueAt"])
             .where("due_at", ">", from)
             .where("due_at", "<=", to)
             .execute(),
-        owing: async (database, { id }) =>
+        owing: async ({ database }, { id }) =>
           (await talksWith(database, "id", [id])).map((row) => row.studentId),
       },
       mail: "digest",
       line: (title) => `Your talk is soon: ${title}`,
       because: "you give a talk",
     }),
-    courseContents({
-      about: talk,
-      inCourse: async (database, courseId) =>
-        (await talksWith(database, "course_id", [courseId])).map(({ id }) => ({ id, isDraft: false })),
-      changes: [on([talkAdded], ({ courseId, talkId: id }) => ({ courseId, id, change: "published" }))],
-    }),
+
     copyChoice({ name: "talks", isDefault: true }),
   ],
 };
@@ -85,7 +60,7 @@ eachCourse("a new slice", [...others, talks], (built) => {
   const call = <Name extends OperationName>(who: Persona, name: Name, input: InputOf<Name>) =>
     built().test.must<OutputOf<Name>>(built().people[who].token, name, input as never);
 
-  test("is notified of, found, dated, due, graded, placed and counted", async () => {
+  test("is notified of, found, dated and copied", async () => {
     const {
       test: school,
       people,
@@ -97,7 +72,6 @@ eachCourse("a new slice", [...others, talks], (built) => {
       studentId: people.student.id,
       title: "Comets",
       dueAt: now + 30 * hourMs,
-      points: 8,
     };
     const { talkId: id } = await school.must<{ talkId: string }>(
       people.instructor.token,
@@ -135,18 +109,7 @@ eachCourse("a new slice", [...others, talks], (built) => {
       (await call("student", "calendar.getCalendar", { from: now, to: input.dueAt })).items,
       [],
     );
-    isTheTalk((await call("student", "progress.getToday", {})).due);
 
-    const { columns } = await call("instructor", "grades.getGradebook", { courseId });
-    assert.deepEqual(columns[0]?.work, { kind: "talk", path, gradingPath: path });
-    const { items } = await call("instructor", "progress.listStudentProgress", { courseId });
-    const line = items.find(({ student }) => student.personId === input.studentId);
-    assert.deepEqual([line?.count.assignments, line?.totalPercent], [1, 80]);
-
-    isTheTalk((await call("student", "materials.listActivities", { courseId })).items);
-    assert((await call("instructor", "materials.placeAssignment", { courseId, assignmentId: id })).placed);
-    const { modules } = await call("student", "progress.getCourseProgress", { courseId });
-    isTheTalk(modules.flatMap((each) => each.items));
     const { counts } = await call("instructor", "courses.previewCourseCopy", { courseId });
     assert.equal(counts.at(-1)?.choice, "talks");
 
@@ -213,7 +176,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
       .of(product)
       .flatMap(({ kind }) => [`notifications.kind.${kind}`, `notifications.reason.${kind}`]),
     ...searchKinds(product).flatMap((kind) => [`kind.${kind}`, `search.kind.${kind}`]),
-    ...courseContents.of(product).map(({ about }) => `kind.${about.kind}`),
+    ...activityKind.of(product).map(({ about }) => `kind.${about.kind}`),
     ...groupSetUses.of(product).map(({ kind }) => `kind.${kind}`),
     ...news.of(product).map(({ kind }) => `today.kind.${kind}`),
     ...choices.flatMap(({ name, notes = [] }) => [

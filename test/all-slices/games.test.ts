@@ -1,4 +1,5 @@
 /** Creating games, homework, and how games show in the gradebook and among due work. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
@@ -6,6 +7,7 @@ import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import { mergeInSlice } from "#kernel/testing/merge-in-slice.ts";
+import { standingIn } from "#slices/activities/testing.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
@@ -132,7 +134,7 @@ eachCourse(
     });
 
     test("the gradebook counts correct answers, not speed, and unfinished homework counts once it closes", async () => {
-      const { test, course, people } = built();
+      const { test, course } = built();
       const { courseId } = course;
       const closesAt = test.clock.now() + dayMs;
       const { gameId } = await buildGame(built(), { settings, closesAt, isGraded: true });
@@ -140,14 +142,7 @@ eachCourse(
         (await call("grades.getStudentGrades", { courseId }, as)).cells.find(
           ({ columnId }) => columnId === gameId,
         )?.points;
-      async function stateOf(as: Persona) {
-        const source = dueWork.of(test.kernel.registry.slices).find(({ about }) => about.kind === "game");
-        const question = { personId: people[as].id, courseIds: [courseId], now: test.clock.now() };
-        const { value } = await test.kernel.store.read(async (database) =>
-          source?.ofPerson(database, question),
-        );
-        return value?.find(({ id }) => id === gameId)?.state;
-      }
+      const stateOf = async (as: Persona) => (await standingIn(built(), gameId, as)).state;
       assert.equal(await stateOf("student"), "to_do");
       await play(gameId, "student", "11", "0", "33");
       await play(gameId, "classmate", "11");

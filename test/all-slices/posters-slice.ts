@@ -1,18 +1,25 @@
 /** A trial slice with a read, a room and a grade column. It knows nothing of exams, the tutor, assistants or hidden modules. */
+
 import { z } from "zod";
-import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { integer, text } from "#kernel/declare/column.ts";
+import { text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { roomFor } from "#kernel/declare/room.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { withoutHistory } from "#kernel/schema/difference.ts";
-import { courseRow, onlyMembers, teachesCourse } from "#slices/courses/api.ts";
+import {
+  activityKind,
+  activityRows,
+  activitySubject,
+  newActivity,
+  recordAllFacts,
+} from "#slices/activities/api.ts";
+import { onlyMembers, teachesCourse } from "#slices/courses/api.ts";
 
 const tables = declareTables({
   posters: table({
-    columns: { id: text, course_id: text, title: text, points: integer, text: text },
+    columns: { id: text, course_id: text, text: text },
     key: ["id"],
     personal: [],
   }),
@@ -21,33 +28,27 @@ type Tables = RowsOf<typeof tables>;
 
 const operation = operationFor<Tables>();
 const posters = (database: Database) => tablesOf<Tables>(database).selectFrom("posters").selectAll();
-const postersIn = (database: Database, courseId: string) =>
-  posters(database).where("course_id", "=", courseId).execute();
-const seesPoster = courseRow<Tables>()({ table: "posters", noun: "poster", idField: "id" }).policy(
-  "is in the course",
-  onlyMembers,
-);
-
-const about: Subject = {
-  kind: "poster",
-  path: ({ courseId, id }) => `/courses/${courseId}/posters/${id}`,
-  seenBy: async ({ database }, ids) =>
-    new Map((await posters(database).where("id", "in", ids).execute()).map((row) => [row.id, row])),
-};
+const rows = activityRows<Tables>()({ table: "posters", noun: "poster", idField: "id" });
+const seesPoster = rows.policy("is in the course", onlyMembers);
+const about = activitySubject("poster", ({ courseId, id }) => `/courses/${courseId}/posters/${id}`);
 
 const setPoster = operation({
   name: "posters.setPoster",
-  summary: "Adds a poster, or starts it over.",
+  summary: "Adds a poster, or changes what it's worth.",
   kind: "command",
   input: z.strictObject({ courseId: z.string(), id: z.string(), title: z.string(), points: z.int() }),
   output: z.object({}),
   policy: teachesCourse,
-  async handle({ input: { courseId, ...poster }, tx }) {
-    await tx.deleteFrom("posters").where("id", "=", poster.id).where("course_id", "=", courseId).execute();
-    await tx
-      .insertInto("posters")
-      .values({ ...poster, course_id: courseId, text: "" })
-      .execute();
+  async handle(context) {
+    const { courseId, id, title, points } = context.input;
+    const settings = { title, published: true, graded: points > 0, points_max_hundredths: 100 * points };
+    const [known] = await rows.byIds(context.tx, [id]);
+    if (known !== undefined) await rows.update(context, known, settings);
+    else
+      await rows.insert(
+        context.tx,
+        newActivity(context, { id, course_id: courseId, kind: about.kind, text: "", ...settings }),
+      );
     return {};
   },
 });
@@ -78,6 +79,7 @@ const posterRoom = roomFor<Tables>()({
       .set({ text: String(texts.at(-1)) })
       .where("id", "=", id)
       .execute();
+    await recordAllFacts(tx, id);
   },
   view: ({ text }) => text,
   personalView: () => null,
@@ -91,24 +93,13 @@ export const postersSlice: Slice = {
   rooms: [posterRoom],
   ...withoutHistory("posters", tables),
   contributes: [
-    gradedWork({
+    activityKind({
       about,
-      gradingPath: about.path,
-      inCourse: async (database, courseId) =>
-        (await postersIn(database, courseId)).map(({ id, title, points, text }) => ({
-          id,
-          title,
-          hundredthsMax: points * 100,
-          dueAt: null,
-          isStarted: async () => text !== "",
-        })),
-      grades: async () => new Map(),
-    }),
-    courseContents({
-      about,
-      inCourse: async (database, courseId) =>
-        (await postersIn(database, courseId)).map(({ id }) => ({ id, isDraft: false })),
-      changes: [],
+      dates: ["dueAt"],
+      async facts(database, { id }, studentIds) {
+        const [poster] = await rows.byIds(database, [id]);
+        return poster?.text ? studentIds.map((each) => [each, { is_started: true }]) : [];
+      },
     }),
   ],
 };

@@ -103,8 +103,9 @@ eachCourse(
       assert.deepEqual(await notificationsOf(quizId), ["quiz_accommodation"]);
       const [reminder] = notifications().flatMap(({ when }) => ("dates" in when ? when : []));
       const reminded = await built().test.kernel.store.read(async (database) => {
-        const [date] = (await reminder?.dates(database, { from: clock.now(), to: end, limit: 9 })) ?? [];
-        return date && reminder?.owing(database, date, [people.student.id, people.classmate.id]);
+        const looking = { database, slices: built().test.kernel.registry.slices, now: clock.now() };
+        const [date] = (await reminder?.dates(looking, { from: clock.now(), to: end, limit: 9 })) ?? [];
+        return date && reminder?.owing(looking, date, [people.student.id, people.classmate.id]);
       });
       assert.deepEqual(reminded.value, [people.student.id]);
       const { items } = await call("quizzes.listResults", { quizId, filter: "in_progress" });
@@ -236,15 +237,10 @@ eachCourse(
         [7, 2.5],
       );
       assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [null, []]);
-      const { courseId } = built().course;
-      const { value } = await built().test.kernel.store.read(async (database) =>
-        gradedWork
-          .of(built().test.kernel.registry.slices)[0]
-          ?.waiting?.(database, { taught: [courseId], managed: [courseId], limit: 9 }),
-      );
-      assert.deepEqual(
-        value?.map(({ id, toGrade, toRelease }) => [id, toGrade, toRelease]),
-        [[quizId, 0, 1]],
+      const { grading } = await call("progress.getToday", {});
+      assert.partialDeepStrictEqual(
+        grading.filter(({ id }) => id === quizId),
+        [{ toGrade: 0, toRelease: 1 }],
       );
       await call("quizzes.releaseResults", { quizId });
       assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [7, ["quiz_results"]]);

@@ -2,6 +2,7 @@
  * Test scenarios about a course, for all slices: who asks, what exists, the outcome, what must stay hidden, and the
  * exact events. They run on both engines, but `npm test` turns people away only on SQLite.
  */
+
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { present } from "#base/assert.ts";
@@ -17,6 +18,7 @@ import type { Decision } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { identitySlice } from "../identity/slice.ts";
 import { coursesTaughtBy } from "./api.ts";
 import { type BuiltCourse, buildCourse, type Persona, personas } from "./fixtures.ts";
@@ -68,7 +70,9 @@ export function eachCourse(
     let built: BuiltCourse | null = null;
     const closing: (() => Promise<void>)[] = [];
     before(async () => {
-      const all = [identitySlice({ coursesTaughtBy }), coursesSlice, ...slices];
+      const all = [
+        ...new Set([identitySlice({ coursesTaughtBy }), coursesSlice, activitiesSlice, ...slices]),
+      ];
       const store = await engine.open(
         { after: (close) => closing.push(close) },
         { migrations: migrationsOf(all) },

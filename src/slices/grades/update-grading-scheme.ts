@@ -2,7 +2,14 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField, nextVersion, requireVersion, versionField } from "#slices/courses/api.ts";
+import {
+  changedBy,
+  courseIdField,
+  idField,
+  nextVersion,
+  requireVersion,
+  versionField,
+} from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
@@ -48,9 +55,10 @@ export const updateGradingScheme = operation({
       .array(CategoryInput)
       .max(categoriesMax)
       .meta({ description: "The categories, in the order to show them." }),
+    defaultCategoryId: idField("the category for work without one").nullable().optional(),
     defaultCategoryIndex: z.int().min(0).max(categoriesMax).optional().meta({
       description:
-        "Which of `categories` has the work without one, from 0. Default: the same as before, or the first with a weight.",
+        "Replaces `defaultCategoryId`, for a new category: its place in `categories`, from 0. Default: the same as before, or the first with a weight.",
     }),
   }),
   output: GradingScheme,
@@ -90,16 +98,19 @@ export const updateGradingScheme = operation({
 function defaultOf(
   {
     categories,
+    defaultCategoryId,
     defaultCategoryIndex,
   }: {
     readonly categories: readonly z.output<typeof CategoryInput>[];
+    readonly defaultCategoryId?: string | null | undefined;
     readonly defaultCategoryIndex?: number | undefined;
   },
   categoryIds: readonly string[],
   before: string | null,
 ): string | null {
   const weighted = categoryIds.filter((_, at) => (categories[at]?.weight ?? 0) > 0);
-  if (defaultCategoryIndex === undefined) return weighted.find((id) => id === before) ?? weighted[0] ?? null;
+  if (defaultCategoryIndex === undefined)
+    return weighted.find((id) => id === (defaultCategoryId ?? before)) ?? weighted[0] ?? null;
   const chosen = weighted.find((id) => id === categoryIds[defaultCategoryIndex]);
   if (chosen === undefined)
     throw invalidField("defaultCategoryIndex", "Choose a category with a weight above 0.");

@@ -21,6 +21,7 @@ export const issuer = "http://school.test";
 const needed = [
   "identity",
   "courses",
+  "activities",
   "sso",
   "observers",
   "consent",

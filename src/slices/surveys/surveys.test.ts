@@ -1,11 +1,12 @@
 /** Answering surveys, and the ways in which someone might try to link an anonymous answer to a student. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kysely } from "kysely";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
-import { gradeKey } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { standingIn } from "#slices/activities/testing.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildSurvey, responseTo } from "./fixtures.ts";
@@ -100,7 +101,6 @@ eachCourse("surveys", [surveysSlice], (built) => {
     const {
       test: { clock },
       people: { student, classmate },
-      course: { courseId },
     } = built();
     const { sectionId } = await call<{ sectionId: string }>(
       "courses.createSection",
@@ -118,21 +118,13 @@ eachCourse("surveys", [surveysSlice], (built) => {
     });
     await assert.rejects(answer(responseTo(id, "Fine"), "former"), /doesn't exist/);
     await answer(responseTo(id, "Fine"));
-    const due = () =>
-      read(async (db) =>
-        dueWork
-          .of([surveysSlice])[0]
-          ?.ofPerson(db, { personId: classmate.id, courseIds: [courseId], now: clock.now() }),
-      );
-    assert.partialDeepStrictEqual(await due(), [{ id, state: "to_do", dueAt: closesAt }]);
+    const due = () => standingIn(built(), id, "classmate");
+    assert.partialDeepStrictEqual(await due(), { state: "to_do", dueAt: closesAt });
     clock.advance(hourMs);
-    assert.partialDeepStrictEqual(await due(), [{ id, state: "missing" }]);
+    assert.partialDeepStrictEqual(await due(), { state: "missing" });
     await assert.rejects(answer(responseTo(id, "Fine"), "classmate"), /isn't open/);
-    const grades = await read(async (db) =>
-      gradedWork.of([surveysSlice])[0]?.grades(db, { courseId, studentIds, now: clock.now() }),
-    );
     assert.deepEqual(
-      studentIds.map((each) => grades?.get(gradeKey(id, each))?.hundredths),
+      [(await standingIn(built(), id, "student")).hundredths, (await due()).hundredths],
       [200, null],
     );
     await update(id, 2, { isEnded: true });

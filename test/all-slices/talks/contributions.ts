@@ -1,7 +1,6 @@
-/** How talks take part in notifications, search, the calendar and the gradebook. */
+/** How talks take part in notifications, search and the calendar. */
 
 import { calendarDates } from "#contributions/calendar.ts";
-import { gradeKey } from "#contributions/grades.ts";
 import { notification } from "#contributions/notifications.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -10,12 +9,12 @@ import { idsOf, searchable } from "#kernel/declare/indexed-source.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
 import { audienceOfCourse, belongs, loadAccessByCourse } from "#slices/courses/api.ts";
 import { talkAdded } from "./events.ts";
-import { pointsMax, type TalksTables } from "./tables.ts";
+import type { TalksTables } from "./tables.ts";
 
 const selectTalks = (database: Database, column: "id" | "course_id", values: readonly string[]) =>
   tablesOf<TalksTables>(database)
     .selectFrom("talks")
-    .select(["id", "course_id as courseId", "student_id as studentId", "title", "due_at as dueAt", "points"])
+    .select(["id", "course_id as courseId", "student_id as studentId", "title", "due_at as dueAt"])
     .select("created_at as updatedAt")
     .where(column, "in", values)
     .orderBy("due_at");
@@ -75,24 +74,5 @@ export const talksContributions = [
         .execute();
       return rows.map((row) => ({ ...row, isDraft: false, version: 1, dates: { due: row.dueAt } }));
     },
-  }),
-  gradedWork({
-    about: talk,
-    gradingPath: talk.path,
-    async inCourse(database, courseId) {
-      const rows = await talksWith(database, "course_id", [courseId]);
-      return rows.map((row) => ({
-        ...row,
-        hundredthsMax: pointsMax * 100,
-        isStarted: async () => row.points !== null,
-      }));
-    },
-    grades: async (database, { courseId }) =>
-      new Map(
-        (await talksWith(database, "course_id", [courseId])).map(({ id, studentId, points }) => [
-          gradeKey(id, studentId),
-          { ...ungraded, hundredths: points === null ? null : points * 100, isReleased: true },
-        ]),
-      ),
   }),
 ];

@@ -11,7 +11,6 @@ export const migrations = [
         student_id: "text not null",
         title: "text not null",
         due_at: "integer not null",
-        points: "integer",
         created_at: "integer not null",
       },
       key: ["id"],

@@ -5,26 +5,25 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { belongsToCourse, courseIdField, idField, roleOf, teachesCourse } from "#slices/courses/api.ts";
 import { talkAdded } from "./events.ts";
-import { operation, pointsMax } from "./tables.ts";
+import { operation } from "./tables.ts";
 
 export const addTalk = operation({
   name: "talks.addTalk",
-  summary: "Adds a student's talk, with its grade if it has one.",
+  summary: "Adds a student's talk.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
     studentId: idField("the student"),
     title: lineField(200, "The topic."),
     dueAt: instantField("end", "When it's given."),
-    points: z.int().min(0).max(pointsMax).nullable().default(null),
   }),
   output: z.object({ talkId: z.string() }),
   policy: teachesCourse,
-  async handle({ input: { courseId, studentId, title, dueAt, points }, tx, now, newId, emit }) {
+  async handle({ input: { courseId, studentId, title, dueAt }, tx, now, newId, emit }) {
     if ((await roleOf(tx, courseId, studentId)) !== "student")
       throw invalidField("studentId", "This course doesn't have this student.");
     const id = newId();
-    const row = { id, course_id: courseId, student_id: studentId, title, due_at: dueAt, points };
+    const row = { id, course_id: courseId, student_id: studentId, title, due_at: dueAt };
     await tx
       .insertInto("talks")
       .values({ ...row, created_at: now })

@@ -5,7 +5,7 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
 export const talksTables = declareTables({
-  /** A talk that one student gives to the class. `points` is null until it's graded. */
+  /** A talk that one student gives to the class.  */
   talks: table({
     columns: {
       id: text,
@@ -13,17 +13,16 @@ export const talksTables = declareTables({
       student_id: text,
       title: text,
       due_at: integer,
-      points: integer.orNull,
+
       created_at: integer,
     },
     key: ["id"],
     indexes: { talks_by_course: ["course_id"] },
-    personal: ["student_id", "title", "points"],
+    personal: ["student_id", "title"],
     person: { theirs: ["student_id"], shown: "Talks" },
   }),
 });
 
 export type TalksTables = RowsOf<typeof talksTables>;
 
-export const pointsMax = 10;
 export const operation = operationFor<TalksTables>();

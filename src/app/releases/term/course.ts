@@ -82,7 +82,12 @@ export async function addCourse(term: Term, { teams, ...fields }: Plan) {
     async place(moduleId: string, ...titles: string[]): Promise<void> {
       await term.school().finishWork();
       for (const title of titles)
-        await teach("materials.placeAssignment", { courseId, assignmentId: idOf(title), moduleId });
+        await teach("materials.placeAssignment", {
+          courseId,
+          assignmentId: idOf(title),
+          moduleId,
+          showToStudents: true,
+        });
     },
     /** Adds a page that opens once the student has done this work. */
     async addPageAfter(title: string, moduleId: string): Promise<void> {

@@ -58,8 +58,10 @@ export function doing({ term, courseId, threads, idOf }: Course) {
     },
     take: async (who: Student, title: string, ...answers: string[]) =>
       act(who, "quizzes.submitAttempt", await start(who, title, ...answers)),
-    answer: (who: Student, title: string) =>
-      act(who, "surveys.answerSurvey", responseTo(idOf(title), "Fine")),
+    async answer(who: Student, title: string) {
+      const { version } = await act<{ version: number }>(who, "surveys.getSurvey", { surveyId: idOf(title) });
+      await act(who, "surveys.answerSurvey", { ...responseTo(idOf(title), "Fine"), version });
+    },
     async play(who: Student, title: string, text: string) {
       const gameId = idOf(title);
       await act(who, "games.startHomework", { gameId, name: who });

@@ -1,9 +1,29 @@
 /** When an assignment is open, for everyone and for one student. Readable cases: `testdata/dates.txt`. */
+
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type Command, runTranscript } from "#base/data-driven.ts";
+import { decideDates } from "#slices/courses/api.ts";
 import { type AssignmentDates, dateProblems, windowAt } from "./dates.ts";
+
+/** A student's dates with an extension. */
+function effectiveDates(
+  dates: AssignmentDates,
+  own: Pick<AssignmentDates, "dueAt" | "untilAt"> & { readonly extraAttempts: number },
+): AssignmentDates {
+  const { opensAt, dueAt, closesAt } = decideDates(
+    { opensAt: dates.availableFrom, dueAt: dates.dueAt, closesAt: dates.untilAt },
+    [],
+    { dueAt: own.dueAt, closesAt: own.untilAt },
+  );
+  return {
+    availableFrom: opensAt,
+    dueAt,
+    untilAt: closesAt,
+    attemptsMax: dates.attemptsMax && dates.attemptsMax + own.extraAttempts,
+  };
+}
 
 test("when an assignment is open, due and closed", () => {
   let dates: AssignmentDates = { availableFrom: null, dueAt: null, untilAt: null, attemptsMax: null };

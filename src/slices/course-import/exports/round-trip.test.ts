@@ -17,6 +17,7 @@ import { importsInto, readInProcess } from "../testing/imports.ts";
 const used = [
   "identity",
   "courses",
+  "activities",
   "materials",
   "assignments",
   "moderation",

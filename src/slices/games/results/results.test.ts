@@ -44,7 +44,7 @@ eachCourse(
       await pest.send("join", { name: "Pest" });
       await host.send("next", { phase: "lobby", number: 0 });
       await ada.send("answer", { number: 1, text: "7" });
-      assert.equal(await gradeOf("student", gameId), undefined, "a grade would give the key away");
+      assert.equal((await gradeOf("student", gameId))?.points, null, "a grade would give the key away");
       assert.equal(await pest.send("answer", { number: 1, text: "0" }), null);
       await host.send("kick", { name: "Pest" });
       await host.send("end", {});

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
+import { standingIn } from "#slices/activities/testing.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
@@ -13,6 +14,7 @@ import { buildClass } from "../fixtures.ts";
 import { classDurationMsMax } from "../schema.ts";
 import { liveClassesSlice } from "../slice.ts";
 import { codeMs } from "./codes.ts";
+import { attendanceIn } from "./column.ts";
 
 eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClassesSlice], (built) => {
   const call = <Output = JsonObject>(name: string, input: JsonObject, as: Persona = "instructor") =>
@@ -48,7 +50,7 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
 
   test("one column counts classes online and in a room, and a section's lab only for that section", async () => {
     const {
-      test: { kernel, clock },
+      test: { kernel },
       people,
       course: { courseId },
     } = built();
@@ -92,12 +94,8 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
       ["student", 400],
       ["classmate", 300],
     ] as const) {
-      const { value } = await kernel.store.read(async (db) =>
-        gradedWork
-          .of([liveClassesSlice])[0]
-          ?.grades(db, { courseId, studentIds: [people[who].id], now: clock.now() }),
-      );
-      assert.partialDeepStrictEqual([...(value?.values() ?? [])], [{ hundredths }]);
+      const { value: column } = await kernel.store.read((db) => attendanceIn(db, courseId));
+      assert.equal((await standingIn(built(), column?.id ?? "", who)).hundredths, hundredths);
     }
 
     const { enrollmentId } = await call<{ enrollmentId: string }>(

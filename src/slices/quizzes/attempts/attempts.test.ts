@@ -1,4 +1,5 @@
 /** What must hold while students take a quiz, on both databases. */
+
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { test } from "node:test";
@@ -10,6 +11,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { withStalledCommit } from "#engines/store/testing/stalled-commit.ts";
 import type { AuditTables } from "#kernel/audit/audit.ts";
+import { activityKind } from "#slices/activities/api.ts";
 import type { BuiltCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
@@ -178,9 +180,12 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     const { save, review, quizId } = await sit(built(), { timeLimitMinutes: 1 });
     const endsAt = clock.now() + 120_000;
     const limitsTutor = async () => {
-      const [work] = gradedWork.of([quizzesSlice]);
+      const [work] = activityKind.of([quizzesSlice]);
       const { value } = await kernel.store.read(async (database) =>
-        work?.openTo?.({ database, actor: student.actor, now: clock.now() }, courseId),
+        work?.openTo?.(
+          { database, actor: student.actor, now: clock.now(), slices: kernel.registry.slices },
+          courseId,
+        ),
       );
       return value?.some(({ id }) => id === quizId);
     };
