@@ -18,6 +18,7 @@ import {
 } from "#slices/identity/fixtures.ts";
 import { sampleImage } from "#slices/slides/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
+import { activityInputs } from "./matrix/activities.ts";
 import { aiGradingInputs } from "./matrix/ai-grading.ts";
 import { bankInputs } from "./matrix/bank.ts";
 import { consentInputs } from "./matrix/consent.ts";
@@ -519,6 +520,8 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     moderation: forum.moderation,
     grades: {
       getGradebook: { courseId },
+      listCorrections: { courseId },
+      acceptCorrections: { courseId },
       listGradebookRows: { courseId },
       getStudentGrades: { courseId },
       updateGradingScheme: {
@@ -700,6 +703,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     quizzes: await quizInputs(kernel, school, courseId),
     chat: chat.inputs,
     games: await gameInputs(kernel, school, courseId),
+    activities: activityInputs({ courseId, activityId: assignmentId, studentId: student.id, extensionId }),
     surveys: await surveyInputs(kernel, school, courseId),
     "live-classes": await classInputs(kernel, school, courseId),
     practice: await practiceInputs(kernel, school, { courseId, materialId }),

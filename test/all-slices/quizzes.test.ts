@@ -13,7 +13,7 @@ import { eachCourse } from "#slices/courses/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 const planet = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
-const used = ["materials", "grades", "calendar", "question-bank", "quizzes"];
+const used = ["materials", "grades", "calendar", "question-bank", "quizzes", "progress"];
 
 eachCourse(
   "quizzes",
@@ -101,7 +101,9 @@ eachCourse(
       assert.equal(dates.items.length, 1);
       clock.advance(64 * minuteMs);
       assert.deepEqual(await notificationsOf(quizId), ["quiz_accommodation"]);
-      const [reminder] = notifications().flatMap(({ when }) => ("dates" in when ? when : []));
+      const [reminder] = notifications().flatMap(({ about, when }) =>
+        about.kind === "quiz" && "dates" in when ? when : [],
+      );
       const reminded = await built().test.kernel.store.read(async (database) => {
         const looking = { database, slices: built().test.kernel.registry.slices, now: clock.now() };
         const [date] = (await reminder?.dates(looking, { from: clock.now(), to: end, limit: 9 })) ?? [];
@@ -239,7 +241,7 @@ eachCourse(
       assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [null, []]);
       const { grading } = await call("progress.getToday", {});
       assert.partialDeepStrictEqual(
-        grading.filter(({ id }) => id === quizId),
+        grading.filter(({ assignmentId }) => assignmentId === quizId),
         [{ toGrade: 0, toRelease: 1 }],
       );
       await call("quizzes.releaseResults", { quizId });

@@ -270,7 +270,7 @@ test("the slices that show what others contribute don't treat a kind of theirs d
   const readers = ["notifications", "search", "calendar", "progress", "grades"];
   const owners = sliceCode.filter(({ slice }) => !readers.includes(slice));
   const kinds = owners.flatMap(({ code }) =>
-    [...code.matchAll(/Subject = \{\s*kind: "(\w+)"/g)].map(([, kind]) => kind),
+    [...code.matchAll(/(?:Subject = \{\s*kind: |activitySubject\(\s*)"(\w+)"/g)].map(([, kind]) => kind),
   );
   assert(kinds.includes("material") && kinds.includes("quiz"));
   // A course is what they all have in common.

@@ -14,7 +14,6 @@ export const uncoveredTables: Excuses = {
     "catalog_settings",
     "catalog_listings",
   ],
-  "What attendance is worth, which everyone in the course sees.": ["attendance_columns"],
   "How admins have set up nodes, models and other systems. Nothing in them is about a student or a course.": [
     "cluster_nodes",
     "cluster_probes",

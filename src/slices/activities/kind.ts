@@ -66,8 +66,7 @@ export interface ActivityKind {
   readonly about: Subject;
   /** The dates that staff can set. Without `dueAt`, it's due when it closes, and nothing is accepted late. */
   readonly dates: readonly DateName[];
-  /** Whether this one has those dates. By default, all have. */
-  hasDates?(activity: ActivityRow): boolean;
+
   /** Without this, students have nothing to do, and it's only a column of the gradebook. */
   readonly facts?: FactSource;
   /** Its grades follow from something else, such as attending. It has no drafts, and is in no module. */

@@ -1,6 +1,5 @@
 /** Who may see and change activities, whatever their kind. */
 
-import { present } from "#base/assert.ts";
 import type { Decision } from "#kernel/declare/policy.ts";
 import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import type { CourseRule, FoundRow, InCourse } from "#slices/courses/api.ts";
@@ -19,8 +18,9 @@ const notDeleted = { exists: ({ row }: { readonly row: ActivityRow }) => row.del
 const seenOr =
   (rule: (found: InCourse) => Decision): CourseRule<FoundRow<ActivityRow>> =>
   async (found, question) => {
-    const { about } = kindOf(present(question.slices, "the kernel asks with its slices"), found.row);
-    const isSeen = teaches(found.access) || (await about.seenBy(question, [found.row.id])).has(found.row.id);
+    if (teaches(found.access)) return rule(found);
+    const about = question.slices && kindOf(question.slices, found.row).about;
+    const isSeen = (await about?.seenBy(question, [found.row.id]))?.has(found.row.id);
     return isSeen ? rule(found) : denyNotFound("activity");
   };
 

@@ -1,4 +1,4 @@
-/** Games are played once, so no choice copies them with a course. Their quizzes and questions are. */
+/** Games are played once, so they aren't copied with a course. Their quizzes and questions are. */
 
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { largeRowsAtOnce } from "#kernel/declare/step.ts";
@@ -12,7 +12,8 @@ import type { GamesTables } from "./tables.ts";
 
 const games = activityPartFor<GamesTables>()({
   about: gameSubject,
-  choice: "games",
+  choice: "quizzes",
+  isCopied: () => false,
   table: "games",
   async change(step, copy, original) {
     const questions = copy.questions.map((question) => {

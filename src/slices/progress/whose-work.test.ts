@@ -9,6 +9,7 @@ import type { z } from "zod";
 import { seededRandom } from "#base/random.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personToken } from "#kernel/testing.ts";
+import { recordAllFacts } from "#slices/activities/api.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -64,13 +65,14 @@ const keyOf = (assignmentId: string, studentId: string) => `${assignmentId} ${st
 
 /** A student's part in the work of one group. */
 interface Part {
+  readonly submissionId: string;
   readonly access: boolean;
   readonly at: number;
   readonly points: number | null;
   readonly releasedAt: number;
 }
 
-/** The first grade stays with the student, whatever they submit later with another group. */
+/** Which part was decided to count. This is the order of 0.3, whose decisions an updated school still has. */
 function replaces(one: Part, known: Part): boolean {
   if (one.points !== null && known.points !== null) return one.releasedAt < known.releasedAt;
   if (one.points !== null || known.points !== null) return one.points !== null;
@@ -206,10 +208,24 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
         const known = found.get(studentId);
         // Later submissions of a group don't make the part of a former member any newer.
         const at = last.members.includes(studentId) ? last.at : (graded?.at ?? 0);
-        const one = { access: !isWithdrawn, at, points: hasGrade ? points : null, releasedAt: receivedAt };
+        const one = {
+          submissionId,
+          access: !isWithdrawn,
+          at,
+          points: hasGrade ? points : null,
+          releasedAt: receivedAt,
+        };
         if (known === undefined || replaces(one, known)) found.set(studentId, one);
       }
     }
+    await kernel.kernel.store.write(async ({ database }) => {
+      for (const [student_id, { submissionId: submission_id }] of found)
+        await tablesOf<AssignmentsTables>(database)
+          .insertInto("counted_submissions")
+          .values({ assignment_id: assignmentId, student_id, submission_id, is_from_update: true })
+          .execute();
+      await recordAllFacts(database, assignmentId);
+    });
     for (const studentId of studentIds) {
       const work = found.get(studentId);
       truths.set(keyOf(assignmentId, studentId), {

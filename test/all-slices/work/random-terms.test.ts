@@ -29,11 +29,13 @@ async function randomCourse(term: Term, code: string, seed: number, isEager: boo
   const evening = { kind: "section", id: sectionId };
   await course.setScheme({ missing: "zero" });
   await add.assignment("Essay", {
+    attemptsMax: 1,
     dueAt: day(1),
     assignTo: { everyoneElse: true, assignees: [{ ...evening, dueAt: day(3) }] },
   });
-  await add.assignment("Project", { dueAt: day(2), groupSetId });
+  await add.assignment("Project", { dueAt: day(2), groupSetId, attemptsMax: 1 });
   await add.assignment("Evening essay", {
+    attemptsMax: 1,
     assignTo: { everyoneElse: false, assignees: [{ ...evening, dueAt: day(2) }] },
   });
   await add.quiz("Quiz", { closesAt: day(2) });

@@ -217,7 +217,7 @@ export const workSecrets = [
     const score = {
       userId: student.id,
       timestamp: new Date(scene.test.clock.now()).toISOString(),
-      activityProgress: "Completed",
+      activityProgress: either("Completed", "InProgress"),
       gradingProgress: "FullyGraded",
       scoreGiven: either(2, 9),
       scoreMaximum: 10,

@@ -19,7 +19,7 @@ import {
 import type { ActivityCommand, ActivityKind } from "../kind.ts";
 import { canBeDraft, canBeDuplicated, isPlaceable, kindOf, kindsOf, pathsOf } from "../kind.ts";
 import { seesActivity } from "../policy.ts";
-import { activityIdField, CourseActivity, type DateName, type ExtensionPart } from "../schema.ts";
+import { activityIdField, CourseActivity, type ExtensionPart } from "../schema.ts";
 import { countWork } from "../standing/counts.ts";
 import { settableDates, usualDates } from "../standing/dates.ts";
 import { ownStandings } from "../standing/load-standings.ts";
@@ -30,14 +30,9 @@ import { allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
 import { loadIsInHiddenModule, withParents } from "./visibility.ts";
 
 /** What an extension can give in this activity. */
-export function extensionParts(kind: ActivityKind, activity: ActivityRow): ExtensionPart[] {
+export function extensionParts(kind: ActivityKind): ExtensionPart[] {
   if (kind.extensions !== undefined) return [...kind.extensions.parts];
-  return datesOfKind(kind, activity).filter((name) => name !== "opensAt");
-}
-
-/** The dates that staff can set in this activity. */
-export function datesOfKind(kind: ActivityKind, activity: ActivityRow): DateName[] {
-  return kind.hasDates?.(activity) === false ? [] : [...kind.dates];
+  return kind.dates.filter((name) => name !== "opensAt");
 }
 
 /** Describes activities of one course that the actor may know of. */
@@ -87,8 +82,8 @@ export async function shownActivities(
       categoryId: category?.categoryId ?? null,
       countsInTotal: row.graded && row.in_total && category?.isWeightless !== true,
       can: {
-        dates: datesOfKind(kind, row),
-        extension: extensionParts(kind, row),
+        dates: [...kind.dates],
+        extension: extensionParts(kind),
         publish: canBeDraft(kind),
         duplicate: canBeDuplicated(kind, row),
         place: isPlaceable(kind, row),

@@ -29,7 +29,7 @@ import { settableDates } from "../standing/dates.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { activitiesByIds, saveActivity, setActivity } from "./rows.ts";
-import { datesOfKind, shownActivity } from "./shown-activities.ts";
+import { shownActivity } from "./shown-activities.ts";
 
 /** What kinds can refuse a change with. */
 const refusals = {
@@ -54,7 +54,7 @@ export async function saveChanges(
   const dates = { opens_at: opensAt, due_at: dueAt, closes_at: closesAt };
   const saved = await saveActivity(command, row, { title: cleanLine(title), published, ...dates });
   const kind = kindOf(command.slices, row);
-  const settable = datesOfKind(kind, row).length === 0 ? {} : settableDates(kind, saved);
+  const settable = settableDates(kind, saved);
   await saveAssignTo(command, { courseId: row.course_id, id: row.id, dates: settable }, assignTo);
   return saved;
 }
@@ -92,9 +92,7 @@ export async function saveInTotal(
 async function change(command: ActivityCommand, row: ActivityRow, changes: ActivityChanges): Promise<void> {
   if (Object.values(changes).every((value) => value === undefined)) return;
   const kind = kindOf(command.slices, row);
-  const foreign = DateName.options.find(
-    (name) => changes[name] != null && !datesOfKind(kind, row).includes(name),
-  );
+  const foreign = DateName.options.find((name) => changes[name] != null && !kind.dates.includes(name));
   if (foreign !== undefined) throw invalidField(foreign, `“${row.title}” has no such date.`);
   if (changes.published === false && !canBeDraft(kind))
     throw invalidField("published", "A column can't be a draft. You can hide it in the gradebook.");
@@ -140,7 +138,7 @@ const DateChange = z
 /** Changes all of them or none. Sections and students with dates of their own keep those. */
 export const changeDates = operation({
   name: "activities.changeDates",
-  summary: "Changes the dates of many activities of a course at once.",
+  summary: "Changes the dates of many activities  of a course.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, changes: z.array(DateChange).min(1).max(100) }),
   output: z.object({}),

@@ -7,7 +7,9 @@ import type { Asking, School } from "#contributions/subject.ts";
 import { changeGuards } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import {
+  denyWholeCourse,
   everyoneElse,
   isLimited,
   loadAssigned,
@@ -102,6 +104,8 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
             `Students have started “${title}”, so only an instructor can make this change.`,
           );
       }
+      // Modules, imports and graded discussions change work without naming it.
+      if (changedWork.some((work) => work.isForOtherSections)) throw refusalOfDecision(denyWholeCourse);
     }
     return [check];
   });

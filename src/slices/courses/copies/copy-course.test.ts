@@ -108,7 +108,7 @@ eachCourse("copying a course", slices, (built) => {
     assert.equal(await code("admin", "courses.getCourse", { courseId: newId }), "not_found");
 
     const done = await settled(begun);
-    assert.deepEqual([done.state, done.done, done.total], ["done", 6, 6]);
+    assert.deepEqual([done.state, done.done, done.total], ["done", 5, 5]);
     const course = await call<Course>("instructor", "courses.getCourse", { courseId: newId });
     assert.deepEqual([course.state, course.title, course.myRole], ["draft", "Anew", "instructor"]);
     assert.notEqual(course.joinCode, built().course.joinCode);

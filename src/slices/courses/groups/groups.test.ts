@@ -353,7 +353,7 @@ eachCourse("a group over time", [], (built) => {
   const inGroup = async (persona: Persona, groupSetId: string) =>
     (await built().test.kernel.store.read((db) => groupIn(db, groupSetId, built().people[persona].id))).value;
 
-  onSqlite().test("people who stop being students of a course leave its groups, and have no group if they return", async () => {
+  onSqlite().test("people who stop being students of a course leave its groups, and are in them again if they return", async () => {
     const { test: kernel, people, course, studentEnrollment } = built();
     const { courseId } = course;
     const { token } = people.instructor;
@@ -363,7 +363,7 @@ eachCourse("a group over time", [], (built) => {
     assert.equal(await inGroup("student", groupSetId), null);
     const { email } = people.student;
     await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
-    assert.equal(await inGroup("student", groupSetId), null);
+    assert.equal((await inGroup("student", groupSetId))?.name, "Group 1");
 
     const other = await withIn("student")(built());
     await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "observer" });
