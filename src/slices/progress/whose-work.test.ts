@@ -278,7 +278,11 @@ eachCourse("whose work it is", slices, (built) => {
           truth.points === null ? [] : [truth.points],
           `list of grades: ${about}`,
         );
-        assert.equal(items.get(assignmentId)?.isDone, truth.isSubmitted, `progress: ${about}`);
+        assert.equal(
+          items.get(assignmentId)?.isDone,
+          truth.isSubmitted || truth.points !== null,
+          `progress: ${about}`,
+        );
         const seen = observed.get(assignmentId);
         assert.deepEqual(
           [seen?.receivedAt != null, seen?.grade?.points ?? null],

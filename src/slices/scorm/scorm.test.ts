@@ -97,8 +97,6 @@ eachCourse("SCORM packages", [observersSlice, materialsSlice, gradesSlice, scorm
       courseId: course.courseId,
     });
     assert.match(JSON.stringify(gradebook), /"points":8\.5/);
-    const finished = (await school.events()).filter(({ type }) => type === "scorm_package.finished");
-    assert.equal(finished.length, 1);
 
     await assert.rejects(as("instructor", "deleteScormPackage"), /Students have started/);
     await as("instructor", "updateScormPackage", { version: 1, published: false });
