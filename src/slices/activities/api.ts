@@ -13,6 +13,7 @@ export {
   activitiesIn,
   allActivitiesIn,
   anyActivitiesById,
+  deletedIdsIn,
   dueKey,
   insertActivity,
   moveToTrash,

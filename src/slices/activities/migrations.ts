@@ -27,7 +27,7 @@ export const migrations = [
         points_max_hundredths: "integer not null",
         category_id: "text",
         skips_default_category: "flag not null default 0",
-        ignores_parent_cell: "flag not null default 0",
+        has_old_rules: "flag not null default 0",
         in_total: "flag not null default 1",
         posted: "flag not null default 1",
         grade_release: "text not null default 'after_submit'",

@@ -19,8 +19,9 @@ const seenOr =
   (rule: (found: InCourse) => Decision): CourseRule<FoundRow<ActivityRow>> =>
   async (found, question) => {
     if (teaches(found.access)) return rule(found);
-    const about = question.slices && kindOf(question.slices, found.row).about;
-    const isSeen = (await about?.seenBy(question, [found.row.id]))?.has(found.row.id);
+    const kind = question.slices && kindOf(question.slices, found.row);
+    if (kind?.isOnlyColumn && !found.row.posted) return denyNotFound("activity");
+    const isSeen = (await kind?.about.seenBy(question, [found.row.id]))?.has(found.row.id);
     return isSeen ? rule(found) : denyNotFound("activity");
   };
 

@@ -70,8 +70,8 @@ export const activitiesTables = declareTables({
       category_id: text.orNull,
       /** Set by the update from 0.3, which gave work without a category no weight. See `grades/corrections`. */
       skips_default_category: flag.withDefault(false),
-      /** Set by the update from 0.3, where students missed a peer review although the gradebook had settled its parent. */
-      ignores_parent_cell: flag.withDefault(false),
+      /** Set by the update: 0.3's rules decide who has missed this peer review or group work. See `grades/corrections`. */
+      has_old_rules: flag.withDefault(false),
       /** False if someone chose to leave it out of the total. */
       in_total: flag.withDefault(true),
       /** Whether students see its column. */

@@ -441,11 +441,12 @@ export const migrations = [
     {
       moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
           facts_cursor, opens_at, due_at, closes_at, group_set_id, graded, points_max_hundredths,
-          hides_names)
+          hides_names, has_old_rules)
         select own.id, own.course_id, 'assignment', own.title, own.published, own.version,
           own.updated_by, own.updated_at, '', own.available_from, own.due_at, own.until_at,
           own.group_set_id, 1, own.points_max_hundredths, case when grading.pseudonym_key is not null
-          and grading.names_shown_at is null then 1 else 0 end
+          and grading.names_shown_at is null then 1 else 0 end,
+          case when own.group_set_id is null then 0 else 1 end
         from assignments as own left join assignment_grading as grading on grading.assignment_id =
           own.id`,
     },

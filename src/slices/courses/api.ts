@@ -74,6 +74,7 @@ export {
   outlineChanged,
   sectionsChanged,
 } from "./events.ts";
+export { formerMemberships } from "./groups/group-members.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
   groupIn,

@@ -25,7 +25,7 @@ const studentsShownMax = 200;
 const Reason = z.enum(["category", "team", "enrollment", "review"]).meta({
   id: "CorrectionReason",
   description:
-    "`category`: work without one had no weight. `team`: an earlier team's grade counted. `enrollment`: adding them again erased their missing work. `review`: they missed the peer review of work that was excused or graded by hand.",
+    "`category`: work without one had no weight. `team`: an earlier team's grade counted, or leaving a team erased missing work. `enrollment`: adding them again erased their missing work. `review`: they missed the peer review of work that was excused or graded by hand.",
 });
 
 const Correction = z
@@ -69,15 +69,19 @@ export const listCorrections = operation({
     const columns = book.columns.map((each) =>
       isUncategorized(each.columnId) ? { ...each, categoryId: defaultCategoryId } : each,
     );
-    const reviewIds = new Set(book.activities.flatMap((row) => (row.ignores_parent_cell ? row.id : [])));
-    const activities = book.activities.map((row) => ({ ...row, ignores_parent_cell: false }));
+    const oldRules = new Map(
+      book.activities.flatMap((row) =>
+        row.has_old_rules ? [[row.id, row.group_set_id === null ? "review" : "team"]] : [],
+      ),
+    );
+    const activities = book.activities.map((row) => ({ ...row, has_old_rules: false }));
     const corrected = {
       facts: await gather(correctedKinds(slices), ({ find }) => find(db, courseId)),
       since: await overwrittenStarts(db, courseId),
     };
     const changedTeams = new Set(corrected.facts.map(({ studentId }) => studentId));
     const studentIds = [...(await studentIdsOf(db, courseId))].filter(
-      (id) => uncategorized.length + reviewIds.size > 0 || changedTeams.has(id) || corrected.since.has(id),
+      (id) => uncategorized.length + oldRules.size > 0 || changedTeams.has(id) || corrected.since.has(id),
     );
     const question = { studentIds, reader: "staff", now } as const;
     const before = await loadLines(db, book, question);
@@ -86,13 +90,14 @@ export const listCorrections = operation({
     const students = studentIds.flatMap((personId) => {
       const [old, right] = [before.get(personId), after.get(personId)];
       if (old === undefined || right === undefined || old.total.percent === right.total.percent) return [];
+      const byOldRules = old.cells.flatMap((cell, at) =>
+        cell.isMissing === right.cells[at]?.isMissing ? [] : oldRules.get(cell.columnId),
+      );
       const applies = {
         category: old.cells.some(({ columnId, fate }) => fate === "weightless" && isUncategorized(columnId)),
-        team: changedTeams.has(personId),
+        team: changedTeams.has(personId) || byOldRules.includes("team"),
         enrollment: corrected.since.has(personId),
-        review: old.cells.some(
-          (cell, index) => reviewIds.has(cell.columnId) && cell.isMissing && !right.cells[index]?.isMissing,
-        ),
+        review: byOldRules.includes("review"),
       };
       const reasons = Reason.options.filter((reason) => applies[reason]);
       return {
@@ -122,8 +127,8 @@ export const acceptCorrections = operation({
   policy: managesCourse,
   async handle({ input: { courseId }, tx, slices, emit }) {
     for (const row of await allActivitiesIn(tx, [courseId]))
-      if (row.skips_default_category || row.ignores_parent_cell)
-        await setActivity(tx, row.id, { skips_default_category: false, ignores_parent_cell: false });
+      if (row.skips_default_category || row.has_old_rules)
+        await setActivity(tx, row.id, { skips_default_category: false, has_old_rules: false });
     for (const { accept } of correctedKinds(slices)) await accept(tx, courseId);
     await restoreStarts(tx, courseId);
     emit(schemeUpdated, { courseId });

@@ -80,7 +80,7 @@ export const migrations = [
   migration("reviews/0002-move-to-activities", [
     {
       moveRows: `insert into activities (id, course_id, kind, title, published, version, updated_by, updated_at,
-          facts_cursor, parent_id, due_after_ms, hides_names, ignores_parent_cell, graded,
+          facts_cursor, parent_id, due_after_ms, hides_names, has_old_rules, graded,
           points_max_hundredths)
         select own.id, own.course_id, 'review_round', own.title, own.enabled, own.version,
           own.updated_by, own.updated_at, '', own.assignment_id, own.days * 86400000,

@@ -51,6 +51,11 @@ export async function agreedStates(
     };
     for (const [page, other] of Object.entries(others))
       assert.equal(other ?? state, state, `${who}, ${title}, ${page}`);
+    assert.equal(
+      quizzes.items.find((each) => each.quizId === id)?.mine?.points ?? mine?.points,
+      mine?.points,
+      `${who}, ${title}, points of the quiz`,
+    );
     for (const cell of [...grades.cells, ...(row?.cells ?? [])].filter(({ columnId }) => columnId === id))
       assert.equal(cell.isMissing, state === "missing", `${who}, ${title}, gradebook`);
     assert.equal(

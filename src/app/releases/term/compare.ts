@@ -20,7 +20,9 @@ export async function differencesAfterUpdate(
   assert.deepEqual(school.errors, []);
   const of = (part: Part) => differences(readFileSync(termFile(`${part}.txt`), "utf8"), answers[part]);
   // A graded live game now has its empty column before it's played, so that it can be given a category.
-  const facts = of("facts").filter((line) => !/, Live game, \w+: new, /.test(line));
+  // The list of quizzes now shows a grade from the gradebook, which already counted.
+  const allowed = /, Live game, \w+: new, |quizzes.listQuizzes items, Midterm, cleo: mine.points/;
+  const facts = of("facts").filter((line) => !allowed.test(line));
   return { facts, states: of("states"), lists: of("lists") };
 }
 

@@ -114,7 +114,7 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     points_max_hundredths: 0,
     category_id: null,
     skips_default_category: false,
-    ignores_parent_cell: false,
+    has_old_rules: false,
     in_total: true,
     posted: true,
     grade_release: "after_submit",

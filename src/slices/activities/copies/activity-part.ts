@@ -86,7 +86,7 @@ export function activityPartFor<Tables>() {
             group_set_id: newIdIfCopied(row.group_set_id),
             category_id: newIdIfCopied(row.category_id),
             skips_default_category: false,
-            ignores_parent_cell: false,
+            has_old_rules: false,
             released_at: null,
             facts_cursor: null,
             ...nextVersion({ version: 0 }, by, now),

@@ -10,6 +10,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
   changedBy,
+  formerMemberships,
   groupsOfPersonAnywhere,
   loadAssigned,
   loadEnrollmentPeriods,
@@ -55,6 +56,11 @@ export async function loadStandings(
   ]);
   const periodsOf = await loadEnrollmentPeriods(database, { courseIds, personIds: studentIds });
   const groups = await loadGroups(database, all, studentIds);
+  const setIds = [...new Set(all.flatMap((row) => row.group_set_id ?? []))];
+  const ungrouped = studentIds.filter((id) => setIds.some((setId) => !groups.has(gradeKey(setId, id))));
+  const formerGroups = Map.groupBy(await formerMemberships(database, setIds, ungrouped), (row) =>
+    gradeKey(row.group_set_id, row.person_id),
+  );
   const factRows = await loadFacts(looking, all, [...studentIds, ...new Set(groups.values())]);
   const facts = new Map<string, Facts>(factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), row]));
   for (const each of corrected?.facts ?? [])
@@ -97,6 +103,7 @@ export async function loadStandings(
       },
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,
+      formerGroups: ownerId === null ? (formerGroups.get(gradeKey(setId ?? "", studentId)) ?? []) : [],
       since: Math.max(corrected?.since.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
       absences,
       stoppedAt,

@@ -27,6 +27,12 @@ export interface Situation {
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
   readonly ownerId: string | null;
+  /** If they have no group now: when they were in one. */
+  readonly formerGroups: readonly {
+    readonly group_id: string;
+    readonly since: number;
+    readonly until: number;
+  }[];
   /** When they joined the course, or a change of sections gave them the activity. */
   readonly since: number;
   /** When they weren't in the course, between leaving and coming back. */
@@ -176,19 +182,33 @@ function countedAsItIs({ graded: isGraded }: ActivityRow, facts: Facts, at: numb
 
 /** Work that a student couldn't submit in time is never missing. */
 function isExpectedOf(
-  { kind, activity, isAssigned, ownerId, since, absences, parent }: Situation,
+  { kind, activity, isAssigned, ownerId, formerGroups, termsOf, since, absences, parent }: Situation,
   facts: Facts,
   { opensAt, dueAt, closesAt }: Dates,
   isAfter: (at: number, limit: number | null) => boolean,
 ): boolean {
   const deadline = dueAt ?? closesAt;
-  if (!isAssigned || ownerId === null || !(kind.canBeMissing?.(activity) ?? isDue(kind, activity)))
+  // Leaving a group after its deadline doesn't undo having missed it.
+  const hadGroup =
+    !activity.has_old_rules &&
+    formerGroups.some((group) => {
+      const { dates } = termsOf(group.group_id);
+      return (
+        !isAfter(group.since, dates.dueAt ?? dates.closesAt) &&
+        isAfter(group.until, dates.dueAt ?? dates.closesAt)
+      );
+    });
+  if (
+    !isAssigned ||
+    (ownerId === null && !hadGroup) ||
+    !(kind.canBeMissing?.(activity) ?? isDue(kind, activity))
+  )
     return false;
   if (absences.some(({ from, until }) => !isAfter(from, deadline) && isAfter(until, deadline))) return false;
   if (activity.due_after_ms === null)
     return !isAfter(since, deadline) && !(activity.ended_at !== null && isAfter(opensAt ?? 0, deadline));
   // A student who was given nothing to do has only missed it if they missed the work that it follows.
-  const isParentDone = activity.ignores_parent_cell ? parent?.isSubmitted : parent?.isDone;
+  const isParentDone = activity.has_old_rules ? parent?.isSubmitted : parent?.isDone;
   const hasMissedParent = parent !== undefined && parent.missingAfter !== null && !isParentDone;
   return facts.own_due_at !== null || (activity.graded && hasMissedParent);
 }

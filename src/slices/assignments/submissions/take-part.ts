@@ -142,3 +142,16 @@ export const teamCorrections: NonNullable<ActivityKind["corrections"]> = {
     }
   },
 };
+
+/** Call it after a group has withdrawn its work. Members who took part in an earlier group's work have that again. */
+export async function returnToEarlierWork(tx: Db, work: Pick<Work, "id" | "assignment_id">): Promise<void> {
+  const parts = await partsOf(tx, {
+    assignments: [work.assignment_id],
+    studentIds: await countedFor(tx, work),
+  });
+  for (const all of parts.values()) {
+    const others = all.filter((part) => !part.isWithdrawn);
+    if (others.length > 0 && !all.some((part) => part.isWithdrawn && part.grade))
+      await countFor(tx, byTimes(others), work.id);
+  }
+}

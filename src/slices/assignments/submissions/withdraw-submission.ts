@@ -15,7 +15,7 @@ import { recordWork } from "./facts.ts";
 import { submissionOf } from "./owners.ts";
 import { Draft } from "./submission-schema.ts";
 import { allowanceOf, loadSubmissionContext, stateOf } from "./submitting.ts";
-import { countedFor } from "./take-part.ts";
+import { countedFor, returnToEarlierWork } from "./take-part.ts";
 import { withdrawn } from "./withdrawal.ts";
 
 /**
@@ -66,7 +66,9 @@ export const withdrawSubmission = operation({
       .executeTakeFirstOrThrow();
     const facts = { assignmentId: assignment.id, courseId: assignment.course_id, submissionId: row.id };
     const studentIds = await studentsOfAttempt(tx, row, personId);
-    await recordWork(tx, assignment.id, [...studentIds, ...(await countedFor(tx, row))]);
+    const countedIds = await countedFor(tx, row);
+    await returnToEarlierWork(tx, row);
+    await recordWork(tx, assignment.id, [...studentIds, ...countedIds]);
     emit(submissionWithdrawn, { ...facts, studentId: personId, studentIds, attempt: row.attempt });
 
     const draft = await draftRow(tx, submitter);

@@ -78,7 +78,11 @@ export async function loadAssigned(
     datesOf: (id, ownerId, activity) => decideDates(activity, of(id, ownerId)),
     allDates: (id, activity) => all(id).map((own) => decideDates(activity, [own])),
     assigneeIds,
-    since: (id, studentId) => Math.max(0, ...keptOf(id, studentId).map(({ since }) => since)),
+    since(id, studentId) {
+      const changes = keptOf(id, studentId);
+      const lost = changes.findIndex(({ wasOverdue }) => wasOverdue);
+      return Math.max(0, ...changes.slice(0, lost < 0 ? undefined : lost).map(({ since }) => since));
+    },
   };
 }
 
@@ -136,7 +140,7 @@ async function loadStudents(
   const isEmpty = courseIds.length === 0 || studentIds?.length === 0;
   const kept = new Map<string, Map<string, KeptActivity[]>>();
   for (const [studentId, rows] of Map.groupBy(
-    isEmpty ? [] : await changes.execute(),
+    isEmpty ? [] : await changes.orderBy("id").execute(),
     (row) => row.student_id,
   )) {
     const activities = rows.flatMap((row) => row.activities);

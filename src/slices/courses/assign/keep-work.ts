@@ -45,7 +45,10 @@ export async function keepingWork(
       return [{ id, assigneeIds: old, since: 0, isStarted: true }];
     const keepsAll = after.isFor(id, studentId) && isOverdue(id, studentId);
     const assigneeIds = old.filter((each) => !current.includes(each) && (keepsAll || each === deletedId));
-    return assigneeIds.length === 0 ? [] : [{ id, assigneeIds, since: 0 }];
+    if (assigneeIds.length > 0) return [{ id, assigneeIds, since: 0 }];
+    return !after.isFor(id, studentId) && isOverdue(id, studentId)
+      ? [{ id, assigneeIds, since: 0, wasOverdue: true }]
+      : [];
   }
 
   for (const studentId of studentIds) {

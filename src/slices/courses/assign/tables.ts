@@ -9,6 +9,8 @@ export const KeptActivity = z.object({
   assigneeIds: z.array(z.string()).readonly(),
   /** They had started it, so their new sections give them no more time. */
   isStarted: z.literal(true).exactOptional(),
+  /** It was overdue when the change took it away, so it's as overdue if they get it back. */
+  wasOverdue: z.literal(true).exactOptional(),
   /** When the change gave them the activity. 0 if they had it before. */
   since: z.number(),
 });

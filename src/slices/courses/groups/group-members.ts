@@ -1,7 +1,10 @@
 /**
  * Adds people to groups and removes them. We remember former members, because the group's submissions are also theirs.
  */
+
 import type { Kysely } from "kysely";
+import type { Database } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { groupJoined, groupLeft } from "../events.ts";
@@ -109,4 +112,19 @@ async function remember(
     .values({ id: newId(), group_set_id, group_id, person_id, since, until: now, ended_by: by })
     .execute();
   emit(groupLeft, { groupId: group_id, groupSetId: group_set_id, courseId, personId: person_id });
+}
+
+/** The earlier memberships of these people in these sets. */
+export async function formerMemberships(
+  database: Database,
+  setIds: readonly string[],
+  personIds: readonly string[],
+) {
+  if (setIds.length === 0 || personIds.length === 0) return [];
+  return tablesOf<CoursesTables>(database)
+    .selectFrom("former_group_members")
+    .select(["group_set_id", "group_id", "person_id", "since", "until"])
+    .where("person_id", "in", personIds)
+    .where("group_set_id", "in", setIds)
+    .execute();
 }

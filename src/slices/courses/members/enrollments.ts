@@ -81,16 +81,11 @@ export async function bringBack(
   way: Partial<Pick<EnrollmentsTable, "role" | "origin" | "origin_id">>,
   by: string,
 ): Promise<EnrollmentsTable> {
-  const { tx, now, emit } = writing;
-  const { id, course_id: courseId, person_id: personId, ended_at: endedAt } = known;
-  if (endedAt === null) return known;
-  await requireRoom(tx, courseId);
-  // In another role, they owed nothing before they left either.
-  const absence = { from: known.role === "student" ? endedAt : known.since, until: now };
-  const changes = { ...way, ended_at: null, ended_by: null, absences: [...known.absences, absence] };
-  await tx.updateTable("enrollments").set(changes).where("id", "=", id).execute();
-  const row = { ...known, ...changes };
-  emit(enrollmentStarted, {
+  const { id, course_id: courseId, person_id: personId } = known;
+  if (known.ended_at === null) return known;
+  await requireRoom(writing.tx, courseId);
+  const row = await continueAs(writing, known, { ...way, ended_at: null, ended_by: null }, by);
+  writing.emit(enrollmentStarted, {
     enrollmentId: id,
     courseId,
     personId,
@@ -98,14 +93,42 @@ export async function bringBack(
     origin: row.origin,
     isFirst: false,
   });
-  if (row.role !== "student") return row;
+  return row;
+}
+
+/** The end of an absence that hasn't ended. */
+const stillAway = Number.MAX_SAFE_INTEGER;
+
+/** Saves a return or another role. Time in any role but student is an absence, and ending it restores their groups. */
+async function continueAs(
+  writing: Writing,
+  known: EnrollmentsTable,
+  changes: Partial<EnrollmentsTable>,
+  by: string,
+): Promise<EnrollmentsTable> {
+  const { tx, now } = writing;
+  const { course_id: courseId, person_id: personId } = known;
+  const isStudent = (changes.role ?? known.role) === "student";
+  const open = known.absences.find(({ until }) => until === stillAway);
+  const from = open?.from ?? (known.role === "student" ? (known.ended_at ?? now) : known.since);
+  const absences = [
+    ...known.absences.filter((each) => each !== open),
+    { from, until: isStudent ? now : stillAway },
+  ];
+  await tx
+    .updateTable("enrollments")
+    .set({ ...changes, absences })
+    .where("id", "=", known.id)
+    .execute();
+  const row = { ...known, ...changes, absences };
+  if (!isStudent) return row;
   const left = await tx
     .selectFrom("former_group_members")
     .innerJoin("course_groups", "course_groups.id", "former_group_members.group_id")
     .innerJoin("group_sets", "group_sets.id", "former_group_members.group_set_id")
     .select(["former_group_members.group_id as groupId", "group_sets.id as groupSetId"])
     .where("former_group_members.person_id", "=", personId)
-    .where("former_group_members.until", "=", endedAt)
+    .where("former_group_members.until", "=", from)
     .where("group_sets.course_id", "=", courseId)
     .where("course_groups.removed_at", "is", null)
     .execute();
@@ -159,9 +182,9 @@ async function changeRole(
 ): Promise<EnrollmentsTable> {
   const who = { courseId: known.course_id, personId: known.person_id };
   if (known.role === "student") await leaveGroupsOfCourse(writing, who, by);
-  await writing.tx.updateTable("enrollments").set(changes).where("id", "=", known.id).execute();
+  const row = await continueAs(writing, known, changes, by);
   writing.emit(enrollmentRoleChanged, { enrollmentId: known.id, ...who, role: changes.role });
-  return { ...known, ...changes };
+  return row;
 }
 
 /** Ends an active enrollment. The person loses access and leaves their groups. Their work is kept. */

@@ -1,9 +1,12 @@
 /** What is copied with a course: the forum's settings, and the discussions that instructors started, without replies. */
 
 import { copyChoice } from "#contributions/course-setup.ts";
+import type { CopySource } from "#kernel/declare/course-life.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { deletedIdsIn } from "#slices/activities/api.ts";
 import { threadFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
+import { gradedAs } from "../policy.ts";
 import type { ForumTables } from "../tables.ts";
 import { discuss } from "../thread.ts";
 import { type Db, newThreadRow } from "../threads.ts";
@@ -14,13 +17,22 @@ const part = coursePartFor<ForumTables>();
 
 export const discussionsChoice = copyChoice({ name: choice, isDefault: true });
 
-const staffDiscussions = (db: Db, courseId: string) =>
-  db
+/** A graded discussion is copied with its assignment, and stays in the trash with it. */
+async function staffDiscussions({ db, courseId, only }: CopySource<Db>) {
+  const deletedIds = await deletedIdsIn(db, courseId);
+  const rows = await db
     .selectFrom("threads")
+    .selectAll()
     .where("course_id", "=", courseId)
     .where("by_staff", "=", true)
     .where(isNotDeleted)
-    .where("visibility", "=", "class");
+    .where("visibility", "=", "class")
+    .orderBy("id")
+    .execute();
+  const isCopied = (activityId: string) =>
+    only?.activityIds.includes(activityId) ?? !deletedIds.includes(activityId);
+  return rows.filter((row) => isCopied(gradedAs(row) ?? ""));
+}
 
 const settings = part({
   choice,
@@ -41,7 +53,8 @@ const settings = part({
 const discussions = part({
   choice,
   isItem: true,
-  read: async ({ db, courseId }) => staffDiscussions(db, courseId).selectAll().orderBy("id").execute(),
+  withActivity: "always",
+  read: staffDiscussions,
   idOf: (row) => row.id,
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
     for (const row of rows)
@@ -65,8 +78,18 @@ const discussions = part({
 
 const files = part({
   choice,
-  read: async ({ db, courseId }) =>
-    threadFiles.list(db, { thread_id: staffDiscussions(db, courseId).select("id"), reply_id: null }),
+  withActivity: "always",
+  async read(source) {
+    const ids = new Set((await staffDiscussions(source)).map(({ id }) => id));
+    const all = source.db
+      .selectFrom("threads")
+      .select("id")
+      .where("course_id", "=", source.courseId)
+      .where("by_staff", "=", true);
+    return (await threadFiles.list(source.db, { thread_id: all, reply_id: null })).filter((row) =>
+      ids.has(row.thread_id ?? ""),
+    );
+  },
   idOf: (row) => row.id,
   async write(step, rows) {
     for (const row of rows)

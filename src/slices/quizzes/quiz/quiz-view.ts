@@ -89,7 +89,7 @@ export async function summariesOf(
       mine:
         own === undefined
           ? null
-          : { state: own.state, points: own.isReleased ? pointsOf(own.hundredths) : null },
+          : { state: own.state, points: pointsOf(own.override ?? (own.isReleased ? own.hundredths : null)) },
       counts: countsOf?.(quiz.id) ?? null,
     };
   });

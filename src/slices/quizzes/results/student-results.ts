@@ -19,6 +19,8 @@ export interface StudentResult {
   readonly attempts: readonly (ScoredAttempt & Pick<QuizAttemptsTable, "id">)[];
   /** The grade, even if the student can't see it yet. */
   readonly hundredths: number | null;
+  /** A grade from the gradebook that replaces theirs, if the reader may see it. */
+  readonly override: number | null;
   readonly isReleased: boolean;
   /** When the latest attempt was submitted, or null. */
   readonly submittedAt: number | null;
@@ -53,7 +55,7 @@ export async function loadStudentResults(
   const byKey = Map.groupBy(rows, (row) => gradeKey(row.quiz_id, row.student_id));
   return (quiz, studentId) => {
     const attempts = byKey.get(gradeKey(quiz.id, studentId)) ?? [];
-    const { state, isAssigned, submittedAt, releasedAt } = standings(quiz, studentId);
+    const { state, isAssigned, submittedAt, releasedAt, isOverride, hundredths } = standings(quiz, studentId);
     const rules = classRules.of(quiz, studentId);
     return {
       rules,
@@ -61,6 +63,7 @@ export async function loadStudentResults(
       state,
       attempts,
       hundredths: gradeOf(quiz, attempts),
+      override: isOverride ? hundredths : null,
       isReleased: releasedAt !== null,
       submittedAt,
     };
