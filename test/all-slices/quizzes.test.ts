@@ -106,7 +106,7 @@ eachCourse(
       );
       const reminded = await built().test.kernel.store.read(async (database) => {
         const looking = { database, slices: built().test.kernel.registry.slices, now: clock.now() };
-        const [date] = (await reminder?.dates(looking, { from: clock.now(), to: end, limit: 9 })) ?? [];
+        const [date] = (await reminder?.dates(looking, { from: clock.now(), to: end })) ?? [];
         return date && reminder?.owing(looking, date, [people.student.id, people.classmate.id]);
       });
       assert.deepEqual(reminded.value, [people.student.id]);

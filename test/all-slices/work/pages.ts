@@ -47,7 +47,7 @@ export async function agreedStates(
       assignments: assignments.items.find((each) => each.assignmentId === id)?.mine?.state,
       quizzes: quizzes.items.find((each) => each.quizId === id)?.mine?.state,
       progress: progress.modules.flatMap((each) => each.items).find((each) => each.id === id)?.state,
-      home: due.find((each) => each.id === id)?.state,
+      home: due.find((each) => each.assignmentId === id)?.state,
     };
     for (const [page, other] of Object.entries(others))
       assert.equal(other ?? state, state, `${who}, ${title}, ${page}`);

@@ -180,7 +180,7 @@ export const setExtension = operation({
     if (activityId !== null && activity?.course_id !== courseId)
       throw invalidField("activityId", "This course doesn't have this activity.");
     const rules = rulesFor(slices, activity);
-    const parts = activity ? extensionParts(kindOf(slices, activity), activity) : rules.parts;
+    const parts = activity ? extensionParts(kindOf(slices, activity)) : rules.parts;
     const foreign = ExtensionPart.options.find((name) => input[name] && !parts.includes(name));
     if (foreign !== undefined) throw invalidField(foreign, "This has no effect here. Leave it empty.");
     const ownerId = await requireOwner(tx, activity ?? { course_id: courseId, group_set_id: null }, input);

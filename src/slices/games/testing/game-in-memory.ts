@@ -34,7 +34,7 @@ function lobbyRow(settings: GameSettings, questions: readonly Question[]): GameH
 
       practice_of: null,
 
-      phase: "lobby",
+      phase: "lobby" as const,
       number: 0,
       phase_started_at: 0,
       locked: false,
