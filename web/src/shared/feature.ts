@@ -1,11 +1,13 @@
 /**
  * What a feature adds to pages that it doesn't own. It exports this as `feature` from its `feature.ts`, with texts in
- * its `en/labels.json`. Both load with every page, so they hold plain data only. Links come from the server.
+ * its `en/labels.json`. Both load with every page, so they hold no code: a dialog is imported when it opens.
+ * Links come from the server.
  *
  * The label `tokens.area.<slice>` offers the slice as a limit for access tokens, and `data.area.<slice>` names
  * its data when a person is erased.
  */
 
+import type { ComponentType } from "react";
 import type { Tone } from "../ui/elements.tsx";
 import type { IconName } from "../ui/icon.tsx";
 
@@ -26,6 +28,24 @@ export interface CourseTab {
   readonly shownTo: "everyone" | "participants" | "students" | "staff" | "managers";
   /** Only staff see it until one of these parts has something in it (`courseParts` on the server). */
   readonly needs?: readonly string[];
+  /** Many courses never use it. Until one of `needs` is filled, staff find it under "More". */
+  readonly isExtra?: boolean;
+}
+
+export interface NewWorkProps {
+  readonly courseId: string;
+  /** The name of the entry that was chosen, for a dialog that serves several. */
+  readonly entry: string;
+  readonly onClose: () => void;
+}
+
+interface NewWork {
+  readonly order: number;
+  readonly icon: IconName;
+  /** A page, by what follows the course's path, or a dialog. */
+  readonly opens: string | (() => Promise<ComponentType<NewWorkProps>>);
+  /** Hides it from assistants who are limited to their sections. */
+  readonly needsWholeCourse?: boolean;
 }
 
 export interface Feature {
@@ -37,6 +57,8 @@ export interface Feature {
   readonly pages?: ByName<{ readonly path: string; readonly shownTo: "everyone" | "instructors" | "admins" }>;
   /** Tabs of the admin page "Integrations", with routes below `integrations`. Label: `integration.<name>`. */
   readonly integrations?: ByName<{ readonly path: string; readonly order: number }>;
+  /** Its entries in the New menu of Work. Label: `new.<name>`. */
+  readonly newWork?: ByName<NewWork>;
   /** Its kinds of things. Label: `kind.<name>`. */
   readonly things?: ByName<{
     readonly icon?: IconName;
@@ -44,6 +66,8 @@ export interface Feature {
     readonly searchOrder?: number;
     /** What comes before its id in an address, if access to it can be explained. */
     readonly beforeId?: string;
+    /** For an activity that the list of work shows in its parent's row. */
+    readonly isPartOfParent?: boolean;
   }>;
   /** `role` is its section in the settings. Labels: `notifications.kind.<name>`, `notifications.reason.<name>`. */
   readonly notifications?: ByName<{

@@ -28,6 +28,7 @@ export const coursePaths = all((feature) => feature.coursePaths);
 export const schoolPages = all(({ pages }) => pages).map(([name, page]) => ({ ...page, name }));
 export const integrationPages = inOrder(all((feature) => feature.integrations));
 export const copyChoices = inOrder(all((feature) => feature.copyChoices));
+export const newWork = inOrder(all((feature) => feature.newWork));
 export const things = new Map(all((feature) => feature.things));
 export const notificationKinds = new Map(all(({ notifications }) => notifications));
 export const newsKinds = new Map(all(({ news }) => news));

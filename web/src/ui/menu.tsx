@@ -1,6 +1,6 @@
 import { Menu as AriaMenu, MenuItem, MenuTrigger } from "react-aria-components/Menu";
 import { Popover } from "react-aria-components/Popover";
-import { Button, IconButton } from "./button.tsx";
+import { Button, IconButton, type Look } from "./button.tsx";
 import { Icon, type IconName } from "./icon.tsx";
 
 export interface MenuAction {
@@ -15,7 +15,7 @@ export interface MenuProps {
   readonly label: string;
   readonly actions: readonly MenuAction[];
   /** What the button shows instead of three dots. `label` must contain this text. */
-  readonly button?: { readonly text: string; readonly icon: IconName };
+  readonly button?: { readonly text: string; readonly icon: IconName; readonly look?: Look };
 }
 
 export function Menu({ label, actions, button }: MenuProps) {
@@ -24,7 +24,7 @@ export function Menu({ label, actions, button }: MenuProps) {
       {button === undefined ? (
         <IconButton icon="more" label={label} />
       ) : (
-        <Button look="quiet" icon={button.icon} aria-label={label}>
+        <Button look={button.look ?? "quiet"} icon={button.icon} aria-label={label}>
           {button.text}
         </Button>
       )}

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { usePages, useRead } from "../../client/data.ts";
 import { ComingUp } from "../../features/calendar/coming-up.tsx";
 import { CourseCard } from "../../features/courses/course/course-card.tsx";
-import { LiveNow, News, ToDo, type Today } from "../../features/progress/get-today.tsx";
+import { DueFirst, LiveNow, News, ToDo, type Today } from "../../features/progress/get-today.tsx";
 import { lazyPart } from "../../shared/lazy-part.ts";
 import { NextStep } from "../../shared/practice/next-step.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -62,6 +62,7 @@ export function Home() {
       />
       <div className="stack-wide">
         {today.data !== undefined && <LiveNow today={today.data} />}
+        {today.data !== undefined && <DueFirst today={today.data} />}
         {isAdmin && isInNone && <AdminHome />}
         <NextStep />
         {!(observes && isInNone) && <Courses courses={courses} />}

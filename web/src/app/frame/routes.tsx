@@ -2,6 +2,7 @@
 
 import { type AnyRoute, createRoute, createRouter } from "@tanstack/react-router";
 import { accessRoutes } from "../../features/access/routes.ts";
+import { activitiesRoutes } from "../../features/activities/routes.ts";
 import { aiGradingRoutes } from "../../features/ai-grading/routes.ts";
 import { assignmentsRoutes } from "../../features/assignments/routes.ts";
 import { calendarRoutes } from "../../features/calendar/routes.ts";
@@ -58,6 +59,7 @@ const routes = [
   integrations,
   home,
   ...accessRoutes,
+  ...activitiesRoutes,
   ...assignmentsRoutes,
   ...calendarRoutes,
   ...chatRoutes,

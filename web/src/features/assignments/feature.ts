@@ -2,15 +2,8 @@
 import type { Feature } from "../../shared/feature.ts";
 
 export const feature: Feature = {
-  tabs: {
-    assignments: {
-      path: "/assignments",
-      place: "work",
-      order: 10,
-      shownTo: "everyone",
-      needs: ["assignments"],
-    },
-  },
+  coursePaths: { "/assignments": "work" },
+  newWork: { assignment: { order: 10, icon: "task", opens: "/assignments/new" } },
   things: {
     assignment: { icon: "task", searchOrder: 30, beforeId: "/assignments/" },
     submission: { beforeId: "submission=" },

@@ -13,6 +13,7 @@ export const headStarts = [
           read("grades.getStudentGrades", { courseId }),
         ]);
     }),
+    read("activities.getActivity", { activityId: assignmentId }),
     read("assignments.getAssignment", { assignmentId }),
     read("assignments.getRubric", { assignmentId }),
     read("tutor.listWorkModes", { courseId }),

@@ -1,15 +1,10 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { column, course, desk } from "../../app/frame/layouts.tsx";
+import { column, desk } from "../../app/frame/layouts.tsx";
 
 const editPage = lazyRouteComponent(() => import("./assignment/edit-assignment.tsx"), "EditAssignmentPage");
 
 export const assignmentsRoutes = [
-  createRoute({
-    getParentRoute: () => course,
-    path: "assignments",
-    component: lazyRouteComponent(() => import("./assignment/list-assignments.tsx"), "AssignmentsPage"),
-  }),
   createRoute({
     getParentRoute: () => column,
     path: "courses/$courseId/assignments/$assignmentId",

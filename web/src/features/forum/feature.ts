@@ -13,6 +13,7 @@ export const feature: Feature = {
       shownTo: "staff",
     },
   },
+  newWork: { graded_discussion: { order: 50, icon: "thread", opens: "/forum/discuss?graded=true" } },
   things: { thread: { icon: "thread", searchOrder: 50, beforeId: "/forum/" } },
   news: { answer: { tone: "accent" } },
   notifications: {

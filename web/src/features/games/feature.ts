@@ -2,8 +2,8 @@
 import type { Feature } from "../../shared/feature.ts";
 
 export const feature: Feature = {
-  tabs: {
-    games: { path: "/quizzes/games", place: "work", order: 30, shownTo: "participants", needs: ["games"] },
+  newWork: {
+    game: { order: 40, icon: "play", opens: async () => (await import("./game/create-game.tsx")).CreateGame },
   },
   pages: { games: { path: "/games", shownTo: "everyone" } },
   things: { game: { icon: "play", searchOrder: 37, beforeId: "/games/" } },

@@ -6,8 +6,7 @@ interface GameAddress {
   readonly gameId: string;
 }
 
-export const gamesPath = (courseId: string) => `/courses/${courseId}/quizzes/games`;
-export const gamePath = ({ courseId, gameId }: GameAddress) => `${gamesPath(courseId)}/${gameId}`;
+export const gamePath = ({ courseId, gameId }: GameAddress) => `/courses/${courseId}/quizzes/games/${gameId}`;
 export const joinPath = (code: string) => `/play/${code}`;
 export const hostPath = (gameId: string) => `/play/host/${gameId}`;
 export const homeworkPath = (gameId: string) => `/play/homework/${gameId}`;

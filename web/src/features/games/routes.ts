@@ -1,17 +1,12 @@
 /** The addresses of games in the app. Playing and hosting happen under `/play`: see `play/entry.tsx`. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { column, course } from "../../app/frame/layouts.tsx";
+import { column } from "../../app/frame/layouts.tsx";
 
 export const gamesRoutes = [
   createRoute({
     getParentRoute: () => column,
     path: "games",
     component: lazyRouteComponent(() => import("./game/list-games.tsx"), "AllGamesPage"),
-  }),
-  createRoute({
-    getParentRoute: () => course,
-    path: "quizzes/games",
-    component: lazyRouteComponent(() => import("./game/list-games.tsx"), "CourseGamesPage"),
   }),
   createRoute({
     getParentRoute: () => column,

@@ -5,5 +5,14 @@ export const feature: Feature = {
   tabs: {
     grades: { path: "/grades", place: "grades", order: 10, shownTo: "participants", needs: ["grades"] },
   },
+  newWork: {
+    grade_column: {
+      order: 100,
+      icon: "grade",
+      needsWholeCourse: true,
+      opens: async () => (await import("./update-grade-column.tsx")).GradeColumnDialog,
+    },
+  },
+  things: { grade_column: { icon: "grade" } },
   news: { grade: { tone: "good" } },
 };

@@ -18,6 +18,7 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { text } from "../../ui/text.ts";
 import { StudentGrades } from "./get-student-grades.tsx";
 import { GradebookGrid } from "./gradebook-grid.tsx";
+import { Corrections } from "./list-corrections.tsx";
 import "./grades.css";
 import "./messages.ts";
 import { OneStudent } from "./one-student.tsx";
@@ -45,6 +46,7 @@ export function GradesPage() {
 function Gradebook({ courseId }: { readonly courseId: string }) {
   const book = useRead("grades.getGradebook", { courseId });
   const isOpenCourse = useIsOpen();
+  const { mayManage } = useCourse();
   const [open, setOpen] = useState<"column" | "csv" | null>(null);
   return (
     <section className="stack" aria-labelledby="gradebook">
@@ -73,6 +75,7 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
           </IfOpen>
         </div>
       </div>
+      {mayManage && isOpenCourse && <Corrections courseId={courseId} />}
       <Loaded of={book}>
         {(data) =>
           data.columns.length === 0 ? (
@@ -86,9 +89,7 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
           )
         }
       </Loaded>
-      {book.data !== undefined && open === "column" && (
-        <GradeColumnDialog book={book.data} column={null} onClose={() => setOpen(null)} />
-      )}
+      {open === "column" && <GradeColumnDialog courseId={courseId} onClose={() => setOpen(null)} />}
       {open === "csv" && <CsvDialog courseId={courseId} onClose={() => setOpen(null)} />}
     </section>
   );
@@ -158,7 +159,9 @@ function Lines({ book }: { readonly book: Book }) {
           )
         }
       </Paged>
-      {column !== null && <GradeColumnDialog book={book} column={column} onClose={() => setColumn(null)} />}
+      {column !== null && (
+        <GradeColumnDialog courseId={courseId} column={column} onClose={() => setColumn(null)} />
+      )}
       {open !== null && <SetGradeCellDialog courseId={courseId} open={open} onClose={() => setOpen(null)} />}
     </>
   );

@@ -7,6 +7,7 @@
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
 import { percentText, pointsText } from "../../shared/numbers.ts";
+import { Badge } from "../../ui/elements.tsx";
 import { keyInReadingOrder } from "../../ui/reading-order.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
@@ -244,17 +245,23 @@ function ColumnHead({
   readonly onPress?: () => void;
 }) {
   const { title, pointsMax, posted, counts, hidesNames } = column;
+  const category = book.scheme.categories.find(({ categoryId }) => categoryId === column.categoryId);
+  const isCounted = counts && (book.scheme.method !== "weighted" || category !== undefined);
   const facts = [
     pointsMax === 0 ? text("gradebook.extra") : text("gradebook.outOf", { points: pointsText(pointsMax) }),
     ...(posted ? [] : [text("gradebook.hidden")]),
-    ...(counts ? [] : [text("gradebook.leftOut")]),
-    ...(counts && isExtraAlone(book, column) ? [text("gradebook.extraAlone")] : []),
+    ...(isCounted && isExtraAlone(book, column) ? [text("gradebook.extraAlone")] : []),
     ...(hidesNames ? [text("gradebook.hidesNames")] : []),
   ];
   const words = (
     <>
       <span>{title}</span>
       <span className="faint">{facts.join(" · ")}</span>
+      {isCounted ? (
+        category && <span className="faint">{category.title}</span>
+      ) : (
+        <Badge tone="warm">{text("gradebook.fate.left_out")}</Badge>
+      )}
     </>
   );
   if (onPress === undefined) return <span className="gradebook-head">{words}</span>;

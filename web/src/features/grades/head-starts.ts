@@ -6,12 +6,13 @@ import { loadCourseLayout } from "../courses/load-layout.ts";
 export const headStarts = [
   headStart("/courses/$courseId/grades", ({ courseId }, { read, pages }) => [
     ...loadCourseLayout(courseId, { read, pages }),
-    read("courses.getCourse", { courseId }).then<unknown>(({ mayTeach }) =>
+    read("courses.getCourse", { courseId }).then<unknown>(({ mayTeach, mayManage }) =>
       mayTeach
         ? Promise.all([
             read("grades.getGradebook", { courseId }),
             pages("grades.listGradebookRows", { courseId, search: "" }),
             read("courses.listGroupSets", { courseId }),
+            mayManage && read("grades.listCorrections", { courseId }),
           ])
         : read("grades.getStudentGrades", { courseId }),
     ),

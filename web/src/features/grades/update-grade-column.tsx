@@ -1,9 +1,11 @@
 /** Adds or edits a column of the gradebook. */
+
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
+import { CategoryField } from "../../shared/grading/category-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { Checkbox, Select } from "../../ui/forms/choices.tsx";
+import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
@@ -19,17 +21,14 @@ const form = formFor("grades.addGradeColumn", ["title", "pointsMax", "categoryId
 
 type Book = ReadOutput<"grades.getGradebook">;
 
-export function GradeColumnDialog({
-  book: { course, scheme },
-  column,
-  onClose,
-}: {
-  readonly book: Book;
+interface GradeColumnDialogProps {
+  readonly courseId: string;
   /** Null for a new column. */
-  readonly column: Book["columns"][number] | null;
+  readonly column?: Book["columns"][number] | null;
   readonly onClose: () => void;
-}) {
-  const { courseId } = course;
+}
+
+export function GradeColumnDialog({ courseId, column = null, onClose }: GradeColumnDialogProps) {
   const add = useCommand("grades.addGradeColumn");
   const update = useCommand("grades.updateGradeColumn");
   const remove = useCommand("grades.removeGradeColumn");
@@ -70,17 +69,7 @@ export function GradeColumnDialog({
                 />
               </>
             )}
-            {scheme.categories.length > 0 && (
-              <Select
-                {...form.field("categoryId")}
-                label={text("column.category")}
-                options={[
-                  { value: "", label: text("column.noCategory") },
-                  ...scheme.categories.map(({ categoryId: value, title }) => ({ value, label: title })),
-                ]}
-                defaultValue={column?.categoryId ?? ""}
-              />
-            )}
+            <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={column?.columnId} />
             <Checkbox {...form.field("posted")} defaultSelected={column?.posted ?? true}>
               {text("column.posted")}
             </Checkbox>

@@ -1,6 +1,7 @@
 /** How the total grade is calculated: method, categories and letters. */
+
 import { Link } from "@tanstack/react-router";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { numberIn } from "../../../../src/base/typed-number.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import type { CommandInput, ReadOutput } from "../../client/contract.ts";
@@ -15,6 +16,7 @@ import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { type LetterLine, Letters } from "./letter-grades.tsx";
 import "./grades.css";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
@@ -25,8 +27,6 @@ const rows = formFor("grades.updateGradingScheme", [
   "categories.title",
   "categories.weight",
   "categories.dropLowest",
-  "letters.letter",
-  "letters.from",
 ]);
 
 type Scheme = ReadOutput<"grades.getGradebook">["scheme"];
@@ -39,37 +39,6 @@ interface CategoryLine {
   readonly weight: string;
   readonly dropLowest: string;
 }
-interface LetterLine {
-  readonly key: string;
-  readonly letter: string;
-  readonly from: string;
-}
-
-/** Common scales, with the lowest percentage of each letter. */
-const letterPresets = {
-  plain: { A: 90, B: 80, C: 70, D: 60, F: 0 },
-  plusMinus: {
-    A: 93,
-    "A-": 90,
-    "B+": 87,
-    B: 83,
-    "B-": 80,
-    "C+": 77,
-    C: 73,
-    "C-": 70,
-    "D+": 67,
-    D: 63,
-    "D-": 60,
-    F: 0,
-  },
-};
-
-const presetLines = (preset: keyof typeof letterPresets): LetterLine[] =>
-  Object.entries(letterPresets[preset]).map(([letter, from]) => ({
-    key: letter,
-    letter,
-    from: String(from),
-  }));
 
 export function GradingSchemePage() {
   const { courseId } = useCourse();
@@ -111,11 +80,17 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
     parse: textRows<LetterLine>(["key", "letter", "from"]),
   });
 
+  const [chosenKey, chooseDefault] = useState(scheme.defaultCategoryId);
+  const defaultCategory =
+    categories.find(({ key }) => key === chosenKey) ?? categories.find(({ weight }) => numberIn(weight) > 0);
+  const hasDefault = method === "weighted" && defaultCategory !== undefined;
+
   async function save(values: ValuesOf<typeof form>, key: string) {
     const cellChange: Input = {
       courseId,
       version,
       ...values,
+      ...(hasDefault && { defaultCategoryIndex: categories.indexOf(defaultCategory) }),
       categories: categories.map(({ categoryId, title, weight, dropLowest }) => ({
         ...(categoryId === undefined ? {} : { categoryId }),
         title,
@@ -152,7 +127,19 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
           </div>
           {/* The draft above already keeps these rows. */}
           <Draft name={null}>
-            <Categories lines={categories} onChange={setCategories} hasWeights={method === "weighted"} />
+            <Categories lines={categories} onChange={setCategories} hasWeights={method === "weighted"}>
+              {hasDefault && (
+                <div className="stack-tight prose">
+                  <Select
+                    label={text("scheme.default")}
+                    options={categories.map(({ key, title }) => ({ value: key, label: title || "…" }))}
+                    value={defaultCategory.key}
+                    onChange={chooseDefault}
+                  />
+                  <p className="field-hint">{text("scheme.defaultHint")}</p>
+                </div>
+              )}
+            </Categories>
             <Letters lines={letters} onChange={setLetters} />
           </Draft>
           <div>
@@ -170,10 +157,12 @@ function Categories({
   lines,
   onChange,
   hasWeights,
+  children,
 }: {
   readonly lines: readonly CategoryLine[];
   readonly onChange: (lines: readonly CategoryLine[]) => void;
   readonly hasWeights: boolean;
+  readonly children: ReactNode;
 }) {
   const isOpenCourse = useIsOpen();
   const set = (key: string, change: Partial<CategoryLine>) =>
@@ -227,66 +216,7 @@ function Categories({
           {text("scheme.addCategory")}
         </Button>
       </div>
-    </section>
-  );
-}
-
-function Letters({
-  lines,
-  onChange,
-}: {
-  readonly lines: readonly LetterLine[];
-  readonly onChange: (lines: readonly LetterLine[]) => void;
-}) {
-  const isOpenCourse = useIsOpen();
-  const set = (key: string, change: Partial<LetterLine>) =>
-    onChange(lines.map((line) => (line.key === key ? { ...line, ...change } : line)));
-  return (
-    <section className="card stack" aria-labelledby="letters">
-      <h3 id="letters">{text("scheme.letters")}</h3>
-      <p className="soft prose">
-        {text(isOpenCourse || lines.length > 0 ? "scheme.lettersText" : "scheme.none")}
-      </p>
-      {lines.map((line, at) => (
-        <div key={line.key} className="scheme-line">
-          <TextField
-            {...rows.field("letter", at)}
-            label={text("scheme.letter")}
-            value={line.letter}
-            onChange={(letter) => set(line.key, { letter })}
-          />
-          <NumberField
-            {...rows.field("from", at)}
-            label={text("scheme.from")}
-            value={line.from}
-            onChange={(from) => set(line.key, { from })}
-          />
-          <IconButton
-            icon="close"
-            label={text("scheme.removeLetter", { letter: line.letter || text("scheme.unnamed") })}
-            onPress={() => onChange(lines.filter(({ key }) => key !== line.key))}
-          />
-        </div>
-      ))}
-      <div className="row">
-        {(["plain", "plusMinus"] as const).map((preset) => (
-          <Button
-            key={preset}
-            onPress={() => {
-              onChange(presetLines(preset));
-              if (lines.length > 0) toast(text("scheme.lettersReplaced"), () => onChange(lines));
-            }}
-          >
-            {text(`scheme.preset.${preset}`)}
-          </Button>
-        ))}
-        <Button
-          icon="plus"
-          onPress={() => onChange([...lines, { key: crypto.randomUUID(), letter: "", from: "0" }])}
-        >
-          {text("scheme.addLetter")}
-        </Button>
-      </div>
+      {children}
     </section>
   );
 }

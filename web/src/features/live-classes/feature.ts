@@ -9,8 +9,19 @@ export const feature: Feature = {
       order: 30,
       shownTo: "participants",
       needs: ["classes"],
+      isExtra: true,
     },
   },
-  things: { live_class: { icon: "camera", searchOrder: 55, beforeId: "/live-classes/" } },
+  newWork: {
+    roll_call: {
+      order: 70,
+      icon: "hand",
+      opens: async () => (await import("./class/class-form.tsx")).NewRollCall,
+    },
+  },
+  things: {
+    attendance: { icon: "hand" },
+    live_class: { icon: "camera", searchOrder: 55, beforeId: "/live-classes/" },
+  },
   notifications: { class_started: { icon: "camera", role: "student" } },
 };

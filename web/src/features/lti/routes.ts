@@ -10,12 +10,12 @@ export const ltiRoutes = [
   }),
   createRoute({
     getParentRoute: () => course,
-    path: "tools",
-    component: lazyRouteComponent(() => import("./links/list-tool-links.tsx"), "ToolsPage"),
+    path: "connections",
+    component: lazyRouteComponent(() => import("./inbound/list-connections.tsx"), "ConnectionsPage"),
   }),
   createRoute({
-    getParentRoute: () => course,
-    path: "tools/$linkId",
+    getParentRoute: () => column,
+    path: "courses/$courseId/tools/$linkId",
     component: lazyRouteComponent(() => import("./links/begin-launch.tsx"), "LinkPage"),
   }),
   createRoute({

@@ -8,7 +8,7 @@ export const feature: Feature = {
       place: "content",
       order: 10,
       shownTo: "everyone",
-      needs: ["materials", "assignments", "quizzes"],
+      needs: ["materials", "work"],
     },
   },
   coursePaths: { "/materials": "content", "/reading": "content" },

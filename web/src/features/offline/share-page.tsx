@@ -112,7 +112,7 @@ interface OpenAssignmentsProps {
 }
 
 function OpenAssignments({ courseId, isDisabled, onChoose }: OpenAssignmentsProps) {
-  // The same list as on the course's page, because that one is saved for offline use.
+  // The list that is saved with a module for offline use.
   const assignments = usePages("assignments.listAssignments", { courseId, filter: "all", sort: "due" });
   return (
     <Paged of={assignments}>

@@ -17,7 +17,7 @@ export function DueList({
 }) {
   const sorted = buckets.flatMap((bucket) => due.filter((item) => item.bucket === bucket));
   return (
-    <section className="section" aria-labelledby="due">
+    <section className="section due" aria-labelledby="due">
       <h2 id="due">{text("today.due")}</h2>
       <ShortList none={text("today.dueNone")}>
         {sorted

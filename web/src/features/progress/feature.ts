@@ -8,7 +8,7 @@ export const feature: Feature = {
       place: "home",
       order: 25,
       shownTo: "participants",
-      needs: ["materials", "assignments", "quizzes"],
+      needs: ["materials", "work"],
     },
   },
   coursePaths: { "/messages": "home" },

@@ -1,4 +1,5 @@
 /** The home page's lists: what's due, what's new, what to continue reading, and what instructors need to do. */
+
 import { useEffect } from "react";
 import { command } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
@@ -6,6 +7,7 @@ import { newsKinds } from "../../shared/features.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Line, ShortList } from "../../shared/short-list.tsx";
 import { Badge, dateTimeText, relativeText } from "../../ui/elements.tsx";
+import { useMedia } from "../../ui/media.ts";
 import { labelOf, text } from "../../ui/text.ts";
 import { DueList } from "./due-list.tsx";
 import "./messages.ts";
@@ -19,14 +21,27 @@ interface ListProps {
   readonly isInCourse?: boolean;
 }
 
+const phone = "(width < 40rem)";
+
+/** A phone's first screen only has room for one list, so what is due goes above everything else there. */
+function useIsDueFirst({ due }: Today): boolean {
+  return useMedia(phone) && due.some(({ isDone }) => !isDone);
+}
+
+/** It goes at the top of a home page. */
+export function DueFirst({ today, isInCourse = false }: ListProps) {
+  return useIsDueFirst(today) && <DueList today={today} isInCourse={isInCourse} />;
+}
+
 /** The main column of a home page. */
 export function ToDo({ today, isInCourse = false }: ListProps) {
   useVisit(today.recordsVisit);
+  const isDueFirst = useIsDueFirst(today);
   return (
     <>
       {today.teaches && <Waiting today={today} isInCourse={isInCourse} />}
       {today.studies && <Continue today={today} isInCourse={isInCourse} />}
-      {today.studies && <DueList today={today} isInCourse={isInCourse} />}
+      {today.studies && !isDueFirst && <DueList today={today} isInCourse={isInCourse} />}
     </>
   );
 }

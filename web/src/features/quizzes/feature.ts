@@ -1,9 +1,14 @@
 /** What this feature adds to shared pages. */
 import type { Feature } from "../../shared/feature.ts";
 
+const opens = async () => (await import("../question-bank/bank/create-quiz.tsx")).CreateQuiz;
+
 export const feature: Feature = {
-  tabs: {
-    quizzes: { path: "/quizzes", place: "work", order: 20, shownTo: "participants", needs: ["quizzes"] },
+  coursePaths: { "/quizzes": "work" },
+  newWork: {
+    quiz: { order: 20, icon: "check", opens },
+    exam: { order: 21, icon: "lock", opens },
+    practice_quiz: { order: 22, icon: "again", opens },
   },
   things: { quiz: { icon: "check", searchOrder: 35, beforeId: "/quizzes/" } },
   copyChoices: { quizzes: { order: 36, isDefault: true } },

@@ -11,7 +11,14 @@ export const feature: Feature = {
       shownTo: "students",
       needs: ["materials", "quizzes"],
     },
-    catalogListing: { path: "/catalog", place: "settings", order: 30, shownTo: "managers" },
+    catalogListing: {
+      path: "/catalog",
+      place: "settings",
+      order: 30,
+      shownTo: "managers",
+      needs: ["catalog"],
+      isExtra: true,
+    },
   },
   pages: { catalog: { path: "/catalog", shownTo: "everyone" } },
 };

@@ -3,7 +3,15 @@ import type { Feature } from "../../shared/feature.ts";
 
 export const feature: Feature = {
   coursePaths: { "/peer-review": "work", "/reviews": "work" },
-  things: { review_round: { icon: "task" } },
+  newWork: {
+    review_round: {
+      order: 60,
+      icon: "people",
+      needsWholeCourse: true,
+      opens: async () => (await import("./choose-assignment.tsx")).NewRound,
+    },
+  },
+  things: { review_round: { icon: "people" } },
   notifications: {
     reviews_assigned: { icon: "task", role: "student" },
     extra_review_requested: { icon: "task", role: "student" },

@@ -1,15 +1,16 @@
 /** The peer review of an assignment: their own reviews for students, and the whole class for people who teach. */
+
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
 import { IfOpen, UnlessLimited } from "../../shared/course/if-open.tsx";
-import { pointsText } from "../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Badge, EmptyState, PageHead } from "../../ui/elements.tsx";
+import { EmptyState, PageHead } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
+import { ActivityHead } from "../activities/activity/activity-head.tsx";
 import { Overview } from "./get-review-overview.tsx";
 import { MyReviews } from "./list-my-reviews.tsx";
 import type { Round } from "./round.ts";
@@ -35,6 +36,7 @@ function Page({ assignmentId, round }: { readonly assignmentId: string; readonly
   const course = useRead("courses.getCourse", { courseId }).data;
   const found = useRead("assignments.getAssignment", { assignmentId });
   const Body = course?.mayTeach ? Overview : MyReviews;
+  const parent = <PlaceLink href={places.assignment(courseId, assignmentId)}>{found.data?.title}</PlaceLink>;
   const editButton = course?.mayTeach && (
     <IfOpen>
       <UnlessLimited>
@@ -48,25 +50,22 @@ function Page({ assignmentId, round }: { readonly assignmentId: string; readonly
     <Loaded of={found}>
       {(assignment) => (
         <>
-          <PageHead
-            title={round?.title ?? text("peer.defaultTitle", { title: assignment.title })}
-            path={
-              <Breadcrumbs>
-                <PlaceLink href={places.contents(courseId)}>{course?.title ?? "…"}</PlaceLink>
-                <PlaceLink href={places.assignment(courseId, assignmentId)}>{assignment.title}</PlaceLink>
-              </Breadcrumbs>
-            }
-            lead={
-              round && (
-                <p className="row soft">
-                  {!round.enabled && <Badge tone="warm">{text("peer.off")}</Badge>}
-                  <Badge>{text(round.anonymous ? "peer.anonymous" : "peer.withNames")}</Badge>
-                  {round.points > 0 && text("peer.worth", { points: pointsText(round.points) })}
-                </p>
-              )
-            }
-            actions={round && editButton}
-          />
+          {round === null ? (
+            <PageHead
+              title={text("peer.defaultTitle", { title: assignment.title })}
+              path={<Breadcrumbs>{parent}</Breadcrumbs>}
+            />
+          ) : (
+            <ActivityHead
+              courseId={courseId}
+              activityId={round.roundId}
+              title={round.title}
+              parent={parent}
+              facts={text(round.anonymous ? "peer.anonymous" : "peer.withNames")}
+            >
+              {editButton}
+            </ActivityHead>
+          )}
           {round === null ? (
             <EmptyState icon="task" title={text("peer.none")} hint={text("peer.noneHint")}>
               {editButton}
@@ -75,7 +74,11 @@ function Page({ assignmentId, round }: { readonly assignmentId: string; readonly
             course && <Body courseId={courseId} round={round} timeZone={assignment.timeZone} />
           )}
           {isEditing && (
-            <RoundDialog assignment={assignment} round={round} onClose={() => setEditing(false)} />
+            <RoundDialog
+              assignment={{ ...assignment, activityId: assignmentId }}
+              round={round}
+              onClose={() => setEditing(false)}
+            />
           )}
         </>
       )}

@@ -1,6 +1,10 @@
 /** The settings of peer review. */
-import type { Assignment } from "../../client/contract.ts";
+
+import { useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import type { Activity } from "../../client/contract.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
+import { CategoryField } from "../../shared/grading/category-field.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { formFor } from "../../ui/forms/form-for.ts";
@@ -15,17 +19,20 @@ const form = formFor("reviews.setReviewRound", [
   "reviewsEach",
   "days",
   "points",
+  "categoryId",
   "anonymous",
   "enabled",
 ]);
 
 interface RoundDialogProps {
-  readonly assignment: Assignment;
+  readonly assignment: Pick<Activity, "activityId" | "courseId" | "title">;
   readonly round: Round | null;
   readonly onClose: () => void;
 }
 
-export function RoundDialog({ assignment: { assignmentId, title }, round, onClose }: RoundDialogProps) {
+export function RoundDialog({ assignment, round, onClose }: RoundDialogProps) {
+  const { activityId: assignmentId, courseId, title } = assignment;
+  const [points, setPoints] = useState(String(round?.points ?? 0));
   return (
     <FormDialog
       form={form}
@@ -55,8 +62,12 @@ export function RoundDialog({ assignment: { assignmentId, title }, round, onClos
         {...form.field("points")}
         label={text("peer.points")}
         hint={text("peer.pointsHint")}
-        defaultValue={String(round?.points ?? 0)}
+        value={points}
+        onChange={setPoints}
       />
+      {numberIn(points) > 0 && (
+        <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={round?.roundId} />
+      )}
       <Checkbox {...form.field("anonymous")} defaultSelected={round?.anonymous ?? true}>
         {text("peer.hideNames")}
       </Checkbox>

@@ -2,6 +2,7 @@
 import type { Feature } from "../../shared/feature.ts";
 
 export const feature: Feature = {
-  coursePaths: { "/scorm": "content" },
-  things: { scorm_package: { icon: "play", beforeId: "/scorm/" } },
+  coursePaths: { "/scorm": "work" },
+  newWork: { scorm_package: { order: 80, icon: "screen", needsWholeCourse: true, opens: "/imports" } },
+  things: { scorm_package: { icon: "screen", beforeId: "/scorm/" } },
 };

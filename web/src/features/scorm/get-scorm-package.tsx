@@ -1,22 +1,22 @@
 /** The page of a SCORM package: its parts with the student's progress, and the part that is open. */
+
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { HiddenByModule } from "../../shared/course/hidden-by-module.tsx";
-import { IfOpen, UnlessLimited, useIsOpen } from "../../shared/course/if-open.tsx";
-import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { UnlessLimited, useIsOpen } from "../../shared/course/if-open.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
 import { useContentHost } from "../../shared/use-content-host.ts";
-import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Badge, PageHead, type Tone } from "../../ui/elements.tsx";
+import { Badge, type Tone } from "../../ui/elements.tsx";
+import { inOneLine } from "../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
-import { PackageActions } from "./package-actions.tsx";
+import { ActivityHead } from "../activities/activity/activity-head.tsx";
 import { PackageFrame } from "./package-frame.tsx";
+import { UpdatePackage } from "./update-scorm-package.tsx";
 import "./messages.ts";
 import "./scorm.css";
 
@@ -42,32 +42,23 @@ function Details({ one }: { readonly one: Package }) {
   const host = useContentHost();
   const origin = host.data?.origin;
   const [opened, setOpened] = useState<Opened | null>(null);
-  const worth = isGraded ? text("scorm.worth", { count: pointsMax }) : text("scorm.notGraded");
   return (
     <>
-      <PageHead
+      <ActivityHead
+        courseId={courseId}
+        activityId={one.packageId}
         title={one.title}
-        path={
-          <Breadcrumbs>
-            <PlaceLink href={places.contents(courseId)}>{text("scorm.content")}</PlaceLink>
-          </Breadcrumbs>
-        }
-        lead={
-          <p className="row soft">
-            {mayTeach ? `${text(`scorm.standard.${one.standard}`)} · ${worth}` : worth}
-            {!one.published && <Badge tone="warm">{text("scorm.draft")}</Badge>}
-          </p>
-        }
-        actions={
-          <IfOpen>
-            {mayTeach && (
-              <UnlessLimited>
-                <PackageActions one={one} />
-              </UnlessLimited>
-            )}
-          </IfOpen>
-        }
-      />
+        facts={inOneLine(
+          mayTeach && text(`scorm.standard.${one.standard}`),
+          !isGraded && text("scorm.notGraded"),
+        )}
+      >
+        {mayTeach && isOpen && (
+          <UnlessLimited>
+            <UpdatePackage one={one} />
+          </UnlessLimited>
+        )}
+      </ActivityHead>
       {opened !== null && origin ? (
         <PackageFrame
           {...opened}
@@ -79,7 +70,6 @@ function Details({ one }: { readonly one: Package }) {
         />
       ) : (
         <div className="stack">
-          {mayTeach && one.published && <HiddenByModule courseId={courseId} id={one.packageId} />}
           {one.description !== "" && <Markdown source={one.description} />}
           {points !== null && isGraded && (
             <Notice tone="accent" title={text("scorm.grade", { points, pointsMax })}>
@@ -137,7 +127,7 @@ function Parts({
             </Button>
           )}
           <Button
-            look={part === next ? "primary" : "plain"}
+            look={part === next && one.published ? "primary" : "plain"}
             icon="play"
             isDisabled={!canOpen}
             aria-describedby={`part-${part}`}

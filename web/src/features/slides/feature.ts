@@ -2,7 +2,16 @@
 import type { Feature } from "../../shared/feature.ts";
 
 export const feature: Feature = {
-  tabs: { slides: { path: "/slides", place: "content", order: 20, shownTo: "staff" } },
+  tabs: {
+    slides: {
+      path: "/slides",
+      place: "content",
+      order: 20,
+      shownTo: "staff",
+      needs: ["slides"],
+      isExtra: true,
+    },
+  },
   things: { deck: { icon: "slides" } },
   notifications: {
     deck_written: { icon: "slides", role: "teacher" },

@@ -10,7 +10,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { Choices } from "../question-bank/inputs/choices.tsx";
 import { blankResponse } from "../question-bank/inputs/control.tsx";
-import type { Survey } from "./list-surveys.tsx";
+import type { Survey } from "./get-survey.tsx";
 import "../question-bank/inputs/inputs.css";
 
 type Question = Survey["questions"][number];

@@ -11,7 +11,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { ProgressBar } from "../../ui/progress.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
-import type { Survey } from "./list-surveys.tsx";
+import type { Survey } from "./get-survey.tsx";
 
 interface SurveyResultsProps {
   readonly survey: Survey;

@@ -1,13 +1,17 @@
 /** Edits a survey's questions and settings. Saving and publishing are one step. */
-import { useRef } from "react";
+
+import { useRef, useState } from "react";
+import { numberIn } from "../../../../src/base/typed-number.ts";
 import { useCommand } from "../../client/data.ts";
 import { AssignToField } from "../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";
+import { CategoryField } from "../../shared/grading/category-field.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { formFor, limitOf, type ValuesOf } from "../../ui/forms/form-for.ts";
+import { MoreOptions } from "../../ui/forms/more-options.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
@@ -15,7 +19,7 @@ import { toast } from "../../ui/toast.tsx";
 import { Rows } from "../question-bank/editor/rows.tsx";
 import { field, type Slot } from "../question-bank/editor/slot.ts";
 import { Choice, Line } from "../question-bank/editor/slot-fields.tsx";
-import type { Survey } from "./list-surveys.tsx";
+import type { Survey } from "./get-survey.tsx";
 
 const form = formFor("surveys.updateSurvey", [
   "title",
@@ -24,6 +28,7 @@ const form = formFor("surveys.updateSurvey", [
   "closesAt",
   "assignTo",
   "points",
+  "categoryId",
 ]);
 const rows = formFor("surveys.updateSurvey", ["questions.options"]);
 
@@ -31,11 +36,12 @@ const rows = formFor("surveys.updateSurvey", ["questions.options"]);
 type Edited = Omit<Survey["questions"][number], "options"> & { lines: string };
 
 export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; readonly onClose: () => void }) {
-  const { surveyId, version, timeZone } = survey;
+  const { surveyId, courseId, version, timeZone } = survey;
   const update = useCommand("surveys.updateSurvey");
   const draft = `survey:${surveyId}`;
   const isDraft = survey.state === "draft";
   const isAnswered = survey.progress?.answerCount !== 0;
+  const [points, setPoints] = useState(String(survey.points || ""));
   const publishes = useRef(false);
   const [edited, setEdited] = useKeptState<readonly Edited[]>({
     name: draft,
@@ -80,30 +86,36 @@ export function SurveyEditor({ survey, onClose }: { readonly survey: Survey; rea
           )}
           <div className="field-row">
             <CourseDateField
-              {...form.field("opensAt")}
-              label={text("surveys.opens")}
-              at={survey.opensAt}
-              timeZone={timeZone}
-            />
-            <CourseDateField
               {...form.field("closesAt")}
               label={text("surveys.closes")}
               at={survey.closesAt}
               timeZone={timeZone}
             />
+            <NumberField
+              {...form.field("points")}
+              isRequired={false}
+              label={text("surveys.points")}
+              value={points}
+              onChange={setPoints}
+            />
           </div>
-          <AssignToField
-            {...form.field("assignTo")}
-            courseId={survey.courseId}
-            activityId={surveyId}
-            dates={["opensAt", "closesAt"]}
-          />
-          <NumberField
-            {...form.field("points")}
-            isRequired={false}
-            label={text("surveys.points")}
-            defaultValue={String(survey.points || "")}
-          />
+          {numberIn(points) > 0 && (
+            <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={surveyId} />
+          )}
+          <MoreOptions>
+            <CourseDateField
+              {...form.field("opensAt")}
+              label={text("surveys.opens")}
+              at={survey.opensAt}
+              timeZone={timeZone}
+            />
+            <AssignToField
+              {...form.field("assignTo")}
+              courseId={courseId}
+              activityId={surveyId}
+              dates={["opensAt", "closesAt"]}
+            />
+          </MoreOptions>
           <div className="row">
             <Button
               type="submit"

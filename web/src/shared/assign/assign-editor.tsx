@@ -10,8 +10,8 @@ import { Notice } from "../../ui/notice.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import { useSections } from "../course/section-filter.tsx";
-import { fieldOf, instantOf } from "../dates/course-time.ts";
-import { Temporal } from "../dates/temporal.ts";
+import { daysLater } from "../dates/course-time.ts";
+import { DateInput } from "../dates/date-input.tsx";
 import { AddStudent, CopyFrom } from "./assignee-sources.tsx";
 import { type Assignee, type AssignTo, type DateName, everyone, isEveryone, noDates } from "./assignees.ts";
 import { changeMainDates } from "./main-dates.ts";
@@ -93,10 +93,7 @@ function Assignees({
   }
 
   function shift(weeks: number) {
-    const moved = (at: number | null) =>
-      at &&
-      Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).add({ weeks })
-        .epochMilliseconds;
+    const moved = (at: number | null) => daysLater(at, 7 * weeks, timeZone);
     changeMainDates(tools.current, timeZone, moved);
     set(
       value.assignees.map((each) => ({
@@ -141,16 +138,13 @@ function Assignees({
             )}
             {(value.everyoneElse || isChosen(row)) &&
               dates.map((date) => (
-                <label key={date} className="assignee-date">
-                  {text(hasDeadlines ? `assign.${date}` : "assign.time")}
-                  <input
-                    className="input"
-                    type="datetime-local"
-                    max="2999-12-31T23:59"
-                    value={fieldOf(row[date], timeZone)}
-                    onChange={({ target }) => put({ ...row, [date]: instantOf(target.value, timeZone) })}
-                  />
-                </label>
+                <DateInput
+                  key={date}
+                  label={text(hasDeadlines ? `assign.${date}` : "assign.time")}
+                  at={row[date]}
+                  timeZone={timeZone}
+                  onChange={(at) => put({ ...row, [date]: at })}
+                />
               ))}
           </fieldset>
         );

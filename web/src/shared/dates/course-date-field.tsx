@@ -1,10 +1,12 @@
-/** A date and time in the course's time zone. Warns if the clock change skips or repeats that time. */
+/** A date and time in the course's time zone. It also shows the reader's own time, and warns of a clock change. */
+
 import { useState } from "react";
 import { TextField } from "../../ui/forms/fields.tsx";
 import type { FieldName } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";
 import { fullDateTimeIn } from "./course-dates.ts";
 import { clockChangeAt, fieldOf, instantOf } from "./course-time.ts";
+import { ownTimeText } from "./own-time.ts";
 import "../messages.ts";
 
 export interface CourseDateFieldProps {
@@ -22,7 +24,9 @@ export function CourseDateField({ name, label, hint, at, timeZone, isRequired }:
   const [field, setField] = useState(() => fieldOf(at, timeZone));
   const change = clockChangeAt(field, timeZone);
   // Browsers allow years with six digits. The server explains that they're too late.
-  const meant = /^\d{5}/.test(field) ? Number.MAX_SAFE_INTEGER : instantOf(field, timeZone, at);
+  const isTooLate = /^\d{5}/.test(field);
+  const meant = isTooLate ? Number.MAX_SAFE_INTEGER : instantOf(field, timeZone, at);
+  const ownTime = isTooLate ? null : ownTimeText(meant, timeZone);
   const said =
     change === null || meant === null
       ? (hint ?? text("assignments.courseTime", { zone: timeZone }))
@@ -30,7 +34,7 @@ export function CourseDateField({ name, label, hint, at, timeZone, isRequired }:
   return (
     <TextField
       label={label}
-      hint={said}
+      hint={ownTime === null || change !== null ? said : `${said}\n${ownTime}`}
       name={name}
       type="datetime-local"
       value={field}

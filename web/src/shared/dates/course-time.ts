@@ -24,6 +24,13 @@ export function instantOf(field: string, timeZone: string, kept: number | null =
   return exact.toZonedDateTime(timeZone, { disambiguation: "compatible" }).epochMilliseconds;
 }
 
+/** The same time of day some days later, also across a clock change. */
+export function daysLater(at: number | null, days: number, timeZone: string): number | null {
+  if (at === null) return null;
+  return Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).add({ days })
+    .epochMilliseconds;
+}
+
 /** Tells whether the clock change skips or repeats this time; null if it does neither. */
 export function clockChangeAt(field: string, timeZone: string): "left_out" | "twice" | null {
   // Browsers format years after 9999 differently.

@@ -35,8 +35,10 @@ export interface RichTextFieldProps {
   readonly onChange?: (value: string) => void;
   /** Called when people edit the text, but not when a draft is restored. */
   readonly onInput?: () => void;
-  /** The least height, in lines. With 1, the toolbar only appears once people are in the field. */
+  /** The least height, in lines. With 1, it's compact. */
   readonly rows?: number;
+  /** Hides the toolbar until people are in the field. */
+  readonly isCompact?: boolean;
   /** In characters of Markdown. Longer text isn't cut off, but its form can't be sent. */
   readonly maxLength?: number;
   readonly isRequired?: boolean;
@@ -121,7 +123,7 @@ export function RichTextField(props: RichTextFieldProps) {
         className="editor"
         style={{ ["--rows" as string]: rows }}
         data-invalid={error ? "" : undefined}
-        data-compact={rows === 1 ? (wasFocused ? "used" : "unused") : undefined}
+        data-compact={rows === 1 || props.isCompact ? (wasFocused ? "used" : "unused") : undefined}
         onFocusCapture={() => setFocused(true)}
       >
         <Surface

@@ -5,7 +5,7 @@ import type { MouseEvent, ReactNode } from "react";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { isPlainClick } from "../../ui/plain-click.ts";
 
-/** The addresses of pages about materials and assignments. */
+/** The addresses of pages about materials and work. */
 export const places = {
   contents: (courseId: string) => `/courses/${courseId}`,
   material: (courseId: string, materialId: string) => `/courses/${courseId}/materials/${materialId}`,
@@ -16,7 +16,9 @@ export const places = {
   editPage: (courseId: string, materialId: string) => `/courses/${courseId}/materials/${materialId}/edit`,
   captions: (courseId: string, materialId: string) => `/courses/${courseId}/materials/${materialId}/captions`,
   readers: (courseId: string) => `/courses/${courseId}/reading`,
-  assignments: (courseId: string) => `/courses/${courseId}/assignments`,
+  work: (courseId: string) => `/courses/${courseId}/work`,
+  moreTime: (courseId: string) => `/courses/${courseId}/work/more-time`,
+  newAssignment: (courseId: string) => `/courses/${courseId}/assignments/new`,
   assignment: (courseId: string, assignmentId: string) => `/courses/${courseId}/assignments/${assignmentId}`,
   submissions: (courseId: string, assignmentId: string) =>
     `/courses/${courseId}/assignments/${assignmentId}/submissions`,

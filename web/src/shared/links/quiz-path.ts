@@ -2,6 +2,3 @@
 export function quizPath(quiz: { readonly courseId: string; readonly quizId: string }): string {
   return `/courses/${quiz.courseId}/quizzes/${quiz.quizId}`;
 }
-
-export const surveyPath = ({ courseId, surveyId }: Readonly<Record<"courseId" | "surveyId", string>>) =>
-  `/courses/${courseId}/quizzes/surveys/${surveyId}`;

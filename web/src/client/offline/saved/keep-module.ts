@@ -66,7 +66,7 @@ export function keepModule(address: ModuleAddress, options: KeepOptions): Promis
 
 async function saveCoursePages(download: ModuleDownload, courseId: string): Promise<void> {
   const { read } = download;
-  const pages = ["/", `/courses/${courseId}`, `/courses/${courseId}/home`];
+  const pages = ["/", `/courses/${courseId}`, `/courses/${courseId}/home`, `/courses/${courseId}/work`];
   const reads = [
     ...loadFrame(download),
     ...pages.flatMap((path) => loadPage(path, download)),

@@ -10,6 +10,8 @@ import { fileLinksIn, removeFiles } from "./saved-files.ts";
  * and so is what instructors see of other people's work and grades.
  */
 const savedReads: ReadonlySet<string> = new Set<ReadName>([
+  "activities.getActivity",
+  "activities.listActivities",
   "assignments.downloadAssignmentAttachment",
   "assignments.getAssignment",
   "assignments.getMySubmission",

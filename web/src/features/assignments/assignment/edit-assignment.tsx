@@ -12,6 +12,7 @@ import { isOpen } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { bestOf, type CriterionDraft, criteriaOf } from "../../../shared/grading/rubric-draft.ts";
 import { RubricGrid } from "../../../shared/grading/rubric-grid.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
@@ -22,6 +23,7 @@ import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import type { ValuesOf } from "../../../ui/forms/form-for.ts";
+import { MoreOptions } from "../../../ui/forms/more-options.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
@@ -113,7 +115,6 @@ function AssignmentForm({
   });
   const [points, setPoints] = useState(String(assignment?.pointsMax ?? 100));
   const newFiles = useNewAttachments(courseId, draft);
-  const moreOptions = useRef<HTMLDetailsElement>(null);
   const wasPublished = assignment?.state === "published";
   const publishes = useRef(wasPublished);
   const gradedCount = (assignment?.counts?.submitted ?? 0) - (assignment?.counts?.toGrade ?? 0);
@@ -121,21 +122,13 @@ function AssignmentForm({
   // A module's "Add" menu links here. The id is empty for the items outside all modules.
   const [moduleId] = useState(() => new URLSearchParams(location.search).get("module"));
 
-  function showMoreOptions() {
-    if (moreOptions.current !== null) moreOptions.current.open = true;
-  }
-
   async function submit(values: ValuesOf<typeof form>, key: string) {
     const settings = settingsSaid(values);
     const published = publishes.current;
     const attachmentIds = newFiles.files.map(({ attachmentId }) => attachmentId);
     const saved = await warnBeforeLeaving(
       save({ settings, published, criteria, attachmentIds, moduleId: moduleId ?? undefined }, key),
-    ).catch((error: unknown) => {
-      // The error may belong to one of its fields.
-      showMoreOptions();
-      throw error;
-    });
+    );
     if (saved === null) return notSent;
     const { assignmentId, needsReview } = saved;
     const done = published && !wasPublished ? "assignments.publishedNow" : "assignments.saved";
@@ -167,9 +160,17 @@ function AssignmentForm({
       isAlwaysShown
     />
   );
+  const showsSections = hasSections && assignment !== undefined;
+  const rubricFields = (
+    <fieldset className="setting-section">
+      <legend>{text("rubric.title")}</legend>
+      {!hasRubric && <p className="faint">{text("rubric.templatesHint")}</p>}
+      <RubricGrid criteria={criteria} onChange={setCriteria} points={numberIn(points)} />
+    </fieldset>
+  );
   const back = assignment
     ? places.assignment(courseId, assignment.assignmentId)
-    : (moduleId === null ? places.assignments : places.contents)(courseId);
+    : (moduleId === null ? places.work : places.contents)(courseId);
   return (
     <Form form={form} draft={draft} version={assignment?.version} onSubmit={submit}>
       {({ isPending }) => (
@@ -185,6 +186,7 @@ function AssignmentForm({
             {...form.field("instructions")}
             defaultValue={assignment?.instructions ?? ""}
             rows={6}
+            isCompact={assignment === undefined}
             images={courseImages(courseId)}
           />
           {current === undefined ? (
@@ -209,20 +211,22 @@ function AssignmentForm({
               onChange={setPoints}
               isReadOnly={hasRubric}
             />
+            <CategoryField
+              {...form.field("categoryId")}
+              courseId={courseId}
+              activityId={assignment?.assignmentId}
+            />
           </div>
-          {hasSections && assignTo}
-          <fieldset className="setting-section">
-            <legend>{text("rubric.title")}</legend>
-            {!hasRubric && <p className="faint">{text("rubric.templatesHint")}</p>}
-            <RubricGrid criteria={criteria} onChange={setCriteria} points={numberIn(points)} />
-          </fieldset>
-          <details ref={moreOptions} className="more-options" onInvalidCapture={showMoreOptions}>
-            <summary>{text("assignments.moreOptions")}</summary>
-            <div className="stack-wide">
-              {!hasSections && assignTo}
-              <SettingsFields courseId={courseId} timeZone={timeZone} assignment={assignment} />
-            </div>
-          </details>
+          {showsSections && assignTo}
+          {assignment !== undefined && rubricFields}
+          <MoreOptions
+            label={text(assignment ? "moreOptions" : "assignments.moreOptions")}
+            isNeeded={assignment === undefined && hasRubric}
+          >
+            {!showsSections && assignTo}
+            {assignment === undefined && rubricFields}
+            <SettingsFields courseId={courseId} timeZone={timeZone} assignment={assignment} />
+          </MoreOptions>
           <div className="save-bar stack-tight">
             {conflict !== null && (
               <ConflictNotice

@@ -1,114 +1,76 @@
 /** The page of an assignment: instructions and own work for students, tools for instructors. */
 
-import { useParams } from "@tanstack/react-router";
-import { type ReactElement, type ReactNode, useState } from "react";
+import { useParams, useRouter } from "@tanstack/react-router";
+import type { ReactElement, ReactNode } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Assignment } from "../../../client/contract.ts";
-import { useCommand, useRead } from "../../../client/data.ts";
-import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
-import { HiddenByModule } from "../../../shared/course/hidden-by-module.tsx";
-import { IfOpen, UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
-import { lazyPart } from "../../../shared/lazy-part.ts";
+import { useRead } from "../../../client/data.ts";
+import { UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
-import { Button } from "../../../ui/button.tsx";
-import { Badge, PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { toast } from "../../../ui/toast.tsx";
+import { ActivityHead } from "../../activities/activity/activity-head.tsx";
 import { PreviewCourse } from "../../courses/course/preview-course.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { LateDeductions } from "../deadlines/late-deductions.tsx";
+import { lateRuleText } from "../deadlines/late-rule.ts";
 import { RubricView } from "../rubrics/rubric-view.tsx";
 import { MyWork } from "../submissions/submit-assignment.tsx";
-import { AssignmentFacts, Counts, MyStateBadge } from "./assignment-facts.tsx";
-import { PeerReviewLink } from "./peer-review-link.tsx";
 import "../messages.ts";
-
-const ActionsMenu = lazyPart(async () => (await import("../../../shared/actions-menu.tsx")).ActionsMenu);
-const ExtensionsDialog = lazyPart(async () => (await import("../deadlines/extensions.tsx")).ExtensionsDialog);
+import "../assignments.css";
 
 export function AssignmentPage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const [isExtending, setExtending] = useState(false);
-  const update = useCommand("assignments.updateAssignment");
+  const { history } = useRouter();
   const course = useRead("courses.getCourse", { courseId });
   const assignment = useRead("assignments.getAssignment", { assignmentId });
   const mayTeach = course.data?.mayTeach === true;
   const isOpenCourse = useIsOpen();
   const isLimited = useIsLimited(assignmentId);
+  const teachesAll = !useIsLimited();
+  // The course's header has loaded this, so a course without peer review costs no request.
+  const enabled = useRead("courses.listFilledParts", { courseId }).data?.parts.includes("reviews") === true;
+  const hasPeerReview = Boolean(
+    useRead("reviews.findReviewRound", { assignmentId }, { enabled }).data?.round,
+  );
+  const path = places.assignment(courseId, assignmentId);
+  const peerReview = {
+    id: "peer-review",
+    label: text("assignments.peerReview"),
+    run: () => history.push(`${path}/peer-review`),
+  };
   return (
     <Loaded of={assignment}>
       {(found) => (
         <>
-          <PageHead
+          <ActivityHead
+            courseId={courseId}
+            activityId={assignmentId}
             title={found.title}
-            path={
-              <Breadcrumbs>
-                <PlaceLink href={`/courses/${courseId}`}>{course.data?.title ?? "…"}</PlaceLink>
-                <PlaceLink href={places.assignments(courseId)}>{text("assignments.title")}</PlaceLink>
-              </Breadcrumbs>
-            }
-            lead={
-              <p className="row soft">
-                <AssignmentFacts assignment={found} />
-                {found.state === "draft" && <Badge>{text("assignments.draft")}</Badge>}
-                {found.mine !== null && <MyStateBadge state={found.mine.state} />}
-                {found.counts !== null && found.state === "published" && <Counts counts={found.counts} />}
-              </p>
-            }
-            actions={
-              !mayTeach ? (
-                <>
-                  <PeerReviewLink assignment={found} mayTeach={false} />
-                  <AskTutor course={course.data} />
-                </>
-              ) : (
-                <>
-                  {found.state === "published" && <PreviewCourse courseId={courseId} />}
-                  <PeerReviewLink assignment={found} mayTeach />
-                  <IfOpen>
-                    <Button onPress={() => setExtending(true)}>{text("extensions.title")}</Button>
-                    <PlaceLink look="plain" href={`${places.assignment(courseId, assignmentId)}/edit`}>
-                      {text("edit")}
-                    </PlaceLink>
-                  </IfOpen>
-                  {found.state === "draft" ? (
-                    <IfOpen>
-                      <UnlessLimited activityId={assignmentId}>
-                        <Button
-                          look="primary"
-                          isPending={update.isPending}
-                          onPress={() =>
-                            void update
-                              .run({ assignmentId, version: found.version, published: true })
-                              .then(() => toast(text("assignments.publishedNow", { title: found.title })))
-                              .catch(() => undefined)
-                          }
-                        >
-                          {text("assignments.publish")}
-                        </Button>
-                      </UnlessLimited>
-                    </IfOpen>
-                  ) : (
-                    <PlaceLink
-                      look="primary"
-                      icon="grade"
-                      href={`${places.assignment(courseId, assignmentId)}/submissions`}
-                    >
-                      {text("assignments.grade")}
-                    </PlaceLink>
-                  )}
-                  <ActionsMenu kind="assignment" id={assignmentId} title={found.title} actions={[]} />
-                </>
-              )
-            }
-          />
+            facts={lateRuleText(found) ?? ""}
+            actions={teachesAll && !hasPeerReview ? [peerReview] : []}
+          >
+            {mayTeach && found.state === "published" && <PreviewCourse courseId={courseId} />}
+            {hasPeerReview && (
+              <PlaceLink look="plain" href={`${path}/peer-review`}>
+                {peerReview.label}
+              </PlaceLink>
+            )}
+            {!mayTeach && <AskTutor course={course.data} />}
+            {mayTeach && isOpenCourse && (
+              <PlaceLink look="plain" href={`${path}/edit`}>
+                {text("edit")}
+              </PlaceLink>
+            )}
+            {mayTeach && found.state === "published" && (
+              <PlaceLink look="primary" icon="grade" href={places.submissions(courseId, assignmentId)}>
+                {text("assignments.grade")}
+              </PlaceLink>
+            )}
+          </ActivityHead>
           <div className="stack-wide">
-            <AssignedTo courseId={courseId} id={assignmentId} />
-            {mayTeach && <HiddenByModule courseId={courseId} id={assignmentId} />}
             {mayTeach && isOpenCourse && (
               <UnlessLimited>
                 <LateDeductions assignmentId={assignmentId} />
@@ -126,7 +88,6 @@ export function AssignmentPage() {
             )}
             <WorkMode courseId={courseId} workId={assignmentId} />
           </div>
-          {isExtending && <ExtensionsDialog assignment={found} onClose={() => setExtending(false)} />}
         </>
       )}
     </Loaded>

@@ -15,6 +15,7 @@ export const form = formFor(
     "title",
     "instructions",
     "pointsMax",
+    "categoryId",
     "assignTo",
     "availableFrom",
     "dueAt",
@@ -179,6 +180,7 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
 /** What each setting is called in the form. */
 export const settingLabels = {
   assignTo: "assign.title",
+  categoryId: "category.label",
   title: "title",
   instructions: "assignments.instructions",
   pointsMax: "assignments.points",

@@ -222,6 +222,7 @@ const toneOf: Readonly<Partial<Record<SubmissionListLine["state"], Tone>>> = {
   to_agree: "warm",
   graded: "accent",
   released: "good",
+  entered: "good",
 };
 
 /** The most grades that can be released at the same time. */

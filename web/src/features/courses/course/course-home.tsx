@@ -8,7 +8,7 @@ import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { NextStep } from "../../../shared/practice/next-step.tsx";
 import { text } from "../../../ui/text.ts";
-import { LiveNow, News, ToDo } from "../../progress/get-today.tsx";
+import { DueFirst, LiveNow, News, ToDo } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
 import { RoleBadge } from "../members/role-badge.tsx";
@@ -29,6 +29,7 @@ export function CourseHomePage() {
         <div className="today">
           <div className="stack-wide">
             <LiveNow today={data} isInCourse />
+            <DueFirst today={data} isInCourse />
             {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
             <NextStep courseId={courseId} />
             <ToDo today={data} isInCourse />

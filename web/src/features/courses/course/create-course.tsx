@@ -1,10 +1,13 @@
 import { useNavigate } from "@tanstack/react-router";
-import { useCommand } from "../../../client/data.ts";
+import { useState } from "react";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { ownTimeText } from "../../../shared/dates/own-time.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { TimeZoneSelect } from "../../../ui/forms/time-zone-select.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
@@ -21,9 +24,11 @@ export interface CreateCourseDialogProps {
 export function CreateCourseDialog({ isOpen, onClose, term }: CreateCourseDialogProps) {
   const { run } = useCommand("courses.createCourse");
   const navigate = useNavigate();
+  const schoolZone = useRead("identity.getSchool", {}, { enabled: isOpen }).data?.timeZone;
+  const [timeZone, setTimeZone] = useState<string | null>(null);
 
   async function create({ draft, ...values }: ValuesOf<typeof form>, key: string) {
-    const course = await run({ ...values, published: !draft }, key);
+    const course = await run({ ...values, published: !draft, ...(timeZone && { timeZone }) }, key);
     toast(text("courses.created"));
     await navigate({ to: "/courses/$courseId", params: { courseId: course.courseId } });
   }
@@ -48,6 +53,9 @@ export function CreateCourseDialog({ isOpen, onClose, term }: CreateCourseDialog
           defaultValue={term}
         />
       </div>
+      {schoolZone !== undefined && ownTimeText(Date.now(), schoolZone) !== null && (
+        <TimeZoneSelect label={text("timeZone")} value={timeZone ?? schoolZone} onChange={setTimeZone} />
+      )}
       <RichTextField {...form.field("summary")} label={text("description")} rows={4} />
       <Checkbox {...form.field("draft")}>{text("courses.asDraft")}</Checkbox>
     </FormDialog>

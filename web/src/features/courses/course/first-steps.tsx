@@ -14,7 +14,7 @@ export function FirstSteps({ course: { courseId, joinCode, state } }: { readonly
     { name: "content", href: places.contents(courseId), hint: text("firstSteps.contentHint") },
     {
       name: "assignment",
-      href: `${places.assignments(courseId)}/new`,
+      href: places.newAssignment(courseId),
       hint: text("firstSteps.assignmentHint"),
     },
     {

@@ -1,7 +1,9 @@
 /** The line above every page of a course: its name and its places. Below it are the tabs of the open place. */
-import { Link, useMatch, useParams } from "@tanstack/react-router";
+
+import { Link, useMatch, useParams, useRouter } from "@tanstack/react-router";
 import { PaletteButton } from "../../../app/frame/palette/palette-button.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PageTitle } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
@@ -13,6 +15,8 @@ import { NavLink, PlaceLinks, UnreadAnnouncements } from "./place-links.tsx";
 import { mainPlaces } from "./places.ts";
 import { type CoursePlaces, useCoursePlaces } from "./use-places.ts";
 import "./places.css";
+
+const Menu = lazyPart(async () => (await import("../../../ui/menu.tsx")).Menu);
 
 /** With `isWide`, it lines up with a page that fills the screen. */
 export function CourseHeader({ isWide = false }: { readonly isWide?: boolean }) {
@@ -67,13 +71,17 @@ export function CourseHeader({ isWide = false }: { readonly isWide?: boolean }) 
 
 function Tabs({ of: { course, tabs, openTab, openPlace } }: { readonly of: CoursePlaces }) {
   const openName = openTab?.under ?? openTab?.name;
+  const { history } = useRouter();
+  const here = tabs.filter(({ place, under }) => place === openPlace && under === undefined);
+  const unused = here.filter(({ isUnused, name }) => isUnused && name !== openName);
   const shown = [
-    ...tabs.filter(({ place, under }) => place === openPlace && under === undefined),
+    ...here.filter((tab) => !unused.includes(tab)),
     ...tabs.filter(({ under }) => under !== undefined && under === openName),
   ];
-  if (openPlace === undefined || shown.length < 2) return null;
+  if (openPlace === undefined || shown.length + unused.length < 2) return null;
+  const place = text(`place.${openPlace}`);
   return (
-    <nav className="place-tabs" aria-label={text("place.tabs", { place: text(`place.${openPlace}`) })}>
+    <nav className="place-tabs" aria-label={text("place.tabs", { place })}>
       {shown.map(({ name, href, under }) => (
         <NavLink
           key={name}
@@ -85,6 +93,17 @@ function Tabs({ of: { course, tabs, openTab, openPlace } }: { readonly of: Cours
           {name === "announcements" && <UnreadAnnouncements courseId={course.courseId} />}
         </NavLink>
       ))}
+      {unused.length > 0 && (
+        <Menu
+          label={text("place.moreIn", { place })}
+          button={{ text: text("place.more"), icon: "plus" }}
+          actions={unused.map(({ name, href }) => ({
+            id: name,
+            label: labelOf(`course.${name}`),
+            run: () => history.push(href),
+          }))}
+        />
+      )}
     </nav>
   );
 }

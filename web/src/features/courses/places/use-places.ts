@@ -23,7 +23,11 @@ export function useCoursePlaces() {
   const tabs = visibleTabs(courseTabs, course, parts);
   return {
     course,
-    tabs: tabs.map((tab) => ({ ...tab, href: `${base}${tab.path}` })),
+    tabs: tabs.map((tab) => ({
+      ...tab,
+      href: `${base}${tab.path}`,
+      isUnused: tab.isExtra === true && !tab.needs?.some((part) => parts.includes(part)),
+    })),
     openTab,
     openPlace: (openTab ?? closest(otherPaths, path))?.place,
     /** Whether this is the tab's own page, and not one below it. */

@@ -1,6 +1,6 @@
 /** Starts a discussion with the class, with a poll or points if wanted. */
 
-import { Link, useNavigate, useParams } from "@tanstack/react-router";
+import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Course } from "../../../client/contract.ts";
@@ -10,12 +10,14 @@ import { AttachmentsField } from "../../../shared/attachments/attachments-field.
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { MoreOptions } from "../../../ui/forms/more-options.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { useAttachments } from "../attachments.tsx";
@@ -25,17 +27,21 @@ import { CategorySelect, useForumSettings } from "./settings.tsx";
 import "../messages.ts";
 import "../forum.css";
 
-const form = formFor("forum.startDiscussion", [
-  "categoryId",
-  "poll.options",
-  "poll.isMultiple",
-  "grading.pointsMax",
-  "grading.dueAt",
-  "title",
-  "body",
-  "assignTo",
-  "anonymous",
-]);
+const form = formFor(
+  "forum.startDiscussion",
+  [
+    "categoryId",
+    "poll.options",
+    "poll.isMultiple",
+    "grading.pointsMax",
+    "grading.dueAt",
+    "title",
+    "body",
+    "assignTo",
+    "anonymous",
+  ],
+  { gradeCategoryId: "text" },
+);
 
 export function StartDiscussionPage() {
   const { courseId = "" } = useParams({ strict: false });
@@ -61,14 +67,16 @@ export function StartDiscussionPage() {
 function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly course: Course }) {
   const navigate = useNavigate();
   const { allowsAnonymous } = useForumSettings(courseId);
-  const draft = `discussion:${courseId}`;
+  // The New menu of Work links here.
+  const startsGraded = useSearch({ strict: false }).graded === true && mayTeach;
+  const draft = `${startsGraded ? "graded-discussion" : "discussion"}:${courseId}`;
   const files = useAttachments(courseId, draft);
   const [categoryId, setCategoryId] = useState<string>();
   const [hasPoll, setHasPoll] = useState(false);
-  const [isGraded, setGraded] = useState(false);
+  const [isGraded, setGraded] = useState(startsGraded);
 
   async function start(
-    { options, isMultiple, pointsMax, dueAt, ...values }: ValuesOf<typeof form>,
+    { options, isMultiple, pointsMax, dueAt, gradeCategoryId, ...values }: ValuesOf<typeof form>,
     key: string,
   ) {
     const started = await post({
@@ -78,7 +86,7 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
         ...values,
         attachmentIds: files.ids,
         ...(hasPoll && { poll: { options, isMultiple } }),
-        ...(isGraded && { grading: { pointsMax, dueAt } }),
+        ...(isGraded && { grading: { pointsMax, dueAt, categoryId: gradeCategoryId || null } }),
       },
       key,
       title: values.title,
@@ -95,40 +103,57 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
     });
   }
 
+  const options = (
+    <>
+      <CategorySelect
+        {...form.field("categoryId")}
+        courseId={courseId}
+        value={categoryId}
+        onChange={setCategoryId}
+      />
+      <Checkbox isSelected={hasPoll} onChange={setHasPoll}>
+        {text("discussion.addPoll")}
+      </Checkbox>
+      {hasPoll && (
+        <div className="thread-option stack">
+          <TextField
+            {...form.field("options")}
+            label={text("discussion.options")}
+            hint={text("discussion.optionsHint")}
+            rows={4}
+          />
+          <Checkbox {...form.field("isMultiple")}>{text("discussion.isMultiple")}</Checkbox>
+        </div>
+      )}
+    </>
+  );
+  const assignTo = (
+    <AssignToField
+      {...form.field("assignTo")}
+      courseId={courseId}
+      dates={isGraded ? ["opensAt", "dueAt", "closesAt"] : []}
+    />
+  );
   return (
     <Form form={form} draft={draft} onSubmit={start}>
       {({ isPending }) => (
         <>
           <TextField {...form.field("title")} label={text("title")} autoComplete="off" />
-          <RichTextField {...form.field("body")} label={text("edit.body")} rows={6} />
-          <AttachmentsField of={files} />
-          <CategorySelect
-            {...form.field("categoryId")}
-            courseId={courseId}
-            value={categoryId}
-            onChange={setCategoryId}
+          <RichTextField
+            {...form.field("body")}
+            label={text("edit.body")}
+            rows={6}
+            isCompact={startsGraded}
           />
-          <Checkbox isSelected={hasPoll} onChange={setHasPoll}>
-            {text("discussion.addPoll")}
-          </Checkbox>
-          {hasPoll && (
-            <div className="thread-option stack">
-              <TextField
-                {...form.field("options")}
-                label={text("discussion.options")}
-                hint={text("discussion.optionsHint")}
-                rows={4}
-              />
-              <Checkbox {...form.field("isMultiple")}>{text("discussion.isMultiple")}</Checkbox>
-            </div>
-          )}
-          {mayTeach && (
+          <AttachmentsField of={files} />
+          {!startsGraded && options}
+          {mayTeach && !startsGraded && (
             <Checkbox isSelected={isGraded} onChange={setGraded}>
               {text("discussion.graded")}
             </Checkbox>
           )}
           {isGraded && (
-            <div className="thread-option stack">
+            <div className={startsGraded ? "stack" : "thread-option stack"}>
               <p className="soft">{text("discussion.gradedHint")}</p>
               <NumberField {...form.field("pointsMax")} label={text("discussion.points")} defaultValue="10" />
               <CourseDateField
@@ -137,13 +162,19 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
                 at={null}
                 timeZone={timeZone}
               />
+              <CategoryField {...form.field("gradeCategoryId")} courseId={courseId} />
             </div>
           )}
-          <AssignToField
-            {...form.field("assignTo")}
-            courseId={courseId}
-            dates={isGraded ? ["opensAt", "dueAt", "closesAt"] : []}
-          />
+          {startsGraded ? (
+            <MoreOptions>
+              <div className="stack">
+                {options}
+                {assignTo}
+              </div>
+            </MoreOptions>
+          ) : (
+            assignTo
+          )}
           {!mayTeach && allowsAnonymous && (
             <Checkbox {...form.field("anonymous")}>{text("ask.anonymous")}</Checkbox>
           )}

@@ -98,6 +98,7 @@ export function CreateGame({
         <TextField label={text("title")} {...form.field("title")} isRequired={false} />
       )}
       <SettingsFields
+        courseId={courseId}
         settings={settings}
         onChange={(changes) => setChosen((before) => ({ ...before, ...changes }))}
         timeZone={timeZone}

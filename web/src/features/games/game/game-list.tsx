@@ -1,19 +1,15 @@
 /** Games in a list, each with its state and the link that opens it for playing or hosting. */
+
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Badge, dateTimeText } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
+import { inOneLine } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 import { gamePath, homeworkPath, hostPath, joinPath } from "../paths.ts";
 import "../messages.ts";
 
-export function GameList({
-  games,
-  showsCourse = false,
-}: {
-  readonly games: readonly Game[];
-  readonly showsCourse?: boolean;
-}) {
+export function GameList({ games }: { readonly games: readonly Game[] }) {
   return (
     <ul className="list">
       {games.map((game) => (
@@ -23,10 +19,20 @@ export function GameList({
               {game.title}
             </PlaceLink>
             <p className="faint">
-              {[...(showsCourse ? [game.courseTitle] : []), gameFacts(game)].join(" · ")}
+              {inOneLine(
+                game.courseTitle,
+                gameFacts(game),
+                game.closesAt === null
+                  ? dateTimeText(game.createdAt, true)
+                  : text("games.due", { when: dateTimeText(game.closesAt) }),
+              )}
             </p>
           </div>
           <div className="row">
+            {game.isGraded && <Badge>{text("games.graded")}</Badge>}
+            {game.own?.isFinished && game.settings.pace === "homework" && (
+              <Badge tone="good">{text("games.state.done")}</Badge>
+            )}
             <GameBadges game={game} />
             {!game.isOver && <PlayLink game={game} look="plain" />}
           </div>
@@ -36,24 +42,17 @@ export function GameList({
   );
 }
 
-export function gameFacts({ settings, isPractice, questionCount, closesAt, createdAt }: Game): string {
+export function gameFacts({ settings, isPractice, questionCount }: Game): string {
   return [
     text(isPractice ? "games.practice" : settings.pace === "homework" ? "games.homework" : "games.live"),
     text("games.questions", { count: questionCount }),
-    closesAt === null ? dateTimeText(createdAt, true) : text("games.due", { when: dateTimeText(closesAt) }),
   ].join(" · ");
 }
 
-export function GameBadges({
-  game: { isGraded, isOver, hasStarted, own, settings },
-}: {
-  readonly game: Game;
-}) {
+export function GameBadges({ game: { isOver, hasStarted, settings } }: { readonly game: Game }) {
   const isLive = settings.pace !== "homework";
   return (
     <>
-      {isGraded && <Badge>{text("games.graded")}</Badge>}
-      {own?.isFinished && !isLive && <Badge tone="good">{text("games.state.done")}</Badge>}
       {isOver && <Badge>{text("games.state.over")}</Badge>}
       {!isOver && isLive && (
         <Badge tone={hasStarted ? "warm" : "accent"}>

@@ -1,20 +1,22 @@
 /** The page of a game: the way in, a student's own result, and the report for instructors. */
 
 import { useParams } from "@tanstack/react-router";
+import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
-import { EmptyState, PageHead } from "../../../ui/elements.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
 import { locale, text } from "../../../ui/text.ts";
+import { ActivityHead } from "../../activities/activity/activity-head.tsx";
 import type { Game } from "../game-types.ts";
-import { gamesPath, spacedCode } from "../paths.ts";
-import { GameActions } from "./game-actions.tsx";
+import { spacedCode } from "../paths.ts";
+import { CreateGame } from "./create-game.tsx";
 import { GameBadges, gameFacts, PlayLink } from "./game-list.tsx";
 import { GameReport } from "./get-game-report.tsx";
 import { OwnMistakes } from "./list-own-mistakes.tsx";
 import { PracticeMissed } from "./practice-missed.tsx";
+import { UpdateGame } from "./update-game.tsx";
 
 export function GamePage() {
   const { gameId = "" } = useParams({ strict: false });
@@ -24,34 +26,39 @@ export function GamePage() {
 
 function GameDetails({ game }: { readonly game: Game }) {
   const { courseId, canHost, isOver, code } = game;
+  const [dialog, setDialog] = useState<"again" | "edit" | null>(null);
+  const close = () => setDialog(null);
   const isHomework = game.settings.pace === "homework";
   return (
     <>
-      <PageHead
+      <ActivityHead
+        courseId={courseId}
+        activityId={game.gameId}
         title={game.title}
-        path={
-          <Breadcrumbs>
-            <PlaceLink href={`/courses/${courseId}`}>{game.courseTitle}</PlaceLink>
-            <PlaceLink href={gamesPath(courseId)}>{text("games.title")}</PlaceLink>
-          </Breadcrumbs>
-        }
-        lead={
-          <p className="row soft">
-            {gameFacts(game)}
-            <GameBadges game={game} />
-          </p>
-        }
-        actions={
-          <>
-            <IfOpen>
-              {(isHomework || !isOver) && (
-                <PlayLink game={game} look={canHost && isHomework ? "plain" : "primary"} />
-              )}
-            </IfOpen>
-            {canHost && <GameActions game={game} />}
-          </>
-        }
-      />
+        facts={gameFacts(game)}
+        badges={<GameBadges game={game} />}
+      >
+        <IfOpen>
+          {(isHomework || !isOver) && (
+            <PlayLink game={game} look={canHost && isHomework ? "plain" : "primary"} />
+          )}
+          {canHost && (
+            <Button icon="again" onPress={() => setDialog("again")}>
+              {text("games.playAgain")}
+            </Button>
+          )}
+          {canHost && <Button onPress={() => setDialog("edit")}>{text("edit")}</Button>}
+        </IfOpen>
+      </ActivityHead>
+      {dialog === "again" && (
+        <CreateGame
+          courseId={courseId}
+          source={{ replayOf: game.gameId }}
+          settings={game.settings}
+          onClose={close}
+        />
+      )}
+      {dialog === "edit" && <UpdateGame game={game} onClose={close} />}
       {!canHost ? (
         <div className="stack-wide">
           <OwnResult game={game} />

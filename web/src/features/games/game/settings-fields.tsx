@@ -1,12 +1,15 @@
 /** The fields for the rules of a new game, and how to read them. */
-import type { ReactNode } from "react";
+
+import { type ReactNode, useState } from "react";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
+import { MoreOptions } from "../../../ui/forms/more-options.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Game } from "../game-types.ts";
 
-export const form = formFor("games.createGame", ["title", "closesAt", "isGraded"]);
+export const form = formFor("games.createGame", ["title", "closesAt", "isGraded", "categoryId"]);
 const settingsForm = formFor("games.createGame", ["settings.pace", "settings.scoring"]);
 
 export type Settings = Game["settings"];
@@ -34,6 +37,7 @@ export function usedSettings(settings: Settings): Settings {
 }
 
 interface SettingsFieldsProps {
+  readonly courseId: string;
   readonly settings: Settings;
   readonly onChange: (changes: Partial<Settings>) => void;
   readonly timeZone: string;
@@ -43,7 +47,14 @@ interface SettingsFieldsProps {
   readonly children: ReactNode;
 }
 
-export function SettingsFields({ settings, onChange, timeZone, needsPolls, children }: SettingsFieldsProps) {
+export function SettingsFields({
+  courseId,
+  settings,
+  onChange,
+  timeZone,
+  needsPolls,
+  children,
+}: SettingsFieldsProps) {
   const { pace, scoring, seconds, countdownSeconds, teamCount } = settings;
   const isLive = pace !== "homework";
   const secondsText = (count: number) => text("games.seconds", { count });
@@ -79,8 +90,7 @@ export function SettingsFields({ settings, onChange, timeZone, needsPolls, child
           timeZone={timeZone}
         />
       )}
-      <details className="game-more" open={needsPolls}>
-        <summary>{text("games.more")}</summary>
+      <MoreOptions label={text("games.more")} isNeeded={needsPolls}>
         <div className="stack">
           {isLive && (
             <>
@@ -108,7 +118,7 @@ export function SettingsFields({ settings, onChange, timeZone, needsPolls, child
               </Checkbox>
             </>
           )}
-          <Checkbox {...form.field("isGraded")}>{text("games.isGraded")}</Checkbox>
+          <GradingFields courseId={courseId} />
           <Checkbox
             isSelected={settings.simulatedPlayers > 0}
             onChange={(isOn) => onChange({ simulatedPlayers: isOn ? simulatedCount : 0 })}
@@ -117,7 +127,22 @@ export function SettingsFields({ settings, onChange, timeZone, needsPolls, child
           </Checkbox>
           {children}
         </div>
-      </details>
+      </MoreOptions>
+    </>
+  );
+}
+
+/** Also for a game that exists already. */
+export function GradingFields({ courseId, game }: { readonly courseId: string; readonly game?: Game }) {
+  const [isGraded, setGraded] = useState(game?.isGraded ?? false);
+  return (
+    <>
+      <Checkbox {...form.field("isGraded")} isSelected={isGraded} onChange={setGraded}>
+        {text("games.isGraded")}
+      </Checkbox>
+      {isGraded && (
+        <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={game?.gameId} />
+      )}
     </>
   );
 }

@@ -8,6 +8,7 @@ import { bytesOf } from "../../../shared/files/file-bytes.ts";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { useWhole } from "../../../shared/use-whole.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Badge } from "../../../ui/elements.tsx";
@@ -15,7 +16,6 @@ import { FileDrop } from "../../../ui/forms/file-drop.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { useWhole } from "../../materials/contents/use-whole.ts";
 import type { LiveClass } from "../classes.ts";
 
 interface AddSlidesProps {

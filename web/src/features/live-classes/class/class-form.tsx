@@ -1,4 +1,5 @@
 /** Schedules a class, or edits one. */
+
 import { useRouter } from "@tanstack/react-router";
 import { useState } from "react";
 import { minuteMs } from "../../../../../src/base/time-units.ts";
@@ -6,13 +7,14 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { AssignToField } from "../../../shared/assign/assign-to.tsx";
 import { NoVideoNotice } from "../../../shared/course/no-video.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import type { NewWorkProps } from "../../../shared/feature.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
-import { classPath, type ListedClass } from "../classes.ts";
+import { classesPath, classPath, type ListedClass } from "../classes.ts";
 
 const form = formFor(
   "live-classes.createClass",
@@ -26,15 +28,21 @@ interface ClassFormProps {
   readonly courseId: string;
   /** Null for a new class. */
   readonly edited: ListedClass | null;
+  /** For a class in a room that is only there for its roll call. */
+  readonly isRollCall?: boolean;
   readonly onClose: () => void;
 }
 
-export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
+export function NewRollCall({ courseId, onClose }: NewWorkProps) {
+  return <ClassForm courseId={courseId} edited={null} isRollCall onClose={onClose} />;
+}
+
+export function ClassForm({ courseId, edited, isRollCall = false, onClose }: ClassFormProps) {
   const { history } = useRouter();
   const create = useCommand("live-classes.createClass");
   const update = useCommand("live-classes.updateClass");
   const [soon] = useState(() => Math.ceil(Date.now() / quarterHourMs) * quarterHourMs);
-  const [where, setWhere] = useState<"online" | "room">(edited?.isInRoom ? "room" : "online");
+  const [where, setWhere] = useState<"online" | "room">(isRollCall || edited?.isInRoom ? "room" : "online");
   const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone;
   if (timeZone === undefined) return null;
 
@@ -49,13 +57,17 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
       return update.run({ classId: edited.classId, version: edited.version, ...details }, key);
     const { items } = await create.run({ courseId, ...details }, key);
     if (items[0] !== undefined && items.length === 1) history.push(classPath(items[0]));
+    // Roll calls are only listed under Work once attendance is graded.
+    else if (isRollCall) history.push(classesPath(courseId));
     return items;
   };
 
   return (
     <FormDialog
       form={form}
-      title={text(edited === null ? "live-classes.new" : "live-classes.edit")}
+      title={text(
+        isRollCall ? "live-classes.newRollCall" : edited === null ? "live-classes.new" : "live-classes.edit",
+      )}
       submitLabel={text(edited === null ? "live-classes.schedule" : "save")}
       draft={`class:${edited?.classId ?? `new:${courseId}`}`}
       onClose={onClose}
@@ -67,7 +79,7 @@ export function ClassForm({ courseId, edited, onClose }: ClassFormProps) {
         defaultValue={edited?.title ?? ""}
         autoFocus
       />
-      {(edited === null || edited.state === "scheduled") && (
+      {!isRollCall && (edited === null || edited.state === "scheduled") && (
         <Segments
           label={text("live-classes.where")}
           options={(["online", "room"] as const).map((value) => ({

@@ -1,12 +1,15 @@
 /** Gives attendance a column in the gradebook. */
+
 import { useRead } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
+import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { useActivities } from "../../activities/activity/use-activities.ts";
 
-const form = formFor("live-classes.setAttendanceGrading", ["points"]);
+const form = formFor("live-classes.setAttendanceGrading", ["points", "categoryId"]);
 
 export function AttendanceGrading({
   courseId,
@@ -16,7 +19,9 @@ export function AttendanceGrading({
   readonly onClose: () => void;
 }) {
   const grading = useRead("live-classes.getAttendanceGrading", { courseId }).data;
-  if (grading === undefined) return null;
+  const activities = useActivities(courseId).data;
+  if (grading === undefined || activities === undefined) return null;
+  const column = activities.find(({ kind }) => kind === "attendance");
   return (
     <FormDialog
       form={form}
@@ -33,6 +38,7 @@ export function AttendanceGrading({
         defaultValue={String(grading.points)}
         autoFocus
       />
+      <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={column?.activityId} />
     </FormDialog>
   );
 }

@@ -1,25 +1,43 @@
 /** Adds something from a tool: chosen in the tool if it can do that, or by its address. */
+
 import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand } from "../../../client/data.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
+import type { NewWorkProps } from "../../../shared/feature.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { Dialog } from "../../../ui/dialog.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { parametersIn } from "../custom-parameters.ts";
+import "../messages.ts";
 
 const form = formFor("lti.addToolLink", ["title", "url"], { custom: "list" });
 
-interface AddLinkProps {
-  readonly courseId: string;
-  readonly tools: ReadOutput<"lti.listToolLinks">["tools"];
-  readonly onClose: () => void;
+export function AddLinkDialog({ courseId, onClose }: NewWorkProps) {
+  const found = useRead("lti.listToolLinks", { courseId });
+  const tools = found.data?.tools;
+  if (tools === undefined) return <ErrorNotice error={found.error} />;
+  if (tools.length > 0) return <AddLink courseId={courseId} tools={tools} onClose={onClose} />;
+  return (
+    <Dialog title={text("lti.links.add")} isOpen onClose={onClose}>
+      <p>{text("lti.links.noTools")}</p>
+      <div className="dialog-actions">
+        <Button onPress={onClose}>{text("close")}</Button>
+      </div>
+    </Dialog>
+  );
 }
 
-export function AddLinkDialog({ courseId, tools, onClose }: AddLinkProps) {
+interface AddLinkProps extends Omit<NewWorkProps, "entry"> {
+  readonly tools: ReadOutput<"lti.listToolLinks">["tools"];
+}
+
+function AddLink({ courseId, tools, onClose }: AddLinkProps) {
   const isLimited = useIsLimited();
   const add = useCommand("lti.addToolLink");
   const choose = useCommand("lti.beginDeepLinking");

@@ -1,20 +1,22 @@
 /** The page of a link to a tool: what the tool is told, the button that opens it, and your grade. */
+
 import { useParams } from "@tanstack/react-router";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Badge, EmptyState } from "../../../ui/elements.tsx";
+import { Badge, PageHead } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
+import { ActivityHead } from "../../activities/activity/activity-head.tsx";
 import "../lti.css";
 import "../messages.ts";
 
-export type ToolLink = ReadOutput<"lti.listToolLinks">["links"][number];
+type ToolLink = ReadOutput<"lti.listToolLinks">["links"][number];
 
 /** "8 of 10", or "10 points" without a grade. */
-export function gradeText({ points, pointsMax }: ToolLink["grades"][number]): string {
+function gradeText({ points, pointsMax }: ToolLink["grades"][number]): string {
   if (points === null) return text("lti.links.points", { count: pointsMax });
   return text("lti.links.grade", {
     points: points.toLocaleString(locale),
@@ -23,20 +25,31 @@ export function gradeText({ points, pointsMax }: ToolLink["grades"][number]): st
 }
 
 export function LinkPage() {
-  const { courseId } = useCourse();
-  const { linkId } = useParams({ strict: false });
+  const { courseId = "", linkId } = useParams({ strict: false });
   return (
     <Loaded of={useRead("lti.listToolLinks", { courseId })}>
       {({ links }) => {
         const link = links.find((each) => each.linkId === linkId);
-        return link ? <Launcher link={link} /> : <EmptyState icon="link" title={text("lti.links.missing")} />;
+        if (link === undefined) return <PageHead title={text("lti.links.missing")} />;
+        return (
+          <>
+            <ActivityHead
+              courseId={courseId}
+              activityId={link.linkId}
+              title={link.title}
+              facts={link.toolName}
+            />
+            <Launcher courseId={courseId} link={link} />
+          </>
+        );
       }}
     </Loaded>
   );
 }
 
-function Launcher({ link }: { readonly link: ToolLink }) {
-  const course = useCourse();
+function Launcher({ courseId, link }: { readonly courseId: string; readonly link: ToolLink }) {
+  const isOpenCourse = useIsOpen();
+  const myRole = useRead("courses.getCourse", { courseId }).data?.myRole;
   const { run, isPending, error } = useCommand("lti.beginLaunch");
   const { linkId, toolName: name, grades } = link;
 
@@ -52,11 +65,7 @@ function Launcher({ link }: { readonly link: ToolLink }) {
   }
 
   return (
-    <section className="card stack" aria-labelledby="link">
-      <div className="row">
-        <h2 id="link">{link.title}</h2>
-        {!link.isPublished && <Badge tone="warm">{text("lti.links.draft")}</Badge>}
-      </div>
+    <div className="card stack">
       {link.isAvailable ? (
         <>
           <p className="soft">
@@ -64,7 +73,12 @@ function Launcher({ link }: { readonly link: ToolLink }) {
           </p>
           <ErrorNotice error={error} />
           <div>
-            <Button look="primary" isPending={isPending} isDisabled={!isOpen(course)} onPress={open}>
+            <Button
+              look={link.isPublished ? "primary" : "plain"}
+              isPending={isPending}
+              isDisabled={!isOpenCourse}
+              onPress={open}
+            >
               {text("lti.links.open", { name })}
             </Button>
           </div>
@@ -80,14 +94,12 @@ function Launcher({ link }: { readonly link: ToolLink }) {
                 <p>{grade.label}</p>
                 {grade.comment !== null && <p className="soft preserve">{grade.comment}</p>}
               </div>
-              {grade.points === null && course.myRole === "student" && (
-                <Badge>{text("lti.links.notGraded")}</Badge>
-              )}
+              {grade.points === null && myRole === "student" && <Badge>{text("lti.links.notGraded")}</Badge>}
               <span className="number">{gradeText(grade)}</span>
             </li>
           ))}
         </ul>
       )}
-    </section>
+    </div>
   );
 }

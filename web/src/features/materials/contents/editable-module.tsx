@@ -76,7 +76,7 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
       id: "assignment",
       label: text("add.assignment"),
       icon: "task",
-      run: () => router.history.push(`${places.assignments(courseId)}/new?module=${moduleId ?? ""}`),
+      run: () => router.history.push(`${places.newAssignment(courseId)}?module=${moduleId ?? ""}`),
     },
     {
       id: "activity",

@@ -1,26 +1,10 @@
 /** The commands that move, publish and remove items. They hide the difference between materials and activities. */
 
 import { batchesOf } from "../../../../../src/base/batches.ts";
-import { command, read } from "../../../client/client.ts";
+import { command } from "../../../client/client.ts";
 import type { ContentsItem, Position } from "./contents-order.ts";
 
 const publishedAtOnceMax = 100;
-
-/** How to publish each kind of activity. Other kinds have no switch. */
-const publishers: Readonly<Record<string, (id: string, published: boolean) => Promise<unknown>>> = {
-  async assignment(assignmentId, published) {
-    const { version } = await read("assignments.getAssignment", { assignmentId });
-    return command("assignments.updateAssignment", { assignmentId, version, published });
-  },
-  async quiz(quizId, published) {
-    const { version } = await read("quizzes.getQuiz", { quizId });
-    return command("quizzes.updateQuiz", { quizId, version, published });
-  },
-};
-
-export function isPublishable({ kind }: Pick<ContentsItem, "kind">): boolean {
-  return kind === "material" || kind in publishers;
-}
 
 export async function publishItems(
   courseId: string,
@@ -31,7 +15,9 @@ export async function publishItems(
   for (const materialIds of batchesOf(ids, publishedAtOnceMax)) {
     await command("materials.publishMaterials", { courseId, materialIds, published });
   }
-  for (const { id, kind } of items) await publishers[kind]?.(id, published);
+  for (const { id: activityId, material, canPublish } of items)
+    if (material === null && canPublish)
+      await command("activities.updateActivity", { activityId, published });
 }
 
 /** It can show an item to students. The editor says so, and offers to undo it. */

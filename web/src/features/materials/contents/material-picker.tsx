@@ -3,12 +3,12 @@
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { usePages, useRead } from "../../../client/data.ts";
+import { useWhole } from "../../../shared/use-whole.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { useKeptField } from "../../../ui/forms/kept-field.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
-import { useWhole } from "./use-whole.ts";
 import "../messages.ts";
 import "./material-picker.css";
 

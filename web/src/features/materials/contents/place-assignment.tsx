@@ -1,4 +1,4 @@
-/** Adds assignments and quizzes that the course already has to a module. */
+/** Adds work that the course already has to a module. */
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";

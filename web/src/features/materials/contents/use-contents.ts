@@ -3,8 +3,8 @@ import { useMemo } from "react";
 import { usePages, useRead } from "../../../client/data.ts";
 import { contentsPaging } from "../../../shared/course/contents-paging.ts";
 import { places } from "../../../shared/links/place-link.tsx";
+import { useWhole } from "../../../shared/use-whole.ts";
 import { type ContentsItem, contentsOf } from "./contents-order.ts";
-import { useWhole } from "./use-whole.ts";
 
 export type Contents = NonNullable<ReturnType<typeof useContents>["data"]>;
 

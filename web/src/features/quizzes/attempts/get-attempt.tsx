@@ -12,7 +12,7 @@ import { PageHead } from "../../../ui/elements.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
-import { timeLimitText } from "../accommodations/rules-text.ts";
+import { timeLimitText } from "../quiz/rules-text.ts";
 import { BackToQuiz } from "./attempt-elements.tsx";
 import { PasswordField } from "./my-attempts.tsx";
 import { OpenQuestion } from "./save-answer.tsx";

@@ -12,8 +12,8 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { type FieldProps, formFor } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { timeLimitText } from "../accommodations/rules-text.ts";
 import { OpenExamBrowser, QuitExamBrowser } from "../exams/exam-browser.tsx";
+import { timeLimitText } from "../quiz/rules-text.ts";
 import { tab } from "./this-tab.ts";
 import "./messages.ts";
 

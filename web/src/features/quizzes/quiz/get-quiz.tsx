@@ -3,34 +3,21 @@ import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRead } from "../../../client/data.ts";
-import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
-import { HiddenByModule } from "../../../shared/course/hidden-by-module.tsx";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
-import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
-import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
 import { MyAttempts } from "../attempts/my-attempts.tsx";
-import { QuizActions } from "./quiz-actions.tsx";
 import { type Quiz, QuizContext } from "./quiz-context.ts";
-import { factsText, QuizBadges, sizeText } from "./quiz-facts.tsx";
+import { QuizHead } from "./quiz-head.tsx";
 import { reviewTimesOf } from "./review-times.ts";
+import { attemptsText, timeLimitText } from "./rules-text.ts";
+import "./messages.ts";
 
-const tabs = [
-  "questions",
-  "settings",
-  "accommodations",
-  "monitor",
-  "results",
-  "grading",
-  "statistics",
-] as const;
+const tabs = ["questions", "settings", "monitor", "results", "grading", "statistics"] as const;
 
 export function QuizPage() {
   const { courseId = "", quizId = "" } = useParams({ strict: false });
@@ -44,28 +31,11 @@ export function QuizPage() {
           key={quizId}
           value={{ ...quiz, mayManage: course?.mayManage === true && isOpen(course) }}
         >
-          <PageHead
-            title={quiz.title}
-            path={
-              <Breadcrumbs>
-                <PlaceLink href={`/courses/${courseId}`}>{course?.title ?? "…"}</PlaceLink>
-                <PlaceLink href={`/courses/${courseId}/quizzes`}>{text("quiz.all")}</PlaceLink>
-              </Breadcrumbs>
-            }
-            lead={
-              <p className="row soft">
-                {quiz.mine === null ? factsText(quiz, quiz.timeZone) : sizeText(quiz)}
-                <QuizBadges quiz={quiz} />
-              </p>
-            }
-            actions={quiz.counts !== null && <QuizActions />}
-          />
+          <QuizHead />
           <div className="stack-wide">
             {quiz.mine !== null && <ForStudent quiz={quiz} />}
             {quiz.counts !== null && (
               <>
-                <AssignedTo courseId={courseId} id={quizId} />
-                <HiddenByModule courseId={courseId} id={quizId} />
                 <nav className="tabs quiz-tabs" aria-label={text("quiz.tabs")}>
                   {tabs
                     .filter((tab) => tab !== "statistics" || !isLimited)

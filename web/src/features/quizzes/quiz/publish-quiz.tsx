@@ -8,9 +8,9 @@ import { hasDraft } from "../../../ui/forms/draft.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { attemptsText, timeLimitText } from "../accommodations/rules-text.ts";
 import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
 import { sizeText } from "./quiz-facts.tsx";
+import { attemptsText, timeLimitText } from "./rules-text.ts";
 
 export function PublishDialog({ onClose }: { readonly onClose: () => void }) {
   const { history } = useRouter();

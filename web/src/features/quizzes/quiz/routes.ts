@@ -1,6 +1,6 @@
-/** The list of quizzes, a quiz with its tabs for instructors, and the grader. */
+/** A quiz with its tabs for instructors, and the grader. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { column, course } from "../../../app/frame/layouts.tsx";
+import { column } from "../../../app/frame/layouts.tsx";
 
 const quiz = createRoute({
   getParentRoute: () => column,
@@ -9,11 +9,6 @@ const quiz = createRoute({
 });
 
 export const quizRoutes = [
-  createRoute({
-    getParentRoute: () => course,
-    path: "quizzes",
-    component: lazyRouteComponent(() => import("./list-quizzes.tsx"), "QuizzesPage"),
-  }),
   quiz,
   createRoute({
     getParentRoute: () => quiz,
@@ -24,22 +19,6 @@ export const quizRoutes = [
     getParentRoute: () => quiz,
     path: "settings",
     component: lazyRouteComponent(() => import("./update-quiz.tsx"), "SettingsPage"),
-  }),
-  createRoute({
-    getParentRoute: () => quiz,
-    path: "accommodations",
-    component: lazyRouteComponent(
-      () => import("../accommodations/list-accommodations.tsx"),
-      "QuizAccommodationsPage",
-    ),
-  }),
-  createRoute({
-    getParentRoute: () => course,
-    path: "quizzes/accommodations",
-    component: lazyRouteComponent(
-      () => import("../accommodations/list-accommodations.tsx"),
-      "CourseAccommodationsPage",
-    ),
   }),
   createRoute({
     getParentRoute: () => quiz,

@@ -5,9 +5,11 @@ import { AssignToField } from "../../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { courseImages } from "../../../shared/editor/course-images.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
+import { MoreOptions } from "../../../ui/forms/more-options.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -35,6 +37,7 @@ export const form = formFor("quizzes.updateQuiz", [
   "reviewAnswers",
   "reviewSolutions",
   "assignTo",
+  "categoryId",
 ]);
 
 export type Settings = Quiz["settings"];
@@ -46,6 +49,7 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
   const { courseId, timeZone } = quiz;
   const inProgress = quiz.counts?.inProgress ?? 0;
   const [chosen, setChosen] = useState<Pick<Settings, Chosen>>(settings);
+  const [isGraded, setGraded] = useState(settings.isGraded);
   const named = (name: keyof Settings) => ({ ...form.field(name), label: text(`quiz.field.${name}`) });
   const typed = (name: keyof Settings) => ({ ...named(name), defaultValue: String(settings[name] ?? "") });
   const select = (name: Chosen) => (
@@ -57,7 +61,7 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
     />
   );
   const checkbox = (
-    name: "isGraded" | "shuffleOptions" | "asksCertainty" | "requiresExamBrowser" | "requiresSchoolNetwork",
+    name: "shuffleOptions" | "asksCertainty" | "requiresExamBrowser" | "requiresSchoolNetwork",
   ) => (
     <Checkbox {...form.field(name)} defaultSelected={settings[name]}>
       {text(`quiz.field.${name}`)}
@@ -67,11 +71,7 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
     <>
       <div className="stack">
         <TextField {...typed("title")} />
-        <RichTextField {...typed("instructions")} rows={4} images={courseImages(courseId)} />
-        {checkbox("isGraded")}
-      </div>
-      <div className="stack">
-        <h2>{text("quiz.group.time")}</h2>
+        <RichTextField {...typed("instructions")} rows={3} isCompact images={courseImages(courseId)} />
         {inProgress > 0 && <Notice tone="warm">{text("quiz.hint.inProgress", { count: inProgress })}</Notice>}
         <div className="quiz-fields">
           <CourseDateField {...named("opensAt")} at={settings.opensAt} timeZone={timeZone} />
@@ -82,54 +82,64 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
             timeZone={timeZone}
           />
           <NumberField {...typed("timeLimitMinutes")} hint={text("unlimited")} />
+          <NumberField {...typed("attemptsMax")} hint={text("unlimited")} />
           <TextField
             {...typed("password")}
             hint={text("quiz.hint.password")}
             autoComplete="off"
             isKept={false}
           />
-          <NumberField {...typed("attemptsMax")} hint={text("unlimited")} />
+          {isGraded && (
+            <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={quiz.quizId} />
+          )}
+        </div>
+      </div>
+      <MoreOptions label={text("quiz.moreOptions")}>
+        <div className="stack">
+          <AssignToField
+            {...form.field("assignTo")}
+            courseId={courseId}
+            activityId={quiz.quizId}
+            dates={["opensAt", "closesAt"]}
+            isAlwaysShown
+          />
+          <Checkbox {...form.field("isGraded")} isSelected={isGraded} onChange={setGraded}>
+            {text("quiz.field.isGraded")}
+          </Checkbox>
           {select("gradeMethod")}
         </div>
-        <AssignToField
-          {...form.field("assignTo")}
-          courseId={courseId}
-          activityId={quiz.quizId}
-          dates={["opensAt", "closesAt"]}
-          isAlwaysShown
-        />
-      </div>
-      <div className="stack">
-        <h2>{text("quiz.group.during")}</h2>
-        {checkbox("shuffleOptions")}
-        {hasAttempts(quiz) && <p className="faint">{text("quiz.hint.locked")}</p>}
-        <fieldset className="bare stack" disabled={hasAttempts(quiz)}>
-          {select("feedback")}
-          {chosen.feedback === "interactive" && (
-            <div className="quiz-fields">
-              <NumberField {...typed("triesMax")} />
-              <NumberField {...typed("tryPenaltyPercent")} />
+        <div className="stack">
+          <h2>{text("quiz.group.during")}</h2>
+          {checkbox("shuffleOptions")}
+          {hasAttempts(quiz) && <p className="faint">{text("quiz.hint.locked")}</p>}
+          <fieldset className="bare stack" disabled={hasAttempts(quiz)}>
+            {select("feedback")}
+            {chosen.feedback === "interactive" && (
+              <div className="quiz-fields">
+                <NumberField {...typed("triesMax")} />
+                <NumberField {...typed("tryPenaltyPercent")} />
+              </div>
+            )}
+            <div>
+              {checkbox("asksCertainty")}
+              <p className="field-hint">{text("quiz.hint.certainty")}</p>
             </div>
-          )}
-          <div>
-            {checkbox("asksCertainty")}
-            <p className="field-hint">{text("quiz.hint.certainty")}</p>
-          </div>
-        </fieldset>
-      </div>
-      <div className="stack">
-        <h2>{text("quiz.group.room")}</h2>
-        {checkbox("requiresExamBrowser")}
-        {checkbox("requiresSchoolNetwork")}
-        <p className="field-hint">{text("quiz.hint.room")}</p>
-      </div>
-      <div className="stack">
-        <h2>{text("quiz.group.after")}</h2>
-        {select("reviewGrade")}
-        {select("reviewAnswers")}
-        {select("reviewSolutions")}
-        <p className="field-hint">{text("quiz.hint.review")}</p>
-      </div>
+          </fieldset>
+        </div>
+        <div className="stack">
+          <h2>{text("quiz.group.room")}</h2>
+          {checkbox("requiresExamBrowser")}
+          {checkbox("requiresSchoolNetwork")}
+          <p className="field-hint">{text("quiz.hint.room")}</p>
+        </div>
+        <div className="stack">
+          <h2>{text("quiz.group.after")}</h2>
+          {select("reviewGrade")}
+          {select("reviewAnswers")}
+          {select("reviewSolutions")}
+          <p className="field-hint">{text("quiz.hint.review")}</p>
+        </div>
+      </MoreOptions>
     </>
   );
 }

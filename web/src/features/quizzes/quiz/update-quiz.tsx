@@ -27,7 +27,7 @@ export function SettingsPage() {
   const [conflict, setConflict] = useState<{ theirs: Settings; names: (keyof Settings)[] } | null>(null);
   const draft = settingsDraftOf(quiz);
 
-  async function save({ assignTo, ...values }: ValuesOf<typeof form>) {
+  async function save({ assignTo, categoryId, ...values }: ValuesOf<typeof form>) {
     const typed = { ...begun, ...values, password: values.password?.trim() ?? null };
     const changes = changedFields(typed, begun);
     const { settings: theirs, version } = await read("quizzes.getQuiz", { quizId });
@@ -36,7 +36,7 @@ export function SettingsPage() {
       setConflict({ theirs, names });
       return notSent;
     }
-    await update.run({ quizId, version, ...changes, assignTo });
+    await update.run({ quizId, version, ...changes, assignTo, categoryId });
     setBegun(typed);
     setKnown({ ...known, ...changes });
     return toast(text("quiz.saved"));
@@ -71,7 +71,7 @@ export function SettingsPage() {
         {({ isPending }) => (
           <fieldset className="bare stack-wide" disabled={!isOpenCourse}>
             <SettingsFields settings={begun} />
-            <div className="quiz-save">
+            <div className="save-bar">
               <Button type="submit" look="primary" isPending={isPending} isDisabled={conflict !== null}>
                 {text("quiz.save")}
               </Button>

@@ -1,4 +1,5 @@
 /** Each student's attempts and grade. During an exam, it shows how far everyone is. */
+
 import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
@@ -17,11 +18,12 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
-import { AddTime } from "../accommodations/add-time.tsx";
-import { timeLimitText } from "../accommodations/rules-text.ts";
-import { AccommodationDialog } from "../accommodations/set-accommodation.tsx";
+import { WorkStateBadge } from "../../activities/activity/activity-facts.tsx";
+import { ExtensionDialog } from "../../activities/extensions/set-extension.tsx";
+import { AddTime } from "../exams/add-time.tsx";
 import { type Quiz, useQuiz } from "../quiz/quiz-context.ts";
-import { gradeText, StateBadge } from "../quiz/quiz-facts.tsx";
+import { gradeText } from "../quiz/quiz-facts.tsx";
+import { timeLimitText } from "../quiz/rules-text.ts";
 import { Release } from "./release-results.tsx";
 import "./messages.ts";
 
@@ -58,7 +60,7 @@ export function ResultsPage() {
         </div>
       ),
     },
-    { title: text("status"), cell: ({ state }) => <StateBadge state={state} /> },
+    { title: text("status"), cell: ({ state }) => <WorkStateBadge state={state} /> },
     {
       title: text("quiz.field.attemptsMax"),
       cell: ({ attempts }) =>
@@ -88,7 +90,7 @@ export function ResultsPage() {
         <IfOpen>
           <IconButton
             icon="clock"
-            label={text("accommodation.title", { name: row.name })}
+            label={text("extensions.title", { name: row.name })}
             onPress={() => accommodate(row)}
           />
         </IfOpen>
@@ -140,7 +142,16 @@ export function ResultsPage() {
         }
       </Paged>
       {accommodated !== null && (
-        <AccommodationDialog scope={quiz} student={accommodated} onClose={() => accommodate(null)} />
+        <ExtensionDialog
+          courseId={courseId}
+          target={{
+            activityId: quizId,
+            studentId: accommodated.studentId,
+            groupId: null,
+            name: accommodated.name,
+          }}
+          onClose={() => accommodate(null)}
+        />
       )}
     </div>
   );

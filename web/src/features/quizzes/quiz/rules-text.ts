@@ -1,8 +1,8 @@
 /** Says which rules apply, so that students can check that their accommodation is included. */
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { text } from "../../../ui/text.ts";
-import type { Quiz } from "../quiz/quiz-context.ts";
-import "../quiz/messages.ts";
+import type { Quiz } from "./quiz-context.ts";
+import "./messages.ts";
 
 /** "60 minutes: 30, doubled". */
 export function timeLimitText({

@@ -5,7 +5,7 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
-import "../exams/messages.ts";
+import "./messages.ts";
 import "../results/messages.ts";
 
 const form = formFor("quizzes.addStudentTime", ["minutes"]);

@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 
-/** Loads every page, because the contents are sorted as a whole. */
+/** Loads every page, for a list that is sorted or filtered as a whole. */
 export function useWhole(pages: {
   readonly hasNextPage: boolean;
   readonly isFetchingNextPage: boolean;

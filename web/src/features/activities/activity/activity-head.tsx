@@ -1,0 +1,73 @@
+/** The top of every activity's page. A kind only adds what is its own. */
+import type { ReactNode } from "react";
+import { useRead } from "../../../client/data.ts";
+import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
+import { PageHead } from "../../../ui/elements.tsx";
+import { inOneLine } from "../../../ui/list-text.ts";
+import type { MenuAction } from "../../../ui/menu.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { text } from "../../../ui/text.ts";
+import { ActivityBadges, useFactsText } from "./activity-facts.tsx";
+
+const ActivityMenu = lazyPart(async () => (await import("./activity-menu.tsx")).ActivityMenu);
+
+interface ActivityHeadProps {
+  readonly courseId: string;
+  readonly activityId: string;
+  /** From the kind's own read, so that the page has its heading at once. */
+  readonly title: string;
+  /** A link to the activity that this one belongs to. */
+  readonly parent?: ReactNode;
+  readonly facts?: string;
+  readonly badges?: ReactNode;
+  /** The kind's own buttons. */
+  readonly children?: ReactNode;
+  /** The kind's own entries of the menu. */
+  readonly actions?: readonly MenuAction[];
+  /** For a kind that asks before it publishes. Null while a draft can't be published from here. */
+  readonly onPublish?: (() => void) | null;
+}
+
+export function ActivityHead(props: ActivityHeadProps) {
+  const { courseId, activityId, title, parent, facts = "", badges, children, actions, onPublish } = props;
+  const mayTeach = useRead("courses.getCourse", { courseId }).data?.mayTeach === true;
+  const activity = useRead("activities.getActivity", { activityId }).data;
+  const factsOf = useFactsText(courseId);
+  return (
+    <>
+      <PageHead
+        title={title}
+        path={
+          <Breadcrumbs>
+            <PlaceLink href={places.work(courseId)}>{text("place.work")}</PlaceLink>
+            {parent}
+          </Breadcrumbs>
+        }
+        lead={
+          <p className="row soft">
+            <span>{inOneLine(activity !== undefined && factsOf(activity), facts)}</span>
+            {activity && <ActivityBadges activity={activity} />}
+            {badges}
+          </p>
+        }
+        actions={
+          <>
+            {children}
+            {mayTeach && activity && (
+              <ActivityMenu activity={activity} actions={actions} onPublish={onPublish} isOnItsPage />
+            )}
+          </>
+        }
+      />
+      <div className="stack work-notes">
+        <AssignedTo courseId={courseId} id={activityId} />
+        {activity?.isPublished && activity.isInHiddenModule && (
+          <Notice tone="warm">{text("work.hiddenHint")}</Notice>
+        )}
+      </div>
+    </>
+  );
+}

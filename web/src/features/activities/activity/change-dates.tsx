@@ -1,0 +1,195 @@
+/** Changes the dates of much work at once, such as after a canceled week. Nothing changes until people save. */
+import { useState } from "react";
+import { batchesOf } from "../../../../../src/base/batches.ts";
+import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import type { Activity, CommandInput } from "../../../client/contract.ts";
+import { useCommand } from "../../../client/data.ts";
+import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { daysLater } from "../../../shared/dates/course-time.ts";
+import { DateInput } from "../../../shared/dates/date-input.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { Badge, EmptyState } from "../../../ui/elements.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { Draft, textRows, useKeptState } from "../../../ui/forms/draft.tsx";
+import { Form } from "../../../ui/forms/form.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
+import { NumberField } from "../../../ui/forms/number-field.tsx";
+import { labelOf, text } from "../../../ui/text.ts";
+import { timeZoneText } from "../../../ui/time-zone-text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { kindText } from "./activity-facts.tsx";
+import { useActivities } from "./use-activities.ts";
+import "../staff-messages.ts";
+
+type DateName = Activity["can"]["dates"][number];
+/** It keeps the version that people saw, so that saving never overwrites a colleague's dates. */
+type Change = Pick<CommandInput<"activities.changeDates">["changes"][number], "activityId" | "version"> &
+  Partial<Pick<Activity, DateName>>;
+
+const changesMax = limitOf("activities.changeDates", "changes.length");
+/** Ten years. More is a typo. */
+const shiftMax = 3_660;
+
+export function ChangeDatesPage() {
+  const { courseId, timeZone, isLimited, ownActivityIds } = useCourse();
+  const mayChange = ({ activityId }: Activity) => !isLimited || ownActivityIds?.includes(activityId);
+  return (
+    <section className="section" aria-labelledby="dates">
+      <h2 id="dates">{labelOf("course.changeDates")}</h2>
+      <p className="soft prose">{text("workDates.lead", { zone: timeZoneText(timeZone) })}</p>
+      <Loaded of={useActivities(courseId)}>
+        {(all) => {
+          const dated = all.filter((activity) => activity.can.dates.length > 0 && mayChange(activity));
+          if (dated.length === 0) return <EmptyState icon="calendar" title={text("workDates.none")} />;
+          return <DatesForm key={courseId} activities={dated} />;
+        }}
+      </Loaded>
+    </section>
+  );
+}
+
+function DatesForm({ activities }: { readonly activities: readonly Activity[] }) {
+  const course = useCourse();
+  const { courseId, timeZone } = course;
+  const draft = `work-dates:${courseId}`;
+  const change = useCommand("activities.changeDates");
+  const [kept, setChanges] = useKeptState<readonly Change[]>({
+    name: draft,
+    field: "changes",
+    initial: [],
+    parse: textRows<Change>(["activityId"]),
+  });
+  const [selected, setSelected] = useState<readonly string[]>([]);
+  const [days, setDays] = useState("7");
+  const changeOf = ({ activityId }: Activity) => kept.find((each) => each.activityId === activityId);
+  const datesOf = (activity: Activity) => ({ ...activity, ...changeOf(activity) });
+  const isChanged = (activity: Activity) =>
+    activity.can.dates.some((name) => datesOf(activity)[name] !== activity[name]);
+  const changes = activities.filter(isChanged).flatMap((activity) => changeOf(activity) ?? []);
+
+  function edit(edited: readonly Activity[], dateOf: (at: number | null, name: DateName) => number | null) {
+    const next = edited.map((activity): Change => {
+      const now = datesOf(activity);
+      const dates = activity.can.dates.map((name) => [name, dateOf(now[name], name)]);
+      return { activityId: now.activityId, version: now.version, ...Object.fromEntries(dates) };
+    });
+    const isEdited = (id: string) => edited.some(({ activityId }) => activityId === id);
+    setChanges([...changes.filter(({ activityId }) => !isEdited(activityId)), ...next]);
+  }
+
+  const shiftButton = (direction: "earlier" | "later", count: number) => (
+    <Button
+      isDisabled={selected.length === 0 || !Number.isInteger(count) || Math.abs(count) > shiftMax}
+      onPress={() =>
+        edit(
+          activities.filter(({ activityId }) => selected.includes(activityId)),
+          (at) => daysLater(at, count, timeZone),
+        )
+      }
+    >
+      {text(`workDates.${direction}`)}
+    </Button>
+  );
+
+  async function save() {
+    for (const batch of batchesOf(changes, changesMax)) await change.run({ courseId, changes: [...batch] });
+    setChanges([]);
+    toast(text("workDates.saved"));
+  }
+
+  return (
+    <Form draft={draft} onSubmit={save}>
+      {({ isPending }) => (
+        // The changes are kept as a whole, not field by field.
+        <Draft name={null}>
+          <fieldset className="bare stack" disabled={!isOpen(course)}>
+            <div className="work-bar work-shift">
+              <Checkbox
+                isSelected={selected.length >= activities.length}
+                onChange={(isOn) => setSelected(isOn ? activities.map(({ activityId }) => activityId) : [])}
+              >
+                {text("workDates.selectAll")}
+              </Checkbox>
+              <NumberField
+                label={text("workDates.days")}
+                max={shiftMax}
+                value={days}
+                onChange={setDays}
+                isRequired
+              />
+              {shiftButton("earlier", -numberIn(days))}
+              {shiftButton("later", numberIn(days))}
+            </div>
+            <ul className="list">
+              {activities.map((activity) => (
+                <DatesRow
+                  key={activity.activityId}
+                  activity={datesOf(activity)}
+                  isChanged={isChanged(activity)}
+                  isSelected={selected.includes(activity.activityId)}
+                  onSelect={(isOn) =>
+                    setSelected(
+                      isOn
+                        ? [...selected, activity.activityId]
+                        : selected.filter((id) => id !== activity.activityId),
+                    )
+                  }
+                  onChange={(changed, to) => edit([activity], (at, name) => (name === changed ? to : at))}
+                />
+              ))}
+            </ul>
+            <div className="save-bar row">
+              <Button type="submit" look="primary" isPending={isPending} isDisabled={changes.length === 0}>
+                {text("workDates.save")}
+              </Button>
+              {changes.length > 0 && (
+                <Button onPress={() => setChanges([])}>{text("workDates.discard")}</Button>
+              )}
+              <span className="soft" role="status">
+                {changes.length > 0 && text("workDates.unsaved", { count: changes.length })}
+              </span>
+            </div>
+          </fieldset>
+        </Draft>
+      )}
+    </Form>
+  );
+}
+
+interface DatesRowProps {
+  readonly activity: Activity;
+  readonly isChanged: boolean;
+  readonly isSelected: boolean;
+  readonly onSelect: (isSelected: boolean) => void;
+  readonly onChange: (name: DateName, at: number | null) => void;
+}
+
+function DatesRow({ activity, isChanged, isSelected, onSelect, onChange }: DatesRowProps) {
+  const { title, timeZone, can, assignedDates } = activity;
+  return (
+    <li>
+      <fieldset className="bare work-dates" aria-label={title}>
+        <div>
+          <Checkbox isSelected={isSelected} onChange={onSelect}>
+            <span className="item-title">{title}</span>
+          </Checkbox>
+          <p className="faint">
+            {kindText(activity)} {isChanged && <Badge tone="accent">{text("workDates.changed")}</Badge>}
+          </p>
+          {assignedDates.length > 0 && <p className="faint">{text("workDates.sections")}</p>}
+        </div>
+        {can.dates.map((name) => (
+          <div key={name} data-date={name}>
+            <DateInput
+              label={text(`work.date.${name}`)}
+              at={activity[name]}
+              timeZone={timeZone}
+              onChange={(at) => onChange(name, at)}
+            />
+          </div>
+        ))}
+      </fieldset>
+    </li>
+  );
+}

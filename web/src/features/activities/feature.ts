@@ -1,0 +1,15 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+const tool = { place: "work", under: "activities", shownTo: "staff" } as const;
+
+export const feature: Feature = {
+  tabs: {
+    activities: { path: "/work", place: "work", order: 10, shownTo: "everyone", needs: ["work"] },
+    moreTime: { ...tool, path: "/work/more-time", order: 20 },
+    changeDates: { ...tool, path: "/work/dates", order: 30 },
+    deletedWork: { ...tool, path: "/work/trash", order: 40 },
+  },
+  coursePaths: { "/activities": "work" },
+  notifications: { activity_due_soon: { icon: "clock", role: "student" } },
+};

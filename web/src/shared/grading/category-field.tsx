@@ -1,0 +1,46 @@
+/** Asks in which category of the gradebook some work counts. It only appears if the course has categories. */
+import { useState } from "react";
+import { useRead } from "../../client/data.ts";
+import { Select } from "../../ui/forms/choices.tsx";
+import type { FieldName } from "../../ui/forms/form-for.ts";
+import { text } from "../../ui/text.ts";
+import { percentText } from "../numbers.ts";
+import { useCategories } from "./use-categories.ts";
+import "../messages.ts";
+
+interface CategoryFieldProps {
+  readonly name: FieldName;
+  readonly courseId: string;
+  /** Absent for new work. */
+  readonly activityId?: string | undefined;
+}
+
+/** Put it in a `Form`. For existing work it only gives a value once people choose, so that it overwrites no one's change. */
+export function CategoryField({ name, courseId, activityId }: CategoryFieldProps) {
+  const { categories, isWeighted, defaultCategoryId } = useCategories(courseId);
+  const enabled = activityId !== undefined && categories.length > 0;
+  const saved = useRead("activities.getActivity", { activityId: activityId ?? "" }, { enabled });
+  const [chosen, choose] = useState<string>();
+  if (categories.length === 0 || saved.isLoading) return null;
+  // Work from before version 0.4 can still be without a category in a weighted course.
+  const first = (saved.data?.isGraded ? saved.data.categoryId : isWeighted ? defaultCategoryId : null) ?? "";
+  const value = chosen ?? first;
+  const options = categories.map(({ categoryId, title, weight }) => ({
+    value: categoryId,
+    label: isWeighted ? `${title} (${percentText(weight)})` : title,
+  }));
+  const none = isWeighted && first !== "" ? [] : [{ value: "", label: text("category.none") }];
+  return (
+    <>
+      <Select
+        label={text("category.label")}
+        options={[...none, ...options]}
+        value={value}
+        onChange={choose}
+      />
+      {(activityId === undefined || chosen !== undefined) && (
+        <input type="hidden" name={name} value={value} />
+      )}
+    </>
+  );
+}

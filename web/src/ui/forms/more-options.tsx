@@ -1,0 +1,31 @@
+/** Folds away the fields that few people change. They're still sent with the form. */
+import { type ReactNode, useContext, useEffect, useRef } from "react";
+import { text } from "../text.ts";
+import { FieldErrorsContext } from "./plain-form.tsx";
+
+interface MoreOptionsProps {
+  readonly label?: string;
+  /** Opens it, for when one of its fields is needed. */
+  readonly isNeeded?: boolean;
+  readonly children: ReactNode;
+}
+
+/** It opens by itself when one of its fields has an error. */
+export function MoreOptions({ label = text("moreOptions"), isNeeded = false, children }: MoreOptionsProps) {
+  const details = useRef<HTMLDetailsElement>(null);
+  const errors = useContext(FieldErrorsContext);
+  useEffect(() => {
+    const hasError = Object.keys(errors).some((name) => details.current?.querySelector(`[name="${name}"]`));
+    if (isNeeded || hasError) details.current?.setAttribute("open", "");
+  }, [errors, isNeeded]);
+  return (
+    <details
+      ref={details}
+      className="more-options"
+      onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute("open", "")}
+    >
+      <summary>{label}</summary>
+      <div className="stack-wide">{children}</div>
+    </details>
+  );
+}
