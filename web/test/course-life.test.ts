@@ -52,9 +52,9 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
 
   const student = await demo.openAs("mira", `/courses/${courseId}`);
   await student.getByText(say("ask.archived")).waitFor();
-  await goTo(student, "assignments");
+  await goTo(student, "activities");
   await student.getByText("How far is the thumb?").waitFor();
-  const states = student.getByRole("listitem").getByText(say("assignments.mine.to_do"), { exact: true });
+  const states = student.getByRole("listitem").getByText(say("work.state.to_do"), { exact: true });
   assert.equal(await states.count(), 0, "nothing is left to do");
   await page.getByRole("button", { name: say("life.reopen") }).click();
   await page.getByText(say("settings.statePublished")).waitFor();

@@ -148,11 +148,9 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   await student.waitForURL(/day=\d{4}-\d\d-\d\d/);
 
   // At the end nothing is offered that would be refused, and every page says why.
-  const changing = ["announcements.post", "assignments.create", "people.add", "add.module"].map((key) =>
-    say(key),
-  );
+  const changing = ["announcements.post", "work.new", "people.add", "add.module"].map((key) => say(key));
   await demo.call("ines", "courses.archiveCourse", { courseId });
-  for (const part of ["", "/announcements", "/assignments", "/forum", "/people"]) {
+  for (const part of ["", "/announcements", "/work", "/forum", "/people"]) {
     await openSettled(teacher, `${at}${part}`);
     await teacher.getByText(say("archived.banner")).waitFor();
     const offered = teacher
@@ -200,7 +198,7 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
     .getByRole("link", { name: say("quiz.tab.settings") })
     .click();
   await page.getByLabel(say("quiz.field.opensAt")).fill("2099-01-01T09:00");
-  await press(say("quiz.publish"));
+  await press(say("work.publish"));
   await press(say("quiz.unsaved.open"));
   await press(say("quiz.save"));
   await page.getByText(say("quiz.saved")).waitFor();

@@ -2,6 +2,7 @@
  * A whole game in real browsers: the host on a desktop, and three players on phones. One is signed in, and one only uses
  * the keyboard. axe checks every screen. With `SCREENSHOTS=FOLDER`, each is also saved there.
  */
+
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -13,6 +14,7 @@ import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
 import { findings } from "./axe.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
+import { chooseAction } from "./navigation/work-menus.ts";
 import { soon } from "./soon.ts";
 
 const phone = { width: 390, height: 720 };
@@ -128,7 +130,11 @@ async function addQuiz(): Promise<string> {
 /** Chooses the longest times, so that a slow machine can't miss a phase. */
 async function startGame(): Promise<Page> {
   const host = await open("ines", `/courses/${demo.courseId}/quizzes/${await addQuiz()}`, projector);
-  await button(host, say("games.playLive")).click();
+  await chooseAction(
+    host,
+    (await host.getByRole("heading", { level: 1 }).last().textContent()) ?? "",
+    "games.playLive",
+  );
   await host.getByText("3 questions").waitFor();
   await look(host, "01-create");
   await choose(host, say("games.time"), "120 seconds");

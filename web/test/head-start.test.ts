@@ -22,10 +22,11 @@ const mainPages = {
   "home-student": { kilobytesMax: 840, secondRound: [] },
   "course-home-student": { kilobytesMax: 960, secondRound: ["get-course-progress"] },
   "contents-student": { kilobytesMax: 910, secondRound: [] },
+  "work-student": { kilobytesMax: 910, secondRound: [] },
   "assignment-to-do": { kilobytesMax: 1_120, secondRound: ["get-my-submission", "get-student-grades"] },
   "grades-instructor": {
     kilobytesMax: 940,
-    secondRound: ["get-gradebook", "list-gradebook-rows", "list-group-sets"],
+    secondRound: ["get-gradebook", "list-gradebook-rows", "list-group-sets", "list-corrections"],
   },
 };
 /** No content waits for these. */

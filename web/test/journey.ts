@@ -3,6 +3,7 @@
  * answered; a grade released and seen. It runs against one node in the tests, and against a cluster in
  * `npm run prove -- balancer`.
  */
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -11,6 +12,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { beginningOf, say } from "./app-text.ts";
 import { bigPdf } from "./content/big-pdf.ts";
+import { chooseNew } from "./navigation/work-menus.ts";
 import { soon } from "./soon.ts";
 import { type Wait, waitsOf } from "./waits.ts";
 
@@ -118,13 +120,13 @@ async function walk({
   });
 
   await step("sets an assignment that students see", async () => {
-    await teacher.goto(`${courseAt}/assignments`);
-    await teacher.getByRole("link", { name: say("assignments.create") }).click();
+    await teacher.goto(`${courseAt}/work`);
+    await chooseNew(teacher, "assignment");
     await teacher.getByLabel(say("title"), { exact: true }).fill("One page, slowly");
     await teacher.getByLabel(say("assignments.instructions")).fill("Read one page.");
     await teacher.getByLabel(say("assignments.points")).fill("10");
     await teacher.getByLabel(say("assignments.due")).first().fill("2030-05-04T17:00");
-    await teacher.getByRole("button", { name: say("assignments.publish") }).click();
+    await teacher.getByRole("button", { name: say("assignments.publish"), exact: true }).click();
     await teacher.getByRole("heading", { name: "One page, slowly" }).waitFor();
     await teacher.goto(`${courseAt}/people`);
     joinCode = (await teacher.getByText(/^[A-Z0-9]{4}-[A-Z0-9]{4}$/).textContent())?.trim() ?? "";
@@ -161,7 +163,7 @@ async function walk({
   });
 
   await step("submits a large file and gets a receipt with the file's fingerprint", async () => {
-    await student.goto(`${courseAt}/assignments`);
+    await student.goto(`${courseAt}/work`);
     await student.getByRole("link", { name: "One page, slowly" }).click();
     await student.getByText(/Sat, 4 May 2030, 19:00 CEST/).waitFor();
     await student.getByLabel(say("submit.answer")).fill("Read slowly.");
@@ -197,7 +199,7 @@ async function walk({
   });
 
   await step("opens the work beside the form, grades it and releases the grade", async () => {
-    await teacher.goto(`${courseAt}/assignments`);
+    await teacher.goto(`${courseAt}/work`);
     await teacher.getByRole("link", { name: "One page, slowly" }).click();
     await teacher.getByRole("link", { name: say("assignments.grade") }).click();
     await teacher

@@ -239,7 +239,7 @@ test("a teacher previews the course as a student, reading only, and comes back t
   await rowOf(page, "Writing your report").getByText(say("lock.afterMaterial")).waitFor();
   assert.equal(await page.getByRole("heading", { name: "How fast is a star?" }).count(), 0);
   assert.equal(await page.getByRole("button", { name: say("add.module") }).count(), 0);
-  await goTo(page, "assignments");
+  await goTo(page, "activities");
   await page.getByRole("link", { name: "How far is the thumb?" }).click();
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
   await banner.waitFor();

@@ -6,13 +6,11 @@ export async function quizPagesOf(demo: Demo, courseId: string) {
     (await demo.call<{ items: Record<string, string>[] }>("ines", operation, input)).items[0] ?? {};
   const { quizId } = await first("quizzes.listQuizzes", { courseId });
   const { itemId } = await first("quizzes.listAskedItems", { quizId });
-  const list = `/courses/${courseId}/quizzes`;
-  const path = `${list}/${quizId}`;
+  const path = `/courses/${courseId}/quizzes/${quizId}`;
   return [
-    { name: "quiz-list", who: "ines", path: list },
     { name: "quiz-student", who: "mira", path },
     { name: "quiz-builder", who: "ines", path },
-    ...["settings", "accommodations", "monitor", "results", "grading", "statistics"].map(
+    ...["settings", "monitor", "results", "grading", "statistics"].map(
       (tab) => ({ name: `quiz-${tab}`, who: "ines", path: `${path}/${tab}` }) as const,
     ),
     { name: "quiz-preview", who: "ines", path: `${path}/preview` },

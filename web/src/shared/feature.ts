@@ -24,8 +24,8 @@ export interface CourseTab {
   readonly order: number;
   /** The name of another tab. This is then no tab itself, but a link next to the tabs while that one is open. */
   readonly under?: string;
-  /** `participants` are students and staff, without observers. */
-  readonly shownTo: "everyone" | "participants" | "students" | "staff" | "managers";
+  /** `participants` are students and staff, without observers. `wholeCourse` is staff who aren't limited to sections. */
+  readonly shownTo: "everyone" | "participants" | "students" | "staff" | "wholeCourse" | "managers";
   /** Only staff see it until one of these parts has something in it (`courseParts` on the server). */
   readonly needs?: readonly string[];
   /** Many courses never use it. Until one of `needs` is filled, staff find it under "More". */

@@ -20,6 +20,7 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   const mainDue = page.locator("[name=dueAt]");
   async function begin(title: string) {
     await page.getByLabel(say("title"), { exact: true }).fill(title);
+    await page.getByText(say("assignments.moreOptions")).click();
     await page.getByText(say("assign.mode.dates")).click();
   }
 

@@ -1,8 +1,10 @@
 /** The page that creates and edits an assignment, in a real browser. */
+
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { chooseNew } from "../navigation/work-menus.ts";
 
 let demo: Demo;
 
@@ -19,16 +21,17 @@ interface Saved {
   readonly attachments: readonly unknown[];
 }
 
-test("three clicks publish an assignment with a file and a 3 × 4 rubric, and edits keep other people's", async () => {
-  const page = await demo.openAs("ines", `/courses/${demo.courseId}/assignments`);
+test("an assignment is published with a file and a 3 × 4 rubric in one step, and edits keep other people's", async () => {
+  const page = await demo.openAs("ines", `/courses/${demo.courseId}/work`);
   const press = (key: string) => page.getByRole("button", { name: say(key), exact: true }).click();
-  await page.getByRole("link", { name: say("assignments.create") }).click();
+  await chooseNew(page, "assignment");
   await page.getByLabel(say("title"), { exact: true }).fill("Why is the sky blue?");
   await page
     .locator('main input[type="file"]')
     .last()
     .setInputFiles({ name: "sheet.md", mimeType: "text/markdown", buffer: Buffer.from("# Sheet\n") });
   await page.getByRole("button", { name: say("attach.remove", { file: "sheet.md" }) }).waitFor();
+  await page.getByText(say("assignments.moreOptions")).click();
   await press("rubric.template.essay");
   await page.reload();
   await press("assignments.publish");
@@ -51,7 +54,7 @@ test("three clicks publish an assignment with a file and a 3 × 4 rubric, and ed
   await page.getByRole("link", { name: say("edit"), exact: true }).click();
   const best = page.getByLabel(say("rubric.pointsFor", { name: say("rubric.level", { number: 1 }) }));
   await best.first().fill("44");
-  await page.getByText(say("assignments.moreOptions")).click();
+  await page.getByText(say("moreOptions")).click();
   await page.getByLabel(say("assignments.attemptsMax")).fill("2");
   const { version } = await demo.call<{ version: number }>("tomas", "assignments.getAssignment", {
     assignmentId,

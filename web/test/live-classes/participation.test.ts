@@ -1,9 +1,11 @@
 /** A roll call and an anonymous survey, with the instructor on a desktop and a student on a phone. */
+
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import { people } from "../../../src/app/demo/school.ts";
 import { say } from "../app-text.ts";
 import { type Demo, demoPassword, openDemo } from "../demo.ts";
+import { chooseNew } from "../navigation/work-menus.ts";
 import { beginJourney, button, choose, desktop, phone } from "./class-journey.ts";
 
 let demo: Demo;
@@ -62,10 +64,10 @@ test("a student signs in, finds the scanned code expired and types the next, and
 });
 
 test("an instructor publishes an anonymous survey, and reads five responses after ending it", async () => {
-  const quizzes = `/courses/${demo.courseId}/quizzes`;
+  const work = `/courses/${demo.courseId}/work`;
   const { host, student, look, problems } = beginJourney(
-    await demo.openAs("ines", quizzes, desktop),
-    await demo.openAs("mira", quizzes, phone),
+    await demo.openAs("ines", work, desktop),
+    await demo.openAs("mira", work, phone),
   );
   async function select(label: string, option: string) {
     await host
@@ -74,9 +76,8 @@ test("an instructor publishes an anonymous survey, and reads five responses afte
       .click();
     await host.getByRole("option", { name: say(option) }).click();
   }
-  await button(host, "quiz.create").click();
+  await chooseNew(host, "survey");
   await host.getByLabel(say("title")).fill("Midterm feedback");
-  await select("quiz.preset", "quiz.preset.anonymous");
   await host.locator(".dialog [type=submit]").click();
   for (const question of ["The pace is right.", "What should change?"]) {
     await button(host, "surveys.addQuestion").click();

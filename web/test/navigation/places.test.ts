@@ -59,7 +59,7 @@ test("students see a place once it has something for them, and a long name keeps
 test("on a phone, the places stay one tap away inside an assignment, and the tutor gets most of the screen", async () => {
   const page = await demo.tabOf("mira", { width: 390, height: 844 });
   await openSettled(page, `/courses/${demo.courseId}/home`);
-  await goTo(page, "assignments");
+  await goTo(page, "activities");
   await page.getByRole("link", { name: "How far is the thumb?" }).click();
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
   await soon(async () => assert.equal(await placeLink(page, "work").getAttribute("aria-current"), "page"));

@@ -31,6 +31,7 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
   await admin.getByRole("button", { name: say("networks.save") }).click();
   await admin.getByText(say("school.saved")).waitFor();
   const proctor = await demo.openAs("ines", `${path}/settings`);
+  await proctor.getByText(say("quiz.moreOptions")).click();
   await proctor.getByText(say("quiz.field.requiresExamBrowser")).click();
   await proctor.getByText(say("quiz.field.requiresSchoolNetwork")).click();
   await proctor.getByRole("button", { name: say("quiz.save") }).click();

@@ -1,5 +1,7 @@
 /** An admin registers an ltijs tool with one URL, an instructor chooses a lab in it, and a student's grade comes back. */
+
 import assert from "node:assert/strict";
+import { chooseAction, chooseNew } from "../../../../web/test/navigation/work-menus.ts";
 import type { Stage } from "./counterparts.ts";
 
 export async function asPlatform({ demo, open, look, print }: Stage, toolUrl: string): Promise<void> {
@@ -17,19 +19,17 @@ export async function asPlatform({ demo, open, look, print }: Stage, toolUrl: st
   print("ltijs registered itself from one URL, and an admin turned it on");
 
   const instructor = await open("ines");
-  await instructor.goto(`/courses/${courseId}/tools`);
-  await instructor.getByRole("button", { name: "Add from a tool" }).click();
+  await instructor.goto(`/courses/${courseId}/work`);
+  await chooseNew(instructor, "tool_link");
   await instructor.getByRole("button", { name: "Choose content" }).click();
   await instructor.getByRole("button", { name: "Add the parallax lab" }).click();
-  const publish = instructor.getByRole("button", { name: "Publish Parallax lab" });
-  await publish.waitFor();
+  await chooseAction(instructor, "Parallax lab", "work.publish");
+  await instructor.getByText("Published “Parallax lab”").waitFor();
   await look(instructor, "tools");
-  await publish.click();
-  await publish.waitFor({ state: "detached" });
   print("an instructor chose a lab by deep linking");
 
   const student = await open("mira");
-  await student.goto(`/courses/${courseId}/tools`);
+  await student.goto(`/courses/${courseId}/work`);
   await student.getByRole("link", { name: "Parallax lab" }).click();
   const opened = student.context().waitForEvent("page");
   await student.getByRole("button", { name: "Open Star Lab" }).click();

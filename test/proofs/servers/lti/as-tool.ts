@@ -88,7 +88,7 @@ export async function asTool({ demo, open, look, print }: Stage, platformUrl: st
     "a student was launched into the quiz, and Open edX's library accepted the token that came with the grade",
   );
 
-  await instructor.goto(`/courses/${course.courseId}/tools`);
+  await instructor.goto(`/courses/${course.courseId}/connections`);
   await instructor.getByRole("heading", { name: "Connected courses" }).waitFor();
   await look(instructor, "connections");
 }

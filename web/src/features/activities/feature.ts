@@ -7,7 +7,7 @@ export const feature: Feature = {
   tabs: {
     activities: { path: "/work", place: "work", order: 10, shownTo: "everyone", needs: ["work"] },
     moreTime: { ...tool, path: "/work/more-time", order: 20 },
-    changeDates: { ...tool, path: "/work/dates", order: 30 },
+    changeDates: { ...tool, path: "/work/dates", order: 30, shownTo: "wholeCourse" },
     deletedWork: { ...tool, path: "/work/trash", order: 40 },
   },
   coursePaths: { "/activities": "work" },

@@ -10,7 +10,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { Segments } from "../../ui/segments.tsx";
 import { text } from "../../ui/text.ts";
 import { useSections } from "../course/section-filter.tsx";
-import { daysLater } from "../dates/course-time.ts";
+import { daysLater, shiftDates } from "../dates/course-time.ts";
 import { DateInput } from "../dates/date-input.tsx";
 import { AddStudent, CopyFrom } from "./assignee-sources.tsx";
 import { type Assignee, type AssignTo, type DateName, everyone, isEveryone, noDates } from "./assignees.ts";
@@ -92,17 +92,9 @@ function Assignees({
     onChange(copied);
   }
 
-  function shift(weeks: number) {
-    const moved = (at: number | null) => daysLater(at, 7 * weeks, timeZone);
-    changeMainDates(tools.current, timeZone, moved);
-    set(
-      value.assignees.map((each) => ({
-        ...each,
-        opensAt: moved(each.opensAt),
-        dueAt: moved(each.dueAt),
-        closesAt: moved(each.closesAt),
-      })),
-    );
+  function shift(days: number) {
+    changeMainDates(tools.current, timeZone, (at) => daysLater(at, days, timeZone));
+    set(value.assignees.map((each) => shiftDates(each, days, timeZone)));
   }
 
   return (
@@ -115,8 +107,8 @@ function Assignees({
       {hasDeadlines && sections.length > 0 && (
         <div ref={tools} className="row assign-tools">
           <CopyFrom courseId={courseId} onCopy={copy} />
-          <Button onPress={() => shift(-1)}>{text("assign.earlier")}</Button>
-          <Button onPress={() => shift(1)}>{text("assign.later")}</Button>
+          <Button onPress={() => shift(-7)}>{text("assign.earlier")}</Button>
+          <Button onPress={() => shift(7)}>{text("assign.later")}</Button>
         </div>
       )}
       {rows.map((row) => {

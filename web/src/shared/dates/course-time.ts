@@ -31,6 +31,18 @@ export function daysLater(at: number | null, days: number, timeZone: string): nu
     .epochMilliseconds;
 }
 
+type Dates = Readonly<Record<"opensAt" | "dueAt" | "closesAt", number | null>>;
+
+export function shiftDates<Dated extends Dates>(dated: Dated, days: number, timeZone: string): Dated {
+  const moved = (at: number | null) => daysLater(at, days, timeZone);
+  return {
+    ...dated,
+    opensAt: moved(dated.opensAt),
+    dueAt: moved(dated.dueAt),
+    closesAt: moved(dated.closesAt),
+  };
+}
+
 /** Tells whether the clock change skips or repeats this time; null if it does neither. */
 export function clockChangeAt(field: string, timeZone: string): "left_out" | "twice" | null {
   // Browsers format years after 9999 differently.

@@ -1,12 +1,14 @@
 /** Changes the dates of much work at once, such as after a canceled week. Nothing changes until people save. */
+
 import { useState } from "react";
 import { batchesOf } from "../../../../../src/base/batches.ts";
 import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import type { Activity, CommandInput } from "../../../client/contract.ts";
+import { read } from "../../../client/client.ts";
+import type { Activity, Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
-import { daysLater } from "../../../shared/dates/course-time.ts";
+import { daysLater, shiftDates } from "../../../shared/dates/course-time.ts";
 import { DateInput } from "../../../shared/dates/date-input.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
@@ -23,24 +25,28 @@ import { useActivities } from "./use-activities.ts";
 import "../staff-messages.ts";
 
 type DateName = Activity["can"]["dates"][number];
-/** It keeps the version that people saw, so that saving never overwrites a colleague's dates. */
-type Change = Pick<CommandInput<"activities.changeDates">["changes"][number], "activityId" | "version"> &
-  Partial<Pick<Activity, DateName>>;
+
+interface Change extends Partial<Pick<Activity, DateName>> {
+  readonly activityId: string;
+  /** The version that people saw, so that saving never overwrites a colleague's dates. */
+  readonly version: number;
+  /** How far the dates of sections and single students move. */
+  readonly sectionDays: number;
+}
 
 const changesMax = limitOf("activities.changeDates", "changes.length");
 /** Ten years. More is a typo. */
 const shiftMax = 3_660;
 
 export function ChangeDatesPage() {
-  const { courseId, timeZone, isLimited, ownActivityIds } = useCourse();
-  const mayChange = ({ activityId }: Activity) => !isLimited || ownActivityIds?.includes(activityId);
+  const { courseId, timeZone } = useCourse();
   return (
     <section className="section" aria-labelledby="dates">
       <h2 id="dates">{labelOf("course.changeDates")}</h2>
       <p className="soft prose">{text("workDates.lead", { zone: timeZoneText(timeZone) })}</p>
       <Loaded of={useActivities(courseId)}>
         {(all) => {
-          const dated = all.filter((activity) => activity.can.dates.length > 0 && mayChange(activity));
+          const dated = all.filter(({ can }) => can.dates.length > 0);
           if (dated.length === 0) return <EmptyState icon="calendar" title={text("workDates.none")} />;
           return <DatesForm key={courseId} activities={dated} />;
         }}
@@ -63,16 +69,25 @@ function DatesForm({ activities }: { readonly activities: readonly Activity[] })
   const [selected, setSelected] = useState<readonly string[]>([]);
   const [days, setDays] = useState("7");
   const changeOf = ({ activityId }: Activity) => kept.find((each) => each.activityId === activityId);
-  const datesOf = (activity: Activity) => ({ ...activity, ...changeOf(activity) });
+  const datesOf = (activity: Activity) => ({ sectionDays: 0, ...activity, ...changeOf(activity) });
   const isChanged = (activity: Activity) =>
+    datesOf(activity).sectionDays !== 0 ||
     activity.can.dates.some((name) => datesOf(activity)[name] !== activity[name]);
   const changes = activities.filter(isChanged).flatMap((activity) => changeOf(activity) ?? []);
 
-  function edit(edited: readonly Activity[], dateOf: (at: number | null, name: DateName) => number | null) {
+  function edit(
+    edited: readonly Activity[],
+    dateOf: (at: number | null, name: DateName) => number | null,
+    shifted = 0,
+  ) {
     const next = edited.map((activity): Change => {
-      const now = datesOf(activity);
-      const dates = activity.can.dates.map((name) => [name, dateOf(now[name], name)]);
-      return { activityId: now.activityId, version: now.version, ...Object.fromEntries(dates) };
+      const { activityId, version, sectionDays, assignedDates, ...now } = datesOf(activity);
+      return {
+        activityId,
+        version,
+        sectionDays: assignedDates.length > 0 ? sectionDays + shifted : 0,
+        ...Object.fromEntries(activity.can.dates.map((name) => [name, dateOf(now[name], name)])),
+      };
     });
     const isEdited = (id: string) => edited.some(({ activityId }) => activityId === id);
     setChanges([...changes.filter(({ activityId }) => !isEdited(activityId)), ...next]);
@@ -85,6 +100,7 @@ function DatesForm({ activities }: { readonly activities: readonly Activity[] })
         edit(
           activities.filter(({ activityId }) => selected.includes(activityId)),
           (at) => daysLater(at, count, timeZone),
+          count,
         )
       }
     >
@@ -93,7 +109,8 @@ function DatesForm({ activities }: { readonly activities: readonly Activity[] })
   );
 
   async function save() {
-    for (const batch of batchesOf(changes, changesMax)) await change.run({ courseId, changes: [...batch] });
+    const inputs = await Promise.all(changes.map((each) => inputOf(course, each)));
+    for (const batch of batchesOf(inputs, changesMax)) await change.run({ courseId, changes: [...batch] });
     setChanges([]);
     toast(text("workDates.saved"));
   }
@@ -157,8 +174,15 @@ function DatesForm({ activities }: { readonly activities: readonly Activity[] })
   );
 }
 
+async function inputOf({ courseId, timeZone }: Course, { sectionDays, ...change }: Change) {
+  if (sectionDays === 0) return change;
+  const saved = await read("courses.getAssignTo", { courseId, activityId: change.activityId });
+  const assignees = saved.assignees.map(({ name: _, ...each }) => shiftDates(each, sectionDays, timeZone));
+  return { ...change, assignTo: { everyoneElse: saved.everyoneElse, assignees } };
+}
+
 interface DatesRowProps {
-  readonly activity: Activity;
+  readonly activity: Activity & Pick<Change, "sectionDays">;
   readonly isChanged: boolean;
   readonly isSelected: boolean;
   readonly onSelect: (isSelected: boolean) => void;
@@ -166,7 +190,7 @@ interface DatesRowProps {
 }
 
 function DatesRow({ activity, isChanged, isSelected, onSelect, onChange }: DatesRowProps) {
-  const { title, timeZone, can, assignedDates } = activity;
+  const { title, timeZone, can, assignedDates, sectionDays } = activity;
   return (
     <li>
       <fieldset className="bare work-dates" aria-label={title}>
@@ -177,7 +201,15 @@ function DatesRow({ activity, isChanged, isSelected, onSelect, onChange }: Dates
           <p className="faint">
             {kindText(activity)} {isChanged && <Badge tone="accent">{text("workDates.changed")}</Badge>}
           </p>
-          {assignedDates.length > 0 && <p className="faint">{text("workDates.sections")}</p>}
+          {assignedDates.length > 0 && (
+            <p className="faint">
+              {sectionDays === 0
+                ? text("workDates.sections")
+                : text(sectionDays > 0 ? "workDates.sectionsLater" : "workDates.sectionsEarlier", {
+                    count: Math.abs(sectionDays),
+                  })}
+            </p>
+          )}
         </div>
         {can.dates.map((name) => (
           <div key={name} data-date={name}>

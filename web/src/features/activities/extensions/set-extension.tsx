@@ -108,13 +108,16 @@ export function ExtensionDialog({ courseId, target, onClose }: ExtensionDialogPr
             />
           ))}
       </div>
-      <TextField
-        {...form.field("reason")}
-        label={text("reason")}
-        hint={text("onlyInstructors")}
-        defaultValue={own?.reason ?? ""}
-        isRequired={false}
-      />
+      {/* The reason for extra time in a quiz is often medical, so it isn't kept. */}
+      {!parts.includes("timeFactor") && (
+        <TextField
+          {...form.field("reason")}
+          label={text("reason")}
+          hint={text("onlyInstructors")}
+          defaultValue={own?.reason ?? ""}
+          isRequired={false}
+        />
+      )}
     </FormDialog>
   );
 }

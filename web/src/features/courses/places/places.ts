@@ -11,7 +11,7 @@ export interface NamedTab extends CourseTab {
 /** The tabs that someone sees. `filled` names the parts of the course that have something for students. */
 export function visibleTabs(
   tabs: readonly NamedTab[],
-  { mayTeach, mayManage, myRole }: Pick<Course, "mayTeach" | "mayManage" | "myRole">,
+  { mayTeach, mayManage, myRole, isLimited }: Pick<Course, "isLimited" | "mayTeach" | "mayManage" | "myRole">,
   filled: readonly string[],
 ): NamedTab[] {
   const isOneOf = {
@@ -19,6 +19,7 @@ export function visibleTabs(
     participants: mayTeach || myRole === "student",
     students: myRole === "student",
     staff: mayTeach,
+    wholeCourse: mayTeach && !isLimited,
     managers: mayManage,
   };
   return tabs.filter(

@@ -13,6 +13,8 @@ export interface ContentsItem {
   readonly title: string;
   readonly path: string;
   readonly isPublished: boolean;
+  /** False for work that can't be a draft. */
+  readonly canPublish: boolean;
   /** Null for activities. */
   readonly material: Material | null;
 }

@@ -12,7 +12,6 @@ import type { ContentsEditor } from "./contents-editor.ts";
 import { keysHintId } from "./contents-editor.ts";
 import type { ContentsItem } from "./contents-order.ts";
 import { focusMovedRow, handleIdOf, useDropTarget, useItemDrag } from "./drag-and-drop.ts";
-import { isPublishable } from "./item-commands.ts";
 import { ItemSummary, type ItemSummaryProps } from "./item-summary.tsx";
 import "../messages.ts";
 
@@ -77,7 +76,7 @@ export const EditableRow = memo(function EditableRow(props: EditableRowProps) {
         />
       </label>
       <ItemSummary {...props} isInRemovedModule={props.moduleId !== shownModuleId} />
-      {isPublishable(props) &&
+      {props.canPublish &&
         (props.material === null ? (
           <UnlessLimited activityId={id}>{publishSwitch}</UnlessLimited>
         ) : (

@@ -1,0 +1,120 @@
+/** The list of work, and what all kinds share: the New menu, the menu of each, dates and more time. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
+import { people } from "../../../src/app/demo/school.ts";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+import { chooseAction, chooseNew } from "../navigation/work-menus.ts";
+import { soon } from "../soon.ts";
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
+
+async function addCourse(code: string): Promise<string> {
+  const course = { code, term: "Spring", title: "Tides", timeZone: "Asia/Tokyo" };
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+  await demo.call("ines", "courses.enrollPerson", { courseId, email: people.mira.email, role: "student" });
+  await demo.call("ines", "grades.updateGradingScheme", {
+    courseId,
+    version: 0,
+    method: "weighted",
+    missing: "ignored",
+    showsTotal: true,
+    letters: [],
+    categories: ["Homework", "Exams"].map((title) => ({ title, weight: 50, dropLowest: 0 })),
+  });
+  return courseId;
+}
+
+test("in a weighted course, each new form asks for the category, and starts with at most ten controls", async (t) => {
+  const work = `/courses/${await addCourse("TIDE-1")}/work`;
+  const page = await demo.openAs("ines", work);
+  const controls = page
+    .locator("form")
+    .locator("input, textarea, button, a, summary, [contenteditable=true]");
+  const graded = ["assignment", "quiz", "exam", "graded_discussion", "grade_column"];
+  for (const entry of [...graded, "practice_quiz", "survey", "game", "roll_call"]) {
+    await page.goto(work);
+    await chooseNew(page, entry);
+    await page.locator("form [type=submit]").first().waitFor();
+    if (graded.includes(entry)) await page.getByRole("button", { name: /Homework \(50%\)/ }).waitFor();
+    await soon(async () => assert.equal(await page.locator(".editor-loading").count(), 0));
+    const count = await controls.filter({ visible: true }).count();
+    t.diagnostic(`${entry}: ${count} controls`);
+    assert(count <= 10, `${entry} starts with ${count} controls`);
+  }
+
+  await page.goto(work);
+  await chooseNew(page, "exam");
+  await page.getByLabel(say("title")).fill("Final");
+  await page.getByRole("button", { name: say("category.label") }).click();
+  await page.getByRole("option", { name: "Exams" }).click();
+  await press(page, say("quiz.createExam"));
+  await page.getByText(/^Exam · .*Exams/).waitFor();
+});
+
+test("an instructor shifts dates, gives more time, duplicates, deletes and restores", async () => {
+  const courseId = await addCourse("TIDE-2");
+  const at = `/courses/${courseId}`;
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    courseId,
+    title: "Essay",
+    instructions: "",
+    pointsMax: 10,
+    dueAt: "2040-03-05T09:00",
+    published: true,
+  });
+  const page = await demo.openAs("ines", `${at}/assignments`);
+  await page.waitForURL(`**${at}/work`);
+
+  await page.getByRole("link", { name: say("course.changeDates") }).click();
+  await page.getByText(say("workDates.selectAll")).click();
+  await press(page, say("workDates.later"));
+  assert.equal(await page.getByLabel(say("work.date.dueAt")).inputValue(), "2040-03-12T09:00");
+  await page.getByText(/^In your time zone: /).waitFor();
+  await press(page, say("workDates.save"));
+  await page.getByText(say("workDates.saved")).waitFor();
+
+  await page.goto(`${at}/activities/${assignmentId}`);
+  await page.waitForURL(`**/assignments/${assignmentId}`);
+  await chooseAction(page, "Essay", "course.moreTime");
+  await press(page, say("extensions.add"));
+  await press(page, people.mira.name);
+  await page.getByRole("definition").filter({ hasText: "12" }).waitFor();
+  await page.getByLabel(say("extensions.dueAt")).fill("2040-03-20T18:00");
+  await soon(async () => assert.deepEqual(await findings(page), []));
+  await press(page, say("save"));
+  const student = await demo.openAs("mira", `${at}/work`);
+  const row = student.getByRole("listitem").filter({ hasText: /Essay.*(Mar 20|20 Mar)/ });
+  await row.getByText(say("work.extended")).waitFor();
+
+  await page.goto(`${at}/work`);
+  await chooseAction(page, "Essay", "work.duplicate");
+  await page.getByRole("heading", { level: 1, name: "Essay (copy)" }).waitFor();
+  await chooseAction(page, "Essay (copy)", "work.delete");
+  await page.waitForURL(`**${at}/work`);
+  await press(page, say("undo"));
+  await page.getByRole("link", { name: "Essay (copy)" }).waitFor();
+  await chooseAction(page, "Essay", "work.delete");
+  await row.waitFor({ state: "detached" });
+  await page.getByRole("link", { name: say("course.deletedWork") }).click();
+  await press(page, say("work.restoreOne", { title: "Essay" }));
+  await row.waitFor();
+});
+
+test("on a phone, what is due is on the home page's first screen", async () => {
+  const page = await demo.openAs("mira", "/", { width: 390, height: 700 });
+  const first = page
+    .getByRole("region", { name: say("today.due") })
+    .getByRole("link")
+    .first();
+  assert(((await first.boundingBox())?.y ?? 700) < 450);
+});
