@@ -62,6 +62,7 @@ export {
   type FactSource,
   hundredthsMaxOf,
   isDue,
+  canBeDraft,
   isPlaceable,
   isTask,
   kindOf,

@@ -9,6 +9,7 @@ import { changeDates, updateActivity } from "./activity/update-activity.ts";
 import { activitiesOfGroupSet, activityDates, activityParts } from "./contributions.ts";
 import { copyActivity, duplicateActivity } from "./copies/duplicate-activity.ts";
 import { studentsOfOwner } from "./extensions/extensions.ts";
+import { getStudentDates } from "./extensions/get-student-dates.ts";
 import { listExtensions, removeExtension, setExtension } from "./extensions/operations.ts";
 import { assistantGuard } from "./guards/assistant-limits.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
@@ -35,6 +36,7 @@ export const activitiesSlice = {
     deleteActivity,
     restoreActivity,
     listExtensions,
+    getStudentDates,
     setExtension,
     removeExtension,
   ],
@@ -48,7 +50,7 @@ export const activitiesSlice = {
     },
     {
       reason: "The input names the student or group.",
-      only: [setExtension],
+      only: [setExtension, getStudentDates],
       needsAllStudents: true,
       students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
         studentsOfOwner(database, input.groupId ?? input.studentId ?? ""),

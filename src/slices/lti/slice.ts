@@ -19,6 +19,7 @@ import { beginDeepLinking, beginLaunch } from "./links/begin-launch.ts";
 import { listToolLinks } from "./links/list-tool-links.ts";
 import { updateToolLink } from "./links/update-tool-link.ts";
 import { listRegistrations } from "./list-registrations.ts";
+import { connectionsParts } from "./course-parts.ts";
 import { migrations } from "./migrations.ts";
 import { ltiPerson } from "./person-life.ts";
 import {
@@ -123,5 +124,5 @@ export const ltiSlice = {
   course: ltiLife,
   person: ltiPerson,
   things: ltiThings,
-  contributes: ltiContributions,
+  contributes: [...ltiContributions, connectionsParts],
 } as const satisfies Slice;

@@ -7,6 +7,7 @@ import { getCatalogListing, setCatalogListing } from "./catalog/listing.ts";
 import { getCatalogSettings, setCatalogSettings } from "./catalog/settings.ts";
 import { countItemUse } from "./count-item-use.ts";
 import { listRecommendations } from "./list-recommendations.ts";
+import { catalogParts } from "./course-parts.ts";
 import { migrations } from "./migrations.ts";
 import { recommendationsTables } from "./tables.ts";
 
@@ -30,4 +31,5 @@ export const recommendationsSlice = {
   withinSections: [{ reason: "The catalog.", only: "all" }],
   tables: recommendationsTables,
   jobs: [countItemUse],
+  contributes: [catalogParts],
 } as const satisfies Slice;

@@ -16,6 +16,7 @@ import { exportJob } from "./exports/export-job.ts";
 import { getDeckExport } from "./exports/get-deck-export.ts";
 import { addDeckImage } from "./images/add-deck-image.ts";
 import { downloadDeckImage } from "./images/download-deck-image.ts";
+import { slidesParts } from "./course-parts.ts";
 import { migrations } from "./migrations.ts";
 import { addSlide } from "./slides/add-slide.ts";
 import { drawSlides } from "./slides/draw-slides.ts";
@@ -58,5 +59,5 @@ export const slidesSlice = {
   jobs: [outlineJob, slidesJob, exportJob, purgeJob],
   things: slidesThings,
   course: slidesLife,
-  contributes: [...slidesContributions, slidesTrial],
+  contributes: [...slidesContributions, slidesTrial, slidesParts],
 } as const satisfies Slice;

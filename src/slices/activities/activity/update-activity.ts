@@ -134,10 +134,10 @@ export const updateActivity = operation({
 });
 
 const DateChange = z
-  .strictObject({ activityId: activityIdField, version: versionField("the activity"), ...dateFields })
+  .strictObject({ activityId: activityIdField, version: versionField("the activity"), ...dateFields, assignTo: AssignTo.optional() })
   .meta({ id: "ActivityDateChange" });
 
-/** Changes all of them or none. Sections and students with dates of their own keep those. */
+/** Changes all of them or none. Sections and students with dates of their own keep those, unless `assignTo` is given. */
 export const changeDates = operation({
   name: "activities.changeDates",
   summary: "Changes the dates of many activities of a course at once.",

@@ -2,11 +2,12 @@ import { z } from "zod";
 import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
+import { teaches } from "../access/course-access.ts";
 import { belongsToCourse } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { type CoursesTables, operation } from "../tables.ts";
 
-/** Lists the parts of a course that have something for students. It's the same for everyone, and drafts don't count. */
+/** Lists the parts of a course that have something for students. Drafts don't count. Staff also get the parts that only they use. */
 export const listFilledParts = operation({
   name: "courses.listFilledParts",
   summary: "Lists the parts of a course that have something for students.",
@@ -16,10 +17,10 @@ export const listFilledParts = operation({
     parts: z.array(z.string()).meta({ description: "Such as `materials`, `quizzes` or `grades`." }),
   }),
   policy: belongsToCourse,
-  async handle({ input, db, slices }) {
+  async handle({ input, found, db, slices }) {
     const parts = await gather(courseParts.of(slices), async (ask) =>
       Object.entries(await ask(db, input.courseId, slices)).flatMap(([name, isFilled]) =>
-        isFilled ? name : [],
+        isFilled === true || (isFilled === "staff" && teaches(found.access)) ? name : [],
       ),
     );
     return { parts: [...new Set(parts)].sort() };

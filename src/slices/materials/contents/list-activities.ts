@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
-import { isPlaceable, loadIsInHiddenModule, pathsOf, workSeenBy } from "#slices/activities/api.ts";
+import { canBeDraft, isPlaceable, loadIsInHiddenModule, pathsOf, workSeenBy } from "#slices/activities/api.ts";
 import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 
@@ -10,6 +10,7 @@ const Activity = z
     id: z.string().meta({ description: "Use it as `assignmentId` to place the activity." }),
     title: z.string(),
     isDraft: z.boolean(),
+    canBeDraft: z.boolean(),
     isInHiddenModule: z
       .boolean()
       .meta({ description: "Then students can't see it, even if it's published." }),
@@ -34,6 +35,7 @@ export const listActivities = operation({
       id: row.id,
       title: row.title,
       isDraft: !row.published,
+      canBeDraft: canBeDraft(row.declared),
       isInHiddenModule: isInHiddenModule(row),
       path: pathsOf(row.declared, row).path,
     }));

@@ -17,7 +17,7 @@ export async function schoolFacts(
   courseId: string,
 ): Promise<SchoolFacts> {
   const { personId } = personOf(actor);
-  const paths = { work: `/courses/${courseId}/assignments`, grades: `/courses/${courseId}/grades` };
+  const paths = { work: `/courses/${courseId}/work`, grades: `/courses/${courseId}/grades` };
   const { columns, cells, total } = await gradesOfStudent(database, {
     courseId,
     studentId: personId,

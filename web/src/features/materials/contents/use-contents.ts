@@ -33,14 +33,15 @@ export function useContents(courseId: string, { live = true } = {}) {
           title: material.title,
           path: places.material(courseId, material.materialId),
           isPublished: material.state === "published",
+          canPublish: true,
           material,
         }),
       ),
-      ...activities.data.items.flatMap(({ id, kind, title, path, isDraft }): ContentsItem[] => {
+      ...activities.data.items.flatMap(({ id, kind, title, path, isDraft, canBeDraft }): ContentsItem[] => {
         const placement = placements.get(id);
         if (placement === undefined) return [];
         const { moduleId, order } = placement;
-        return [{ id, kind, moduleId, order, title, path, isPublished: !isDraft, material: null }];
+        return [{ id, kind, moduleId, order, title, path, isPublished: !isDraft, canPublish: canBeDraft, material: null }];
       }),
     ]);
     const groups = parts.flatMap((part) => part.groups);

@@ -1,0 +1,14 @@
+import { courseParts } from "#contributions/parts.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { RecommendationsTables } from "./tables.ts";
+
+/** The app keeps the tab out of the course's menu until it's used. */
+export const catalogParts = courseParts(async (database, courseId) => {
+  const first = await tablesOf<RecommendationsTables>(database)
+    .selectFrom("catalog_listings")
+    .select("course_id")
+    .where("course_id", "=", courseId)
+    .limit(1)
+    .executeTakeFirst();
+  return { catalog: first !== undefined && "staff" };
+});
