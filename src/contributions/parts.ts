@@ -11,5 +11,9 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
  */
 export const courseParts =
   contributionPoint<
-    (database: Database, courseId: string, slices: Contributors) => Promise<Readonly<Record<string, boolean | "staff">>>
+    (
+      database: Database,
+      courseId: string,
+      slices: Contributors,
+    ) => Promise<Readonly<Record<string, boolean | "staff">>>
   >();

@@ -3,6 +3,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { cleanUp } from "./clean-up.ts";
 import { ltiContributions, ltiThings } from "./contributions.ts";
 import { ltiLife } from "./course-life.ts";
+import { connectionsParts } from "./course-parts.ts";
 import { acceptLaunch, launchEndpoint } from "./inbound/accept-launch.ts";
 import { getArrival } from "./inbound/arrival.ts";
 import { completeLaunch, continueLaunch, linkPlatformAccount } from "./inbound/complete-launch.ts";
@@ -19,7 +20,6 @@ import { beginDeepLinking, beginLaunch } from "./links/begin-launch.ts";
 import { listToolLinks } from "./links/list-tool-links.ts";
 import { updateToolLink } from "./links/update-tool-link.ts";
 import { listRegistrations } from "./list-registrations.ts";
-import { connectionsParts } from "./course-parts.ts";
 import { migrations } from "./migrations.ts";
 import { ltiPerson } from "./person-life.ts";
 import {

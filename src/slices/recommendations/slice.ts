@@ -6,8 +6,8 @@ import { listRecommendedCourses } from "./catalog/list-recommended-courses.ts";
 import { getCatalogListing, setCatalogListing } from "./catalog/listing.ts";
 import { getCatalogSettings, setCatalogSettings } from "./catalog/settings.ts";
 import { countItemUse } from "./count-item-use.ts";
-import { listRecommendations } from "./list-recommendations.ts";
 import { catalogParts } from "./course-parts.ts";
+import { listRecommendations } from "./list-recommendations.ts";
 import { migrations } from "./migrations.ts";
 import { recommendationsTables } from "./tables.ts";
 

@@ -8,7 +8,7 @@ export const slidesParts = courseParts(async (database, courseId) => {
     .selectFrom("slide_decks")
     .select("course_id")
     .where("course_id", "=", courseId)
-.where("removed_at", "is", null)
+    .where("removed_at", "is", null)
     .limit(1)
     .executeTakeFirst();
   return { slides: first !== undefined && "staff" };

@@ -2,6 +2,7 @@
 import type { Slice } from "#kernel/declare/slice.ts";
 import { slidesContributions, slidesThings } from "./contributions.ts";
 import { slidesLife } from "./course-life.ts";
+import { slidesParts } from "./course-parts.ts";
 import { createDeck } from "./deck/create-deck.ts";
 import { getDeck } from "./deck/get-deck.ts";
 import { listDecks } from "./deck/list-decks.ts";
@@ -16,7 +17,6 @@ import { exportJob } from "./exports/export-job.ts";
 import { getDeckExport } from "./exports/get-deck-export.ts";
 import { addDeckImage } from "./images/add-deck-image.ts";
 import { downloadDeckImage } from "./images/download-deck-image.ts";
-import { slidesParts } from "./course-parts.ts";
 import { migrations } from "./migrations.ts";
 import { addSlide } from "./slides/add-slide.ts";
 import { drawSlides } from "./slides/draw-slides.ts";

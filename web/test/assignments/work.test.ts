@@ -24,7 +24,7 @@ async function addCourse(code: string): Promise<string> {
   await demo.call("ines", "courses.enrollPerson", { courseId, email: people.mira.email, role: "student" });
   await demo.call("ines", "grades.updateGradingScheme", {
     courseId,
-    version: 0,
+    version: 1,
     method: "weighted",
     missing: "ignored",
     showsTotal: true,
@@ -79,7 +79,7 @@ test("an instructor shifts dates, gives more time, duplicates, deletes and resto
   await page.getByText(say("workDates.selectAll")).click();
   await press(page, say("workDates.later"));
   assert.equal(await page.getByLabel(say("work.date.dueAt")).inputValue(), "2040-03-12T09:00");
-  await page.getByText(/^In your time zone: /).waitFor();
+  await page.getByText(/^Your time: /).waitFor();
   await press(page, say("workDates.save"));
   await page.getByText(say("workDates.saved")).waitFor();
 

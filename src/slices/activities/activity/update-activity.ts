@@ -134,7 +134,12 @@ export const updateActivity = operation({
 });
 
 const DateChange = z
-  .strictObject({ activityId: activityIdField, version: versionField("the activity"), ...dateFields, assignTo: AssignTo.optional() })
+  .strictObject({
+    activityId: activityIdField,
+    version: versionField("the activity"),
+    ...dateFields,
+    assignTo: AssignTo.optional(),
+  })
   .meta({ id: "ActivityDateChange" });
 
 /** Changes all of them or none. Sections and students with dates of their own keep those, unless `assignTo` is given. */

@@ -10,7 +10,8 @@ import { extensionsIn, requireOwner } from "./extensions.ts";
 /** What an extension starts from. A student's section can have later dates than the activity itself. */
 export const getStudentDates = operation({
   name: "activities.getStudentDates",
-  summary: "Returns the dates that a student or group has in an activity, with their section's and their extensions.",
+  summary:
+    "Returns the dates that a student or group has in an activity, with their section's and their extensions.",
   kind: "read",
   input: z.strictObject({
     activityId: activityIdField,

@@ -1,6 +1,12 @@
 import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
-import { canBeDraft, isPlaceable, loadIsInHiddenModule, pathsOf, workSeenBy } from "#slices/activities/api.ts";
+import {
+  canBeDraft,
+  isPlaceable,
+  loadIsInHiddenModule,
+  pathsOf,
+  workSeenBy,
+} from "#slices/activities/api.ts";
 import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 

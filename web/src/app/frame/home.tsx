@@ -1,10 +1,12 @@
 /** The home page: the person's courses, what needs attention, and what is new. */
+
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { usePages, useRead } from "../../client/data.ts";
 import { ComingUp } from "../../features/calendar/coming-up.tsx";
 import { CourseCard } from "../../features/courses/course/course-card.tsx";
-import { DueFirst, LiveNow, News, ToDo, type Today } from "../../features/progress/get-today.tsx";
+import { DueList } from "../../features/progress/due-list.tsx";
+import { LiveNow, News, ToDo, type Today, useIsDueFirst } from "../../features/progress/get-today.tsx";
 import { lazyPart } from "../../shared/lazy-part.ts";
 import { NextStep } from "../../shared/practice/next-step.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -45,24 +47,25 @@ export function Home() {
   const isInNone = courses.data?.pages[0]?.items.length === 0;
   const isAdmin = me.roles.includes("admin");
   const hasCourses = today.data?.studies === true || today.data?.teaches === true;
+  const isDueFirst = useIsDueFirst(today.data);
+  const joinGame = today.data?.studies && (
+    <a className="button" data-look="plain" href="/play">
+      <Icon name="play" />
+      <span>{text("home.joinGame")}</span>
+    </a>
+  );
   return (
     <>
       <PageHead
         title={text("home.greeting", { name: me.person.name })}
         documentTitle={text("nav.home")}
         lead={today.data !== undefined && hasCourses && <Lead today={today.data} />}
-        actions={
-          today.data?.studies && (
-            <a className="button" data-look="plain" href="/play">
-              <Icon name="play" />
-              <span>{text("home.joinGame")}</span>
-            </a>
-          )
-        }
+        actions={!isDueFirst && joinGame}
       />
       <div className="stack-wide">
         {today.data !== undefined && <LiveNow today={today.data} />}
-        {today.data !== undefined && <DueFirst today={today.data} />}
+        {today.data !== undefined && isDueFirst && <DueList today={today.data} isInCourse={false} />}
+        {isDueFirst && joinGame}
         {isAdmin && isInNone && <AdminHome />}
         <NextStep />
         {!(observes && isInNone) && <Courses courses={courses} />}

@@ -7,11 +7,11 @@
 import { type ClipboardEvent, type KeyboardEvent, useEffect, useRef } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
 import { percentText, pointsText } from "../../shared/numbers.ts";
-import { Badge } from "../../ui/elements.tsx";
 import { keyInReadingOrder } from "../../ui/reading-order.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";
+import { ColumnFacts } from "./column-facts.tsx";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
 import { changeFor, readPaste, skippedText, type Table } from "./paste.ts";
 import type { CellChange, CellSaver } from "./use-cells.ts";
@@ -229,12 +229,6 @@ export function wordsOf(cell: Row["cells"][number] | undefined, pending: CellCha
     .join(", ");
 }
 
-/** With weights, extra credit only adds to other grades of its category. */
-function isExtraAlone({ scheme, columns }: Book, { pointsMax, categoryId }: Column): boolean {
-  const others = columns.filter((each) => each.categoryId === categoryId && each.counts);
-  return scheme.method === "weighted" && pointsMax === 0 && others.every((each) => each.pointsMax === 0);
-}
-
 function ColumnHead({
   book,
   column,
@@ -244,24 +238,10 @@ function ColumnHead({
   readonly column: Column;
   readonly onPress?: () => void;
 }) {
-  const { title, pointsMax, posted, counts, hidesNames } = column;
-  const category = book.scheme.categories.find(({ categoryId }) => categoryId === column.categoryId);
-  const isCounted = counts && (book.scheme.method !== "weighted" || category !== undefined);
-  const facts = [
-    pointsMax === 0 ? text("gradebook.extra") : text("gradebook.outOf", { points: pointsText(pointsMax) }),
-    ...(posted ? [] : [text("gradebook.hidden")]),
-    ...(isCounted && isExtraAlone(book, column) ? [text("gradebook.extraAlone")] : []),
-    ...(hidesNames ? [text("gradebook.hidesNames")] : []),
-  ];
   const words = (
     <>
-      <span>{title}</span>
-      <span className="faint">{facts.join(" · ")}</span>
-      {isCounted ? (
-        category && <span className="faint">{category.title}</span>
-      ) : (
-        <Badge tone="warm">{text("gradebook.fate.left_out")}</Badge>
-      )}
+      <span>{column.title}</span>
+      <ColumnFacts book={book} column={column} />
     </>
   );
   if (onPress === undefined) return <span className="gradebook-head">{words}</span>;

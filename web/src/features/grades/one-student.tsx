@@ -1,8 +1,10 @@
 /** The gradebook on a phone: one student at a time. */
+
 import { useState } from "react";
-import { percentText, pointsText } from "../../shared/numbers.ts";
+import { percentText } from "../../shared/numbers.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { text } from "../../ui/text.ts";
+import { ColumnFacts } from "./column-facts.tsx";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
 import { wordsOf } from "./gradebook-grid.tsx";
 
@@ -54,11 +56,7 @@ export function OneStudent({
             <li key={column.columnId}>
               <div className="grow">
                 <p className="item-title">{column.title}</p>
-                <p className="faint">
-                  {column.pointsMax === 0
-                    ? text("gradebook.extra")
-                    : text("gradebook.outOf", { points: pointsText(column.pointsMax) })}
-                </p>
+                <ColumnFacts book={book} column={column} />
               </div>
               <Button
                 aria-label={text("gradebook.cellLabel", {

@@ -24,13 +24,8 @@ interface ListProps {
 const phone = "(width < 40rem)";
 
 /** A phone's first screen only has room for one list, so what is due goes above everything else there. */
-function useIsDueFirst({ due }: Today): boolean {
-  return useMedia(phone) && due.some(({ isDone }) => !isDone);
-}
-
-/** It goes at the top of a home page. */
-export function DueFirst({ today, isInCourse = false }: ListProps) {
-  return useIsDueFirst(today) && <DueList today={today} isInCourse={isInCourse} />;
+export function useIsDueFirst(today: Today | undefined): boolean {
+  return useMedia(phone) && today?.due.some(({ isDone }) => !isDone) === true;
 }
 
 /** The main column of a home page. */

@@ -3,7 +3,7 @@ import { Fragment } from "react";
 import type { Activity, Extension } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { fullDateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { useWhole } from "../../../shared/use-whole.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
@@ -145,7 +145,7 @@ function CurrentDates({ activity: { activityId, title, timeZone, can }, owner }:
           {shown.map(({ name, at }) => (
             <Fragment key={name}>
               <dt>{text(`work.date.${name}`)}</dt>
-              <dd>{dateTimeIn(at, timeZone)}</dd>
+              <dd>{fullDateTimeIn(at, timeZone)}</dd>
             </Fragment>
           ))}
         </dl>

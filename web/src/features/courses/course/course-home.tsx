@@ -1,4 +1,5 @@
 /** The home of a course: what to continue, what is due and new, and what waits for its instructors. */
+
 import { Link } from "@tanstack/react-router";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Course } from "../../../client/contract.ts";
@@ -8,7 +9,8 @@ import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { NextStep } from "../../../shared/practice/next-step.tsx";
 import { text } from "../../../ui/text.ts";
-import { DueFirst, LiveNow, News, ToDo } from "../../progress/get-today.tsx";
+import { DueList } from "../../progress/due-list.tsx";
+import { LiveNow, News, ToDo, useIsDueFirst } from "../../progress/get-today.tsx";
 import { ModuleProgress } from "../../progress/module-progress.tsx";
 import { AnnouncementCard } from "../announcements/announcement-card.tsx";
 import { RoleBadge } from "../members/role-badge.tsx";
@@ -23,13 +25,14 @@ export function CourseHomePage() {
   const course = useCourse();
   const { courseId } = course;
   const today = useRead("progress.getToday", { courseId });
+  const isDueFirst = useIsDueFirst(today.data);
   return (
     <Loaded of={today}>
       {(data) => (
         <div className="today">
           <div className="stack-wide">
             <LiveNow today={data} isInCourse />
-            <DueFirst today={data} isInCourse />
+            {isDueFirst && <DueList today={data} isInCourse />}
             {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
             <NextStep courseId={courseId} />
             <ToDo today={data} isInCourse />

@@ -155,14 +155,20 @@ function DiscussionForm({ course: { courseId, mayTeach, timeZone } }: { readonly
           {isGraded && (
             <div className={startsGraded ? "stack" : "thread-option stack"}>
               <p className="soft">{text("discussion.gradedHint")}</p>
-              <NumberField {...form.field("pointsMax")} label={text("discussion.points")} defaultValue="10" />
-              <CourseDateField
-                {...form.field("dueAt")}
-                label={text("discussion.due")}
-                at={null}
-                timeZone={timeZone}
-              />
-              <CategoryField {...form.field("gradeCategoryId")} courseId={courseId} />
+              <div className="field-row">
+                <NumberField
+                  {...form.field("pointsMax")}
+                  label={text("discussion.points")}
+                  defaultValue="10"
+                />
+                <CourseDateField
+                  {...form.field("dueAt")}
+                  label={text("discussion.due")}
+                  at={null}
+                  timeZone={timeZone}
+                />
+                <CategoryField {...form.field("gradeCategoryId")} courseId={courseId} />
+              </div>
             </div>
           )}
           {startsGraded ? (

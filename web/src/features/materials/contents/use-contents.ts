@@ -41,7 +41,19 @@ export function useContents(courseId: string, { live = true } = {}) {
         const placement = placements.get(id);
         if (placement === undefined) return [];
         const { moduleId, order } = placement;
-        return [{ id, kind, moduleId, order, title, path, isPublished: !isDraft, canPublish: canBeDraft, material: null }];
+        return [
+          {
+            id,
+            kind,
+            moduleId,
+            order,
+            title,
+            path,
+            isPublished: !isDraft,
+            canPublish: canBeDraft,
+            material: null,
+          },
+        ];
       }),
     ]);
     const groups = parts.flatMap((part) => part.groups);

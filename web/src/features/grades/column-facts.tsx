@@ -1,0 +1,34 @@
+/** What the gradebook says below a column's title: its points, and where it counts. */
+import { pointsText } from "../../shared/numbers.ts";
+import { Badge } from "../../ui/elements.tsx";
+import { inOneLine } from "../../ui/list-text.ts";
+import { text } from "../../ui/text.ts";
+import type { Book, Column } from "./get-gradebook.tsx";
+
+export function ColumnFacts({ book, column }: { readonly book: Book; readonly column: Column }) {
+  const { pointsMax, posted, counts, hidesNames } = column;
+  const category = book.scheme.categories.find(({ categoryId }) => categoryId === column.categoryId);
+  const isCounted = counts && (book.scheme.method !== "weighted" || (category?.weight ?? 0) > 0);
+  return (
+    <>
+      <span className="faint">
+        {inOneLine(
+          pointsMax === 0
+            ? text("gradebook.extra")
+            : text("gradebook.outOf", { points: pointsText(pointsMax) }),
+          category?.title ?? "",
+          !posted && text("gradebook.hidden"),
+          isCounted && isExtraAlone(book, column) && text("gradebook.extraAlone"),
+          hidesNames && text("gradebook.hidesNames"),
+        )}
+      </span>{" "}
+      {!isCounted && <Badge tone="warm">{text("gradebook.fate.left_out")}</Badge>}
+    </>
+  );
+}
+
+/** With weights, extra credit only adds to other grades of its category. */
+function isExtraAlone({ scheme, columns }: Book, { pointsMax, categoryId }: Column): boolean {
+  const others = columns.filter((each) => each.categoryId === categoryId && each.counts);
+  return scheme.method === "weighted" && pointsMax === 0 && others.every((each) => each.pointsMax === 0);
+}
