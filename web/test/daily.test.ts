@@ -153,9 +153,11 @@ test("a day in a course: announced, read, asked, merged, answered, found, dated,
   for (const part of ["", "/announcements", "/work", "/forum", "/people"]) {
     await openSettled(teacher, `${at}${part}`);
     await teacher.getByText(say("archived.banner")).waitFor();
+    // Work can still be copied to another course from its menu.
+    const names = part === "/work" ? changing : [...changing, beginningOf("actionsFor")];
     const offered = teacher
       .getByRole("main")
-      .getByRole("button", { name: new RegExp(`^(${[...changing, beginningOf("actionsFor")].join("|")})`) });
+      .getByRole("button", { name: new RegExp(`^(${names.join("|")})`) });
     assert.equal(await offered.count(), 0, `${part}: ${await offered.allTextContents()}`);
   }
 });

@@ -1,4 +1,5 @@
 /** Peer review in a real browser: from setting it up to hiding a review. */
+
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
@@ -7,6 +8,7 @@ import { printedPdf } from "../../../src/engines/documents/sample-pdfs.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { openDemo } from "../demo.ts";
+import { chooseAction } from "../navigation/work-menus.ts";
 
 const press = (page: Page, key: string) => page.getByRole("button", { name: say(key), exact: true }).click();
 const follow = (page: Page, name: string) => page.getByRole("link", { name, exact: true }).first().click();
@@ -53,7 +55,7 @@ test("a student reviews a classmate's PDF with notes and the rubric, and the aut
   }
 
   const instructor = await demo.openAs("ines", path);
-  await follow(instructor, say("assignments.peerReview"));
+  await chooseAction(instructor, "Tides", "assignments.peerReview");
   await press(instructor, "peer.setUp");
   await shows(instructor, say("peer.daysHint"));
   await press(instructor, "save");

@@ -18,6 +18,10 @@ after(() => demo?.close());
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
 
+/** Runs in the page. A checkbox's input is hidden behind its label, and so is a drop zone's button for screen readers. */
+const countControls = `[...document.querySelectorAll("form :is(input, textarea, button, a, summary, .choice, [contenteditable=true])")]
+  .filter((control) => control.checkVisibility() && control.closest("[style*='clip']") === null).length`;
+
 async function addCourse(code: string): Promise<string> {
   const course = { code, term: "Spring", title: "Tides", timeZone: "Asia/Tokyo" };
   const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
@@ -37,9 +41,6 @@ async function addCourse(code: string): Promise<string> {
 test("in a weighted course, each new form asks for the category, and starts with at most ten controls", async (t) => {
   const work = `/courses/${await addCourse("TIDE-1")}/work`;
   const page = await demo.openAs("ines", work);
-  const controls = page
-    .locator("form")
-    .locator("input, textarea, button, a, summary, [contenteditable=true]");
   const graded = ["assignment", "quiz", "exam", "graded_discussion", "grade_column"];
   for (const entry of [...graded, "practice_quiz", "survey", "game", "roll_call"]) {
     await page.goto(work);
@@ -47,7 +48,7 @@ test("in a weighted course, each new form asks for the category, and starts with
     await page.locator("form [type=submit]").first().waitFor();
     if (graded.includes(entry)) await page.getByRole("button", { name: /Homework \(50%\)/ }).waitFor();
     await soon(async () => assert.equal(await page.locator(".editor-loading").count(), 0));
-    const count = await controls.filter({ visible: true }).count();
+    const count = await page.evaluate<number>(countControls);
     t.diagnostic(`${entry}: ${count} controls`);
     assert(count <= 10, `${entry} starts with ${count} controls`);
   }
@@ -69,7 +70,7 @@ test("an instructor shifts dates, gives more time, duplicates, deletes and resto
     title: "Essay",
     instructions: "",
     pointsMax: 10,
-    dueAt: "2040-03-05T09:00",
+    dueAt: Date.parse("2040-03-05T09:00+09:00"),
     published: true,
   });
   const page = await demo.openAs("ines", `${at}/assignments`);

@@ -69,6 +69,7 @@ function draftAround(name: string, version: number): DraftAround {
   }
 
   return {
+    isRestored: hasDraft(name),
     Keeper,
     keep(field, value, before) {
       if (!(field in draftOf(name))) begun.set(field, before);

@@ -13,6 +13,8 @@ export interface KeptFieldProps<Value extends string | boolean> {
 
 /** The draft of the form around a field. */
 export interface DraftAround {
+  /** Whether the form began with something that people had typed before. */
+  readonly isRestored: boolean;
   /** An invisible component that restores the field's value. */
   readonly Keeper: ComponentType<KeptFieldProps<never>>;
   /** Saves a change, along with the original value. */

@@ -1,6 +1,8 @@
 /** Folds away the fields that few people change. They're still sent with the form. */
+
 import { type ReactNode, useContext, useEffect, useRef } from "react";
 import { text } from "../text.ts";
+import { DraftContext } from "./kept-field.tsx";
 import { FieldErrorsContext } from "./plain-form.tsx";
 
 interface MoreOptionsProps {
@@ -10,14 +12,15 @@ interface MoreOptionsProps {
   readonly children: ReactNode;
 }
 
-/** It opens by itself when one of its fields has an error. */
+/** It opens by itself when one of its fields has an error, or a restored draft may have changed one. */
 export function MoreOptions({ label = text("moreOptions"), isNeeded = false, children }: MoreOptionsProps) {
   const details = useRef<HTMLDetailsElement>(null);
   const errors = useContext(FieldErrorsContext);
+  const isRestored = useContext(DraftContext)?.isRestored;
   useEffect(() => {
     const hasError = Object.keys(errors).some((name) => details.current?.querySelector(`[name="${name}"]`));
-    if (isNeeded || hasError) details.current?.setAttribute("open", "");
-  }, [errors, isNeeded]);
+    if (isNeeded || isRestored || hasError) details.current?.setAttribute("open", "");
+  }, [errors, isNeeded, isRestored]);
   return (
     <details
       ref={details}

@@ -219,10 +219,7 @@ function AssignmentForm({
           </div>
           {showsSections && assignTo}
           {assignment !== undefined && rubricFields}
-          <MoreOptions
-            label={text(assignment ? "moreOptions" : "assignments.moreOptions")}
-            isNeeded={assignment === undefined && hasRubric}
-          >
+          <MoreOptions label={text(assignment ? "moreOptions" : "assignments.moreOptions")}>
             {!showsSections && assignTo}
             {assignment === undefined && rubricFields}
             <SettingsFields courseId={courseId} timeZone={timeZone} assignment={assignment} />
