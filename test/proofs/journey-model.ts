@@ -132,7 +132,7 @@ async function askInNewCourse(page: Page): Promise<void> {
   await page.locator('input[type="file"]').setInputFiles(fileNamed("The seasons.md", Buffer.from(chapter)));
   const row = page.getByRole("list", { name: say("materials.list") }).getByRole("listitem");
   await row.getByRole("switch").press("Space");
-  await row.getByText(say("assignments.draft")).waitFor({ state: "detached" });
+  await row.getByText(say("materials.draft")).waitFor({ state: "detached" });
   // The search page is live, so it shows when the file has been read.
   await page.goto("/search?q=hemisphere");
   await page.getByRole("main").getByText("The seasons").first().waitFor(slow);

@@ -130,11 +130,7 @@ async function addQuiz(): Promise<string> {
 /** Chooses the longest times, so that a slow machine can't miss a phase. */
 async function startGame(): Promise<Page> {
   const host = await open("ines", `/courses/${demo.courseId}/quizzes/${await addQuiz()}`, projector);
-  await chooseAction(
-    host,
-    (await host.getByRole("heading", { level: 1 }).last().textContent()) ?? "",
-    "games.playLive",
-  );
+  await chooseAction(host, "Reading the sky", "games.playLive");
   await host.getByText("3 questions").waitFor();
   await look(host, "01-create");
   await choose(host, say("games.time"), "120 seconds");

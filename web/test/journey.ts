@@ -113,9 +113,9 @@ async function walk({
   await step("uploads a book and publishes it", async () => {
     await teacher.locator('input[type="file"]').setInputFiles(book);
     const row = teacher.getByRole("list", { name: say("materials.list") }).getByRole("listitem");
-    await row.getByText(say("assignments.draft")).waitFor();
+    await row.getByText(say("materials.draft")).waitFor();
     await row.getByRole("switch").press("Space");
-    await row.getByText(say("assignments.draft")).waitFor({ state: "detached" });
+    await row.getByText(say("materials.draft")).waitFor({ state: "detached" });
     await soon(async () => assert.match((await row.textContent()) ?? "", /40 pages/));
   });
 

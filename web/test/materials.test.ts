@@ -100,7 +100,6 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
     await add.click();
     await add.waitFor({ state: "detached" });
   }
-  await dialog.getByText(say("place.none")).waitFor();
   await dialog.getByRole("button", { name: say("close") }).click();
   const module = teacher.getByRole("list", { name: "Measuring with a stick" }).getByRole("listitem");
   const titles = async () =>

@@ -62,6 +62,7 @@ test("a course with 2 modules, 12 published files and an assignment with a 3 × 
   await button(page, say("add.to", { title: "Loops" })).click();
   await page.getByRole("menuitem", { name: say("add.assignment") }).click();
   await page.getByLabel(say("title"), { exact: true }).fill("Count down");
+  await page.getByText(say("assignments.moreOptions")).click();
   await button(page, say("rubric.template.essay")).click();
   await button(page, say("assignments.publish")).click();
   await lists(page, "Loops", [...titlesOf("Loops"), "Count down"]);

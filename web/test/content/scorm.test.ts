@@ -90,8 +90,7 @@ test("a package reports its score and resumes, but reaches neither cookies nor t
   await page.getByText(say("scorm.score", { percent: 80 })).waitFor();
   await page.getByText(say("scorm.notGraded")).waitFor();
   await teacher.getByRole("link", { name: "Lab safety" }).click();
-  await button(teacher, say("scorm.more")).click();
-  await teacher.getByRole("menuitem", { name: say("edit") }).click();
+  await button(teacher, say("edit")).click();
   await teacher.getByText(say("scorm.isGraded")).click();
   await button(teacher, say("save")).click();
   await page.getByText(say("scorm.grade", { points: 80, pointsMax: 100 })).waitFor();

@@ -7,20 +7,18 @@ import { FieldErrorsContext } from "./plain-form.tsx";
 
 interface MoreOptionsProps {
   readonly label?: string;
-  /** Opens it, for when one of its fields is needed. */
-  readonly isNeeded?: boolean;
   readonly children: ReactNode;
 }
 
 /** It opens by itself when one of its fields has an error, or a restored draft may have changed one. */
-export function MoreOptions({ label = text("moreOptions"), isNeeded = false, children }: MoreOptionsProps) {
+export function MoreOptions({ label = text("moreOptions"), children }: MoreOptionsProps) {
   const details = useRef<HTMLDetailsElement>(null);
   const errors = useContext(FieldErrorsContext);
   const isRestored = useContext(DraftContext)?.isRestored;
   useEffect(() => {
     const hasError = Object.keys(errors).some((name) => details.current?.querySelector(`[name="${name}"]`));
-    if (isNeeded || isRestored || hasError) details.current?.setAttribute("open", "");
-  }, [errors, isNeeded, isRestored]);
+    if (isRestored || hasError) details.current?.setAttribute("open", "");
+  }, [errors, isRestored]);
   return (
     <details
       ref={details}

@@ -41,7 +41,7 @@ interface SettingsFieldsProps {
   readonly settings: Settings;
   readonly onChange: (changes: Partial<Settings>) => void;
   readonly timeZone: string;
-  /** Opens the part with the polls. */
+  /** Shows the polls first, because the game has no other questions. */
   readonly needsPolls: boolean;
   /** The polls. */
   readonly children: ReactNode;
@@ -90,7 +90,8 @@ export function SettingsFields({
           timeZone={timeZone}
         />
       )}
-      <MoreOptions label={text("games.more")} isNeeded={needsPolls}>
+      {needsPolls && children}
+      <MoreOptions label={text("games.more")}>
         <div className="stack">
           {isLive && (
             <>
@@ -125,7 +126,7 @@ export function SettingsFields({
           >
             {text("games.simulated")}
           </Checkbox>
-          {children}
+          {!needsPolls && children}
         </div>
       </MoreOptions>
     </>
