@@ -16,6 +16,7 @@ export const activityInputs = ({
   deleteActivity: { activityId },
   restoreActivity: { activityId },
   listExtensions: { courseId },
+  getStudentDates: { activityId, studentId },
   setExtension: { courseId, activityId, studentId, extraAttempts: 1 },
   removeExtension: { extensionId },
 });
