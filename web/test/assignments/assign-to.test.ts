@@ -52,6 +52,16 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   await page.goto(`${page.url()}/edit`);
   assert.equal(await mainDue.inputValue(), "2040-03-12T09:00");
 
+  const editPath = page.url();
+  await page.goto(`${at}/work/dates`);
+  await page.getByText("Second lab report").click();
+  await press(say("workDates.later"));
+  await press(say("workDates.save"));
+  await page.getByText(say("workDates.saved")).waitFor();
+  await page.goto(editPath);
+  assert.equal(await due.inputValue(), "2040-03-20T17:00");
+  assert.equal(await mainDue.inputValue(), "2040-03-19T09:00");
+
   await page.goto(`${at}/announcements`);
   await press(say("announcements.post"));
   const dialog = page.getByRole("dialog");

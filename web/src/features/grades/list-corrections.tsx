@@ -10,6 +10,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import "../progress/progress.css";
 import "./messages.ts";
 
 type Found = ReadOutput<"grades.listCorrections">;
@@ -49,7 +50,7 @@ export function Corrections({ courseId }: { readonly courseId: string }) {
 
 function Differences({ uncategorized, students, studentCount }: Found) {
   const total = (percent: number | null) => (
-    <span className="number">{percent === null ? "–" : percentText(percent)}</span>
+    <span className="number progress-figure">{percent === null ? "–" : percentText(percent)}</span>
   );
   const titles = listText(uncategorized.map(({ title }) => title));
   return (

@@ -15,7 +15,7 @@ interface CategoryFieldProps {
   readonly activityId?: string | undefined;
 }
 
-/** Put it in a `Form`. For existing work it only gives a value once people choose, so that it overwrites no one's change. */
+/** Put it in a `Form`. For existing work it only gives a value once people choose, so that a colleague's change stays. */
 export function CategoryField({ name, courseId, activityId }: CategoryFieldProps) {
   const { categories, isWeighted, defaultCategoryId } = useCategories(courseId);
   const enabled = activityId !== undefined && categories.length > 0;

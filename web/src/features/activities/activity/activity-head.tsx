@@ -17,7 +17,7 @@ const ActivityMenu = lazyPart(async () => (await import("./activity-menu.tsx")).
 interface ActivityHeadProps {
   readonly courseId: string;
   readonly activityId: string;
-  /** From the kind's own read, so that the page has its heading at once. */
+  /** From the kind's own read, so that the page has its heading immediately. */
   readonly title: string;
   /** A link to the activity that this one belongs to. */
   readonly parent?: ReactNode;

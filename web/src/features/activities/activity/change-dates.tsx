@@ -1,4 +1,4 @@
-/** Changes the dates of much work at once, such as after a canceled week. Nothing changes until people save. */
+/** Changes many dates on one page, such as after a canceled week. Nothing changes until people save. */
 
 import { useState } from "react";
 import { batchesOf } from "../../../../../src/base/batches.ts";
