@@ -60,6 +60,7 @@ export {
   type ActivityCommand,
   type ActivityKind,
   activityKind,
+  canBeDraft,
   type FactSource,
   hundredthsMaxOf,
   isDue,

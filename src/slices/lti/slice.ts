@@ -3,6 +3,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { cleanUp } from "./clean-up.ts";
 import { ltiContributions, ltiThings } from "./contributions.ts";
 import { ltiLife } from "./course-life.ts";
+import { connectionsParts } from "./course-parts.ts";
 import { acceptLaunch, launchEndpoint } from "./inbound/accept-launch.ts";
 import { getArrival } from "./inbound/arrival.ts";
 import { completeLaunch, continueLaunch, linkPlatformAccount } from "./inbound/complete-launch.ts";
@@ -123,5 +124,5 @@ export const ltiSlice = {
   course: ltiLife,
   person: ltiPerson,
   things: ltiThings,
-  contributes: ltiContributions,
+  contributes: [...ltiContributions, connectionsParts],
 } as const satisfies Slice;

@@ -2,6 +2,7 @@
 import type { Slice } from "#kernel/declare/slice.ts";
 import { slidesContributions, slidesThings } from "./contributions.ts";
 import { slidesLife } from "./course-life.ts";
+import { slidesParts } from "./course-parts.ts";
 import { createDeck } from "./deck/create-deck.ts";
 import { getDeck } from "./deck/get-deck.ts";
 import { listDecks } from "./deck/list-decks.ts";
@@ -58,5 +59,5 @@ export const slidesSlice = {
   jobs: [outlineJob, slidesJob, exportJob, purgeJob],
   things: slidesThings,
   course: slidesLife,
-  contributes: [...slidesContributions, slidesTrial],
+  contributes: [...slidesContributions, slidesTrial, slidesParts],
 } as const satisfies Slice;

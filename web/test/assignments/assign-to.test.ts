@@ -20,6 +20,7 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   const mainDue = page.locator("[name=dueAt]");
   async function begin(title: string) {
     await page.getByLabel(say("title"), { exact: true }).fill(title);
+    await page.getByText(say("assignments.moreOptions")).click();
     await page.getByText(say("assign.mode.dates")).click();
   }
 
@@ -50,6 +51,16 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   await page.getByRole("definition").filter({ hasText: "Lab 2" }).waitFor();
   await page.goto(`${page.url()}/edit`);
   assert.equal(await mainDue.inputValue(), "2040-03-12T09:00");
+
+  const editPath = page.url();
+  await page.goto(`${at}/work/dates`);
+  await page.getByText("Second lab report").click();
+  await press(say("workDates.later"));
+  await press(say("workDates.save"));
+  await page.getByText(say("workDates.saved")).waitFor();
+  await page.goto(editPath);
+  assert.equal(await due.inputValue(), "2040-03-20T17:00");
+  assert.equal(await mainDue.inputValue(), "2040-03-19T09:00");
 
   await page.goto(`${at}/announcements`);
   await press(say("announcements.post"));

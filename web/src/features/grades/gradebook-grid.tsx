@@ -11,6 +11,7 @@ import { keyInReadingOrder } from "../../ui/reading-order.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { beginsTyping, moveBy, readPasted, type Spot } from "./cell-text.ts";
+import { ColumnFacts } from "./column-facts.tsx";
 import type { Book, Column, Row } from "./get-gradebook.tsx";
 import { changeFor, readPaste, skippedText, type Table } from "./paste.ts";
 import type { CellChange, CellSaver } from "./use-cells.ts";
@@ -228,12 +229,6 @@ export function wordsOf(cell: Row["cells"][number] | undefined, pending: CellCha
     .join(", ");
 }
 
-/** With weights, extra credit only adds to other grades of its category. */
-function isExtraAlone({ scheme, columns }: Book, { pointsMax, categoryId }: Column): boolean {
-  const others = columns.filter((each) => each.categoryId === categoryId && each.counts);
-  return scheme.method === "weighted" && pointsMax === 0 && others.every((each) => each.pointsMax === 0);
-}
-
 function ColumnHead({
   book,
   column,
@@ -243,18 +238,10 @@ function ColumnHead({
   readonly column: Column;
   readonly onPress?: () => void;
 }) {
-  const { title, pointsMax, posted, counts, hidesNames } = column;
-  const facts = [
-    pointsMax === 0 ? text("gradebook.extra") : text("gradebook.outOf", { points: pointsText(pointsMax) }),
-    ...(posted ? [] : [text("gradebook.hidden")]),
-    ...(counts ? [] : [text("gradebook.leftOut")]),
-    ...(counts && isExtraAlone(book, column) ? [text("gradebook.extraAlone")] : []),
-    ...(hidesNames ? [text("gradebook.hidesNames")] : []),
-  ];
   const words = (
     <>
-      <span>{title}</span>
-      <span className="faint">{facts.join(" · ")}</span>
+      <span>{column.title}</span>
+      <ColumnFacts book={book} column={column} />
     </>
   );
   if (onPress === undefined) return <span className="gradebook-head">{words}</span>;
