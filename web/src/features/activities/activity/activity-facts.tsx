@@ -48,7 +48,7 @@ export function WorkStateBadge({ state }: { readonly state: WorkState }) {
   const isOpenCourse = useIsOpen();
   // An archived course has nothing left to do.
   if (!isOpenCourse && (state === "to_do" || state === "upcoming")) return null;
-  return <Badge tone={state === "to_do" ? "accent" : stateTones[state]}>{text(`work.state.${state}`)}</Badge>;
+  return <Badge tone={stateTones[state]}>{text(`work.state.${state}`)}</Badge>;
 }
 
 /** A student's state or grade, or the counts for people who teach. */

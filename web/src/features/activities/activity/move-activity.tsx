@@ -16,6 +16,8 @@ export function MoveActivityDialog({ activity, onClose }: ActivityDialogProps) {
   const [moduleId, setModuleId] = useState(activity.moduleId ?? "");
   const isWarned = activity.isPublished && activity.isInHiddenModule;
 
+  const isDraft = modules.some((module) => module.moduleId === moduleId && module.state === "draft");
+  const wouldHide = activity.isPublished && !activity.isInHiddenModule && isDraft;
   async function move(_: unknown, key: string) {
     const to = moduleId === "" ? { placed: false } : { moduleId };
     await place.run({ courseId, assignmentId: activityId, ...to, showToStudents: isWarned }, key);
@@ -41,6 +43,7 @@ export function MoveActivityDialog({ activity, onClose }: ActivityDialogProps) {
         ]}
       />
       {isWarned && <Notice tone="warm">{text("work.moveShows")}</Notice>}
+      {wouldHide && <Notice tone="warm">{text("work.moveHides")}</Notice>}
     </FormDialog>
   );
 }

@@ -166,6 +166,11 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
           )}
         </>
       )}
+      {work.notCountedFor.length > 0 && (
+        <Notice tone="warm">
+          {text("grading.notCountedFor", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
+        </Notice>
+      )}
       {memberPoints.length > 1 && !(isShared && !isAgreeing) && (
         <MemberPoints
           members={memberPoints}
