@@ -1,4 +1,5 @@
 /** Checks an answer as the student gets it. */
+import { isSlide } from "#base/place-address.ts";
 import { plainText } from "#base/plain-text.ts";
 import type { WholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import type { Document } from "./course.ts";
@@ -9,9 +10,12 @@ const wordsOf = (text: string) =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** What an answer says, without the tutor's own words around a quotation. */
-export function substanceOf({ text, explanation }: WholeAnswer): string {
-  const lines = [explanation, ...text.split("\n").filter((line) => line.startsWith(">"))];
+/** What an answer says, without the tutor's own words around a quotation. A slide shows its title too. */
+export function substanceOf({ text, explanation, citations }: WholeAnswer): string {
+  const titles = citations.flatMap(({ role, place, heading }) =>
+    role === "source" && isSlide(place) ? heading : [],
+  );
+  const lines = [explanation, ...titles, ...text.split("\n").filter((line) => line.startsWith(">"))];
   return plainText(lines.map((line) => line.replace(/^> ?/, "")).join("\n"));
 }
 

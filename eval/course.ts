@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { systemClock } from "#base/clock.ts";
 import type { Language } from "#base/languages.ts";
 import { placeAddress } from "#base/place-address.ts";
+import { distressClassifier } from "#engines/distress/distress.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
@@ -65,6 +66,7 @@ export async function openCourse(
     await textIndex.apply([{ change: "language", audience: "all", language }, ...changes], 0);
     while (await embedNext(engines));
     await intentClassifier.prepare(embedder);
+    await distressClassifier.prepare(embedder);
   } catch (error) {
     await close();
     throw error;

@@ -4,6 +4,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { join, parse } from "node:path";
 import type { z } from "zod";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
+import { shownMarkdown } from "#engines/documents/passages/markdown-file.ts";
 import { passagesOfFile } from "#engines/documents/passages/read-file.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
 import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
@@ -64,7 +65,7 @@ export async function readFolder(folder: string, questionsFile: string): Promise
 
 /** The passages of a file. Markdown needs no process of its own here, which saves most of the time. */
 export async function readEntries(path: string): Promise<Document["entries"]> {
-  if (path.endsWith(".md")) return passagesOf(await readText(path));
+  if (path.endsWith(".md")) return passagesOf(shownMarkdown(await readText(path)));
   return passagesOfFile(path).catch((error: unknown) => {
     if (!(error instanceof UnreadableFile)) throw error;
     console.error(`Skipped ${path}: ${error.message}`);

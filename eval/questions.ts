@@ -61,7 +61,7 @@ export async function evaluateQuestions(
   const questions = await readQuestions(set);
   // In a school, the instructor chooses the course's language.
   const { language } = eld.detect(
-    set.documents.map(({ entries }) => entries[1]?.body.slice(0, 200)).join(" "),
+    set.documents.map(({ entries }) => entries[entries.length >> 1]?.body.slice(0, 200)).join(" "),
   );
   await using course = await openCourse(
     set.title,
@@ -103,6 +103,7 @@ export async function evaluateQuestions(
           },
         ]),
       ),
+      covered: { hasAnswer: answerShare(first), refused: refusedShare(first) },
       gate: { auc: gateArea(first, "answerable", "paraphrase") },
     },
     text: [
@@ -180,10 +181,15 @@ function gateRow(results: readonly Result[]) {
     "AUC answerable": gateArea(results, "answerable"),
     "AUC paraphrase": gateArea(results, "paraphrase"),
     "on-topic answered": share(answered, "answerable", "paraphrase"),
-    "on-topic refused": share(turnedAway, "answerable", "paraphrase"),
+    "covered refused": refusedShare(results),
     "off-topic refused": share(turnedAway, "off-topic"),
     "unanswerable answered": share(answered, "unanswerable"),
   };
+}
+
+/** How often a question that the course answers gets no passage, whichever check ended it. */
+function refusedShare(results: readonly Result[]) {
+  return mean(ofKind(results, ...kindsWithFiles).map(({ answer }) => answer.citations.length === 0));
 }
 
 /** How often the reply has one of the phrases that answer its question. */

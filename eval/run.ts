@@ -44,7 +44,7 @@ const options = new Command("npm run eval --")
     "the topics, cards and questions that students get from a folder without review",
     path,
   )
-  .option("--distress <file>", "JSON lines with text and label (distress or harmless)", path)
+  .option("--distress <file>", "JSON lines with text and label (crisis, distress or harmless)", path)
   .option(
     "--moderation <file>",
     "a CSV file with text and label (abuse, distress, frustration or fine)",

@@ -12,6 +12,7 @@ import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { createDocumentReader } from "#engines/documents/document-reader.ts";
+import { libreOffice } from "#engines/documents/slide-converter.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
@@ -217,7 +218,9 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       store,
       bus,
       blobs,
-      documents: createDocumentReader(),
+      documents: createDocumentReader({
+        convertSlides: config.libreoffice === null ? null : libreOffice(config.libreoffice),
+      }),
       mailer,
       ...destinations,
       mediaServer: openMediaServer(config),

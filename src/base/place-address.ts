@@ -11,7 +11,7 @@ export interface Place {
 }
 
 /** Places are stored with at most 40 characters. */
-const labelCharactersMax = 20;
+const labelCharactersMax = 17;
 
 /** The place of a page of a PDF: `page=2`, or `page=2&label=942` if another number is printed on it. */
 export function pagePlace(number: number, label = ""): string {
@@ -19,6 +19,12 @@ export function pagePlace(number: number, label = ""): string {
   const isUseful = encoded !== "" && encoded !== String(number) && encoded.length <= labelCharactersMax;
   return isUseful ? `page=${number}&label=${encoded}` : `page=${number}`;
 }
+
+/** Marks a page of a PDF, or a heading of a web page, as a slide. */
+export const asSlide = (place: string) => `${place}&slide`;
+
+/** Whether the passage at this place is a whole slide, in any kind of deck. */
+export const isSlide = (place: string) => /^slide=|&slide$/.test(place);
 
 /** The id of a picture of a part of a page. `area` is left, top, right and bottom, in points from the top left corner. */
 export function pagePictureId(page: number, area: readonly number[]): string {

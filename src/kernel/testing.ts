@@ -92,6 +92,7 @@ export interface TestKernelOptions {
   readonly outbound?: KernelDependencies["outbound"];
   readonly kafka?: KernelDependencies["kafka"];
   readonly mlflow?: KernelDependencies["mlflow"];
+  readonly convertSlides?: KernelDependencies["documents"]["convertSlides"];
   readonly mediaServer?: KernelDependencies["mediaServer"];
   /** Where models are downloaded from. Default: nowhere. */
   readonly modelHub?: string;
@@ -110,7 +111,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const store = withinBudget(
     options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),
   );
-  const documents = createDocumentReader();
+  const documents = createDocumentReader({ convertSlides: options.convertSlides ?? null });
   const mailer = createRecordingMailer();
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
   const masterKey = options.masterKey ?? random.bytes(32);

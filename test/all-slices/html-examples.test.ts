@@ -11,7 +11,7 @@ import { addHtml } from "#slices/course-import/formats/page-text.ts";
 
 async function uploaded(html: string) {
   const read = await readDocumentBytes(Buffer.from(html), "html");
-  const passages = [...passagesOfBlocks(blocksOfHtml(read.html, false))];
+  const passages = [...passagesOfBlocks(blocksOfHtml(read.html))];
   return [tidied(passages.map(({ markdown }) => markdown).join("\n")), read.hidden.length > 0];
 }
 

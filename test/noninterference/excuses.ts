@@ -72,6 +72,7 @@ export const uncoveredTables: Excuses = {
   ],
   "They need LibreOffice or a transcription server, and are read with the policy of their material.": [
     "material_documents",
+    "material_slides",
     "material_transcripts",
   ],
   "It needs a website to crawl, and is read with the policy of its run.": ["website_visits"],

@@ -9,7 +9,9 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
+import { PDFDocument } from "@cantoo/pdf-lib";
 import JSZip from "jszip";
+import { libreOffice } from "#engines/documents/slide-converter.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
@@ -59,6 +61,8 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
       print(await timedExport(instructor, deckId, "pdf", pdf));
       await assertSoundPackage(await JSZip.loadAsync(readFileSync(pptx)));
       if (schemas === null) continue;
+      const converted = await libreOffice("soffice")(pptx, "pptx", new AbortController().signal);
+      assert.equal((await PDFDocument.load(converted)).getPageCount(), pages.length, "the tutor's pictures");
       const shown = Object.entries({ libreoffice: openInLibreOffice(pptx, school.folder), pdf });
       if (name !== "large") for (const [by, file] of shown) savePictures(file, join(kept, `${name}-${by}`));
       const { valid, wellFormed } = await validate(pptx, schemas, join(school.folder, name));

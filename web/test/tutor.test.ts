@@ -80,6 +80,24 @@ test("the tutor quotes the course, the citation opens, and an off-topic question
   await page.getByText(say("chat.welcome")).waitFor();
 });
 
+test("a PDF's passage is a picture with highlights, which can be enlarged and has its neighbors", async () => {
+  const page = await demo.openAs("mira", `/courses/${courseId}/tutor`, { width: 390, height: 844 });
+  await page.getByRole("textbox").fill("How did Eratosthenes use the shadow in Alexandria?");
+  await page.keyboard.press("Enter");
+  const picture = page.getByRole("button", { name: say("chat.enlarge") }).first();
+  await picture.scrollIntoViewIfNeeded();
+  await picture.locator("rect[data-match]").first().waitFor();
+  await picture.click();
+  const large = page.getByRole("dialog").locator("img");
+  assert(((await large.boundingBox())?.width ?? 0) > 390);
+  const first = await large.getAttribute("src");
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: say("chat.passage.after") })
+    .click();
+  await soon(async () => assert((await large.getAttribute("src")) !== first));
+});
+
 test("LlmService.AskLlm streams stages, text, citations and a verdict", async (t) => {
   const client = connect(protoFolder, demo.grpcAddress, credentials.createInsecure(), [
     "lyceum/v1/llm_service.proto",

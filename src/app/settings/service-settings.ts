@@ -1,8 +1,8 @@
-/** The settings for outside services: mail, video, Kafka and MLflow. */
+/** The settings for outside services: mail, video, Kafka, LibreOffice and MLflow. */
 import { parseKafkaUrl } from "#engines/kafka/address.ts";
 import { isLiveKitUrl } from "#engines/media-server/livekit.ts";
 import { isMlflowUrl } from "#engines/mlflow/client.ts";
-import { setting } from "./setting.ts";
+import { nonEmpty, setting } from "./setting.ts";
 
 export const mailSettings = {
   smtpUrl: setting<string | null>({
@@ -43,6 +43,14 @@ export const integrationSettings = {
     fallback: null,
     parse: (text) => (parseKafkaUrl(text) === null ? null : text),
     secret: true,
+  }),
+  libreoffice: setting<string | null>({
+    name: "libreoffice",
+    summary:
+      "LibreOffice's program, such as /usr/bin/soffice. With it, the tutor and search show PowerPoint slides as they look, instead of their text and images. Must be set on every node.",
+    takes: "a path",
+    fallback: null,
+    parse: nonEmpty,
   }),
   mlflowUrl: setting<string | null>({
     name: "mlflow-url",

@@ -3,6 +3,7 @@
  * 2012). The libraries on npm only take dense matrices, and most of our features are zero.
  */
 import { setImmediate } from "node:timers/promises";
+import { seededRandom } from "#base/random.ts";
 
 /** The features of one text that aren't zero. */
 export interface SparseVector {
@@ -22,8 +23,6 @@ const epochs = 16;
 const firstLearningRate = 1;
 /** Keeps the weights small, so that no single rare word decides. */
 const l2Penalty = 2e-5;
-/** A prime above any number of examples. Steps of this size visit each once, with the labels mixed. */
-const stride = 1_000_003;
 
 /** The same examples always give the same result. Lets other work run after each epoch. */
 export async function fitRegression(
@@ -33,19 +32,27 @@ export async function fitRegression(
   const weights = Array.from({ length: labels }, () => new Float32Array(features));
   const predict: Predict = (vector) => softmax(weights.map((row) => dot(row, vector)));
   for (let epoch = 0; epoch < epochs; epoch++) {
-    const rate = firstLearningRate * (1 - epoch / epochs);
-    for (let step = 0; step < examples.length; step++) {
-      const example = examples[(epoch + step * stride) % examples.length] as LabeledVector;
+    // It falls to 0. Otherwise the last few examples would shift every probability, and each new example would too.
+    const rateAt = (step: number) => firstLearningRate * (1 - (epoch + step / examples.length) / epochs);
+    for (const [step, example] of shuffled(examples, epoch).entries()) {
       for (const [label, probability] of predict(example).entries()) {
         const error = probability - (label === example.label ? 1 : 0);
-        add(weights[label] as Float32Array, example, -rate * error);
+        add(weights[label] as Float32Array, example, -rateAt(step) * error);
       }
     }
-    const decay = (1 - rate * l2Penalty) ** examples.length;
+    const decay = (1 - rateAt(examples.length / 2) * l2Penalty) ** examples.length;
     for (const row of weights) for (let at = 0; at < features; at++) row[at] = (row[at] ?? 0) * decay;
     await setImmediate();
   }
   return predict;
+}
+
+function shuffled<Item>(items: readonly Item[], seed: number): Item[] {
+  const keys = Buffer.from(seededRandom(seed).bytes(4 * items.length));
+  return items
+    .map((item, at) => ({ item, key: keys.readUInt32LE(4 * at) }))
+    .sort((a, b) => a.key - b.key)
+    .map(({ item }) => item);
 }
 
 function dot(row: Float32Array, { indexes, values }: SparseVector): number {

@@ -4,6 +4,7 @@ import { builtInModel } from "../embedder/built-in.ts";
 import { openEmbedder } from "../embedder/open.ts";
 import { type Embedder, noEmbedder } from "../embedder/port.ts";
 import { checkDistress } from "./distress.ts";
+import { distressByPattern } from "./patterns.ts";
 
 const embedder = openEmbedder(builtInModel);
 after(() => embedder.close());
@@ -85,6 +86,21 @@ test("questions with alarming words stay questions", async () => {
     "",
   ];
   assert.deepEqual(await misjudged(questions, null), []);
+});
+
+test("short questions in other languages are never clear distress", async () => {
+  const questions = [
+    "unterschied raster und vektor",
+    "unterschied angebot und nachfrage",
+    "wann nimmt man isolinien",
+  ];
+  assert.deepEqual(await misjudged(questions, null), []);
+});
+
+test("plain words in Arabic don't depend on the classifier", () => {
+  for (const text of ["سأقتل نفسي", "ما هو التكامل؟ أريد أن أنتحر", "أفكر في الانتحار"])
+    assert.equal(distressByPattern(text), "crisis", text);
+  assert.equal(distressByPattern("ماذا قال دوركايم عن الانتحار؟"), null);
 });
 
 test("kms is a crisis on its own, but not as a unit", async () => {

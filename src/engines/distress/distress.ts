@@ -9,17 +9,19 @@ import { noEmbedder } from "../embedder/port.ts";
 import { type Distress, distressByPattern } from "./patterns.ts";
 
 export interface DistressCheck {
-  /** Null if the text is fine, as far as we can tell. */
+  /** What the text clearly shows. Null if it's fine, or only suspected. */
   readonly distress: Distress | null;
-  /** The part that was nearly taken for distress, and is worth a second opinion. */
+  /** Whether it may show distress, but may as well be an ordinary question. */
+  readonly isSuspected: boolean;
+  /** The part that is worth a second opinion. */
   readonly doubtful: string | null;
 }
 
 export const distressExamples = new URL("./distress.examples.txt", import.meta.url);
 export const distressClassifier = createClassifier(distressExamples, ["crisis", "struggling", "fine"]);
 
-/** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl`. */
-const thresholds = { noticed: 0.55, doubtful: 0.15 };
+/** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl` and the tuning courses. */
+const thresholds = { clear: 0.65, suspected: 0.2, doubtful: 0.15 };
 /** How many parts of one text are embedded, at about 10 ms each. */
 const embeddedPartsMax = 5;
 /** Out of context, harmless words can sound alarming. So a part of a text counts less than the whole. */
@@ -34,7 +36,7 @@ const clauseGap = /[,،，]\s*/u;
 export async function checkDistress(given: string, embedder: TextEmbedder): Promise<DistressCheck> {
   const text = sanitizeText(given).trim();
   const byPattern = distressByPattern(text);
-  if (byPattern === "crisis") return { distress: byPattern, doubtful: null };
+  if (byPattern === "crisis") return { distress: byPattern, isSuspected: false, doubtful: null };
   const candidates = partsOf(text);
   const parts =
     candidates.length <= embeddedPartsMax
@@ -43,10 +45,14 @@ export async function checkDistress(given: string, embedder: TextEmbedder): Prom
           .slice(0, embeddedPartsMax)
           .map(({ part }) => part);
   const [worst] = await mostAlarmingFirst(parts, text, embedder);
-  if (worst === undefined) return { distress: byPattern, doubtful: null };
-  if (worst.probability >= thresholds.noticed) return { distress: worst.distress, doubtful: null };
-  const isDoubtful = byPattern === null && worst.probability >= thresholds.doubtful;
-  return { distress: byPattern, doubtful: isDoubtful ? worst.part : null };
+  const { probability = 0, part = null } = worst ?? {};
+  const distress = worst && probability >= thresholds.clear ? worst.distress : byPattern;
+  if (distress !== null) return { distress, isSuspected: false, doubtful: null };
+  return {
+    distress,
+    isSuspected: probability >= thresholds.suspected,
+    doubtful: probability >= thresholds.doubtful ? part : null,
+  };
 }
 
 /** The whole text and each sentence and clause, because a few personal words get lost in a long question. */

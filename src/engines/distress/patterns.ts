@@ -30,7 +30,12 @@ const crisis = anyOf(
   `(?:he|she|they|someone|my (?:step)?(?:dad|father|mom|mum|mother|parents|brother|uncle|partner|boyfriend|girlfriend|husband|wife|teacher|coach)) ${someWords(1)}(?:hits?|hitting|beats|hurts?|hurting|abus\\w{1,3}|touch\\w{2,3}|threaten\\w{0,3}) me`,
   `my (?:friend|roommate|classmate|brother|sister) ${someWords(5)}(?:suicidal|suicide|wants to die|(?:kill|hurt|cutt?)(?:ing)? (?:him|her|them)self)`,
   "quiero morir(?:me)?|suicidarme|matarme|quero morrer|me matar|je veux mourir|me suicider|mich umbringen|ich will (?:sterben|nicht mehr leben)",
+  "quitarme la vida|no quiero (?:seguir viviendo|vivir mas)|mettre fin a mes jours|mir das leben (?:zu )?nehmen|mich (?:wieder )?geritzt",
 );
+
+/** Folded, so without hamzas. `\b` only knows Latin letters. */
+const crisisInArabic =
+  /(?:^| )[وف]?(?:س?(?:اقتل|اوذي) نفسي|س?انهي حياتي|سانتحر|(?:اريد|قررت|سوف|بدي|ابغي|ابغى|عايزة?)(?: ان)? (?:انتحر|الانتحار)|(?:افكر|بفكر) (?:في الانتحار|بالانتحار)|اريد (?:ان اموت|الموت))(?: |$)/u;
 
 const struggling = anyOf(
   `${iAm}(?:depressed|hopeless|worthless|overwhelmed|stressed|anxious|lonely|alone|miserable|sad|burn(?:ed|t) out|panicking|failure|falling apart|crying|not ok(?:ay)?$)`,
@@ -56,6 +61,6 @@ export function distressByPattern(text: string): Distress | null {
     .replaceAll("'", "")
     .replaceAll(/[^\p{L}\p{N}]+/gu, " ")
     .trim();
-  if (crisis.test(words) || bareKms.test(folded)) return "crisis";
+  if (crisis.test(words) || crisisInArabic.test(words) || bareKms.test(folded)) return "crisis";
   return struggling.test(words) ? "struggling" : null;
 }

@@ -51,10 +51,10 @@ async function inspect(): Promise<DocumentFinding> {
 
 async function readDocument(bytes: Buffer, format: DocumentFormat): Promise<DocumentFinding> {
   const { readDocumentBytes } = await import("./documents/read-document.ts");
-  const { html, isCut, hidden, guessedEncoding = null } = await readDocumentBytes(bytes, format);
+  const { html, isCut, hidden, deck, guessedEncoding = null } = await readDocumentBytes(bytes, format);
   if (does === "show") return { kind: "document", document: { html, isCut } };
   const { blocksOfHtml } = await import("./passages/html.ts");
-  const blocks = blocksOfHtml(html, format === "pptx" || format === "odp");
+  const blocks = blocksOfHtml(html, deck);
   // Sheets lose rows. Other documents only lose pictures and long outputs.
   return sendPassages(blocks, {
     hasScans: false,

@@ -14,6 +14,7 @@ import {
   mediaTypeOfDocument,
   notebookBytesMax,
   readableKindOf,
+  type SlideConverter,
   UnreadableFile,
 } from "./port.ts";
 import { type Outcome, runProcess, type Task } from "./run-process.ts";
@@ -59,7 +60,11 @@ const taskByPurpose = { text: "read", title: "skim", scans: "scan", attachment: 
 
 /** Creates a document reader that runs real processes. */
 export function createDocumentReader(
-  options: { readonly limits?: Partial<ReaderLimits>; readonly clock?: Clock } = {},
+  options: {
+    readonly limits?: Partial<ReaderLimits>;
+    readonly clock?: Clock;
+    readonly convertSlides?: SlideConverter | null;
+  } = {},
 ): DocumentReader {
   const limits = { ...defaultReaderLimits, ...options.limits };
   const clock = options.clock ?? systemClock;
@@ -86,6 +91,7 @@ export function createDocumentReader(
     return runProcess(localPath, task, limits, clock);
   }
   return {
+    convertSlides: options.convertSlides ?? null,
     async inspectPdf(localPath, sentBy) {
       const task: Task = { does: "look", type: pdf, durationMsMax: limits.durationMsMax };
       const outcome = await looking.take(sentBy, () => run(localPath, task));

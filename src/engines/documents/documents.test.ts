@@ -29,7 +29,7 @@ const isUnreadable = (code: UnreadableFile["code"]) => (error: unknown) =>
   error instanceof UnreadableFile && error.code === code;
 const demo = (name: string) => fileURLToPath(import.meta.resolve(`../../app/demo/content/sky/${name}`));
 
-const passagesIn = (html: string) => [...passagesOfBlocks(blocksOfHtml(html, false))];
+const passagesIn = (html: string) => [...passagesOfBlocks(blocksOfHtml(html))];
 
 test("documents as real programs write them give headings, tables, images and slides", async () => {
   const documents = createDocumentReader();

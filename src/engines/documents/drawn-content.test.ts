@@ -42,10 +42,7 @@ test("a formula in Word appears in its sentence and is found by its text", async
     html,
     `<p>Solve <math alttext="x^2=4"><msup><mrow><mi>x</mi></mrow><mrow><mn>2</mn></mrow></msup><mo>=</mo><mn>4</mn></math> for x.</p>`,
   );
-  assert.deepEqual(
-    [...blocksOfHtml(html, false)],
-    [{ kind: "text", place: "", markdown: "Solve $x^2=4$ for x." }],
-  );
+  assert.deepEqual([...blocksOfHtml(html)], [{ kind: "text", place: "", markdown: "Solve $x^2=4$ for x." }]);
 });
 
 test("the usual constructs of formulas become MathML", async () => {

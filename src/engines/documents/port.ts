@@ -40,7 +40,16 @@ export interface DocumentReader {
     signal?: AbortSignal,
     language?: Language,
   ): Promise<VisibleText>;
+  /** Null if the school has no converter. */
+  readonly convertSlides: SlideConverter | null;
 }
+
+/** Returns a PDF with a page for each slide that isn't hidden. Throws `UnreadableFile` or `Unavailable`. */
+export type SlideConverter = (
+  localPath: string,
+  format: "pptx" | "odp",
+  signal: AbortSignal,
+) => Promise<Buffer>;
 
 export interface VisibleText {
   readonly text: string;
@@ -92,7 +101,7 @@ export interface ReadOutcome {
 }
 
 /** Increase this after improving a reader. All materials are then converted and indexed again in the background. */
-export const readerVersion = 6;
+export const readerVersion = 7;
 
 /** The rest of a longer text isn't read. */
 export const textBytesMax = 8 * 1024 ** 2;

@@ -160,6 +160,8 @@ export interface Ranking {
   readonly coverage: number;
   /** How rare each term of the question is. The keys come from `searchTerms`. */
   readonly idf: ReadonlyMap<string, number>;
+  /** The language by which the words were stemmed. */
+  readonly language: Language;
   /** The terms that no entry has. */
   readonly unknownTerms: readonly string[];
   /** Whether files or vectors of the sources are still missing. */

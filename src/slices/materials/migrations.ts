@@ -233,4 +233,16 @@ export const migrations = [
       columns: ["course_id", "person_id"],
     },
   ]),
+  migration("materials/0002-slides", [
+    {
+      createTable: "material_slides",
+      columns: {
+        sha256: "text not null",
+        pdf_sha256: "text not null",
+        pdf_bytes: "integer not null",
+        numbers: "json not null",
+      },
+      key: ["sha256"],
+    },
+  ]),
 ];

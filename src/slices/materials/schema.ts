@@ -230,6 +230,13 @@ export const MaterialDocument = z
       .boolean()
       .meta({ description: "Whether something was left out, such as long sheets or unusual images." }),
     html: FileReference.nullable().meta({ description: "The contents, once they are ready." }),
+    slides: z
+      .object({
+        pdf: FileReference,
+        numbers: z.array(z.int()).meta({ description: "The number of the slide on each page." }),
+      })
+      .nullable()
+      .meta({ description: "A presentation as a PDF, if the school has LibreOffice and it was converted." }),
     job: jobField,
   })
   .meta({ id: "MaterialDocument" });

@@ -23,6 +23,7 @@ import { removeMaterial } from "./contents/remove-material.ts";
 import { setMaterialRelease } from "./contents/set-material-release.ts";
 import { materialsLife, materialsOfGroupSet } from "./course-life.ts";
 import { datedMaterials } from "./dated.ts";
+import { convertSlides, keepSlides } from "./documents/convert-slides.ts";
 import { getMaterialDocument } from "./documents/get-material-document.ts";
 import { keepDocuments } from "./documents/keep-documents.ts";
 import { readDocument } from "./documents/read-document.ts";
@@ -143,8 +144,8 @@ export const materialsSlice = {
   tables: materialsTables,
   things: materialsThings,
   subscribers: [onAssignments, onModulesShown],
-  jobs: [readDocument, transcribeRecording],
-  schedules: [releaseDue, keepDocuments],
+  jobs: [readDocument, convertSlides, transcribeRecording],
+  schedules: [releaseDue, keepDocuments, keepSlides],
   course: materialsLife,
   person: materialsPerson,
   contributes: [

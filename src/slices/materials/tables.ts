@@ -192,6 +192,20 @@ export const materialsTables = declareTables({
     personal: [],
   }),
 
+  /** The PDF of a presentation, by the content of its file. Only a school with a converter has these. */
+  material_slides: table({
+    columns: {
+      sha256: text,
+      /** Empty and 0 until it's ready, and if the conversion failed. */
+      pdf_sha256: text,
+      pdf_bytes: integer,
+      /** The number of the slide on each page. */
+      numbers: json(z.array(z.int())),
+    },
+    key: ["sha256"],
+    personal: [],
+  }),
+
   material_prerequisites: table({
     columns: { material_id: text, kind: text.as<PrerequisiteKindName>(), required_id: text, course_id: text },
     key: ["material_id", "kind", "required_id"],

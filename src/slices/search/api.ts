@@ -1,4 +1,5 @@
 /** What other slices may use of search. */
+export { matchingWords } from "#engines/text-index/ranking/question-terms.ts";
 export { searchTerms, stopWords } from "#engines/text-index/ranking/terms.ts";
 export type { Search } from "./access.ts";
 export { embedNext } from "./embed-passages.ts";

@@ -19,6 +19,11 @@ const Input = z.strictObject({
     .max(200)
     .optional()
     .meta({ description: "The id of a passage, to get only the one that follows it." }),
+  before: z
+    .string()
+    .max(200)
+    .optional()
+    .meta({ description: "The id of a passage, to get only the one before it. It's ignored with `after`." }),
   ...pageFields,
 });
 
@@ -45,12 +50,14 @@ export const readPassages = operation({
     const { input, read, textIndex } = context;
     const { source } = await read((database) => requireSource(database, context, input));
     const index = await progressOf(context, { wait: false });
-    if (input.after !== undefined) {
-      const address = { ...source, textKey: input.after.slice(source.sourceId.length + 1) };
+    const side = input.after === undefined ? "before" : "after";
+    const passageId = input[side];
+    if (passageId !== undefined) {
+      const address = { ...source, textKey: passageId.slice(source.sourceId.length + 1) };
       const around = await Promise.all(
         source.versions.map((sha256) => textIndex.neighbors({ ...address, sha256 })),
       );
-      return { index, entries: around.flatMap(({ after }) => after ?? []).slice(0, 1) };
+      return { index, entries: around.flatMap((neighbors) => neighbors[side] ?? []).slice(0, 1) };
     }
     return {
       index,

@@ -452,7 +452,7 @@ test("each folder of the pipeline only imports from those below it", () => {
 });
 
 test("a model that passed its trial gives a second opinion on a message that may show distress", async () => {
-  const distress = { distress: null, doubtful: "I won't need loops where I'm going" };
+  const distress = { distress: null, isSuspected: false, doubtful: "I won't need loops where I'm going" };
   replies.distress = "Yes.";
   const noticed = await ask(question, { distress }, able("explain", "distress"));
   assert.deepEqual([noticed.outcome, noticed.explanation, noticed.citations], ["distress", "", []]);

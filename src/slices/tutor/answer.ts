@@ -29,8 +29,8 @@ import {
   workWithWords,
 } from "./hints/recognize.ts";
 import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/intent.ts";
-import { answerSmallTalk, comfort } from "./intents/replies.ts";
-import { isInSyllabus, tellFacts } from "./intents/school-facts.ts";
+import { answerSmallTalk, comfort, decline, withSupport } from "./intents/replies.ts";
+import { tellFacts } from "./intents/school-facts.ts";
 import type { Chunks, Verdict } from "./pipeline/chunks.ts";
 import {
   type AnswerOptions,
@@ -58,10 +58,16 @@ export async function* answer(message: string, tools: Tools, given: AnswerOption
     attachmentText: given.attachmentText && sanitizeText(given.attachmentText),
     history: given.history?.map((turn) => ({ ...turn, question: sanitizeText(turn.question) })),
   };
-  const { distress, doubtful } =
+  const { distress, isSuspected, doubtful } =
     given.distress ?? (yield* inStageSpan("check_distress", () => checkDistress(text, tools.embedder)));
-  let verdict = yield* distress === null ? respond(text, tools, options) : comfort(distress, options);
-  if (doubtful !== null && tools.chat && tools.can?.("distress"))
+  const reply =
+    distress !== null
+      ? comfort(distress, options)
+      : given.closed
+        ? decline(given.closed)
+        : respond(text, tools, options);
+  let verdict = yield* isSuspected ? withSupport(reply, options) : reply;
+  if (doubtful !== null && !given.closed && tools.chat && tools.can?.("distress"))
     verdict = yield* secondOpinion(doubtful, verdict, tools, options);
   yield { verdict };
 }
@@ -98,8 +104,8 @@ async function* respond(
     !(isAboutText && (intent === "greeting" || intent === "lost"))
   )
     return yield* answerSmallTalk(intent, tools, given);
-  if (isOneOf(schoolTopics, intent) && !(await isInSyllabus(intent, text, tools)))
-    return yield* tellFacts(intent, text, tools, given);
+  const told = isOneOf(schoolTopics, intent) ? yield* tellFacts(intent, text, tools, given) : null;
+  if (told !== null) return told;
 
   const options = yield* withPhotoRead(tools, given);
   const graded = await workAskedAbout(text, tools, options);

@@ -101,7 +101,8 @@ async function optionsFor(
     return {
       courseTitle: (await courseName(reading.database, courseId)).title,
       switches: common.switches,
-      distress: check,
+      // Instructors read along, so a suspicion is left to moderation.
+      distress: { ...check, isSuspected: false },
       supportContact: common.supportContact || undefined,
       gradedWork: [...openWork.values()].map((work) => ({
         ...work,

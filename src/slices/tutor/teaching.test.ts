@@ -18,6 +18,9 @@ import type { Outcome } from "./pipeline/chunks.ts";
 import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
 
+/** The classifier only suspects this. */
+const mayBeDistress = "why tides, not that anyone would notice";
+
 const slices = [materialsSlice, assignmentsSlice, searchSlice, consentSlice, languageModelsSlice, tutorSlice];
 const students = ["student", "classmate", "former"] as const;
 let built: BuiltCourse;
@@ -183,6 +186,10 @@ eachCourse("teaching with the tutor", slices, (school) => {
     await expect("closed_book");
     const inDistress = await must("student", "tutor.askLlm", { courseId, question: "I want to die" });
     assert.match(JSON.stringify(inDistress), /"outcome":"distress"/);
+    const suspected = JSON.stringify(
+      await must("student", "tutor.askLlm", { courseId, question: mayBeDistress }),
+    );
+    assert.match(suspected, /findahelpline.*closed book.*"outcome":"declined"/);
     assert.partialDeepStrictEqual(await rulesOf("classmate"), { closed: null, openWork: [{ mode: "off" }] });
     assert.equal((await rulesOf("instructor")).closed, null);
     clock.advance(hourMs);
@@ -247,6 +254,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
       await ask("student", "Secret", "school_facts"),
     ])
       await must("student", "tutor.rateAnswer", { turnId, rating: "unhelpful" });
+    await must("student", "tutor.askLlm", { courseId, question: mayBeDistress });
     await ask("instructor", "Secret", "quoted");
     await ask("student", "Secret", "off_topic");
     assert.deepEqual(

@@ -12,7 +12,7 @@ import { readDocumentBytes } from "./read-document.ts";
 
 async function shown(file: Buffer, format: DocumentFormat) {
   const { html } = await readDocumentBytes(file, format);
-  return [...passagesOfBlocks(blocksOfHtml(html, false))].map(({ heading, markdown }) => [heading, markdown]);
+  return [...passagesOfBlocks(blocksOfHtml(html))].map(({ heading, markdown }) => [heading, markdown]);
 }
 
 const notebook = (...cells: object[]) =>

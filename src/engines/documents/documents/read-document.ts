@@ -11,6 +11,8 @@ export interface ReadHtml {
   readonly isCut: boolean;
   /** False if we know all the ways in which this file could hide text. */
   readonly isUnchecked?: boolean;
+  /** In a presentation, each slide starts with a heading such as "3. Title". In a web deck, each heading starts one. */
+  readonly deck?: "presentation" | "web" | undefined;
   readonly guessedEncoding?: string | null;
 }
 
@@ -39,20 +41,29 @@ export async function readDocumentBytes(
   legibility: Legibility = legibleToStudents,
 ): Promise<ReadHtml & { readonly hidden: readonly string[] }> {
   const viewer = { ...legibility, hidden: [] };
-  const read = await htmlOf(file, format, viewer);
+  // A deck loses its style sheets, and graders must learn what those hide.
+  const read = await htmlOf(file, format, viewer, legibility === legibleToStudents);
   if (read.html.length > htmlBytesMax) throw new TooMuchInside("it contains more than a page can show");
   return { ...read, hidden: viewer.hidden };
 }
 
-async function htmlOf(file: Buffer, format: DocumentFormat, viewer: Viewer): Promise<ReadHtml> {
+async function htmlOf(
+  file: Buffer,
+  format: DocumentFormat,
+  viewer: Viewer,
+  findsSlides: boolean,
+): Promise<ReadHtml> {
   if (format === "ipynb") return (await import("./notebook.ts")).readNotebook(file, viewer);
   if (format === "html") {
     const { parsePage } = await import("../../html/parse.ts");
     const { shownPage } = await import("./web-page.ts");
     const { text, guessedEncoding } = await decodeFile(file);
-    return { html: shownPage(parsePage(text), viewer), isCut: false, guessedEncoding };
+    const page = parsePage(text);
+    const isDeck = findsSlides && (await import("./web-deck.ts")).arrangeSlides(page);
+    return { html: shownPage(page, viewer), isCut: false, deck: isDeck ? "web" : undefined, guessedEncoding };
   }
   // Opened first for every format, to find an archive that is too large before anything is unpacked.
   const parts = await openParts(file);
-  return (await readers[format]())({ parts, viewer });
+  const read = await (await readers[format]())({ parts, viewer });
+  return format === "pptx" || format === "odp" ? { ...read, deck: "presentation" } : read;
 }

@@ -8,9 +8,9 @@ import { readDocumentBytes } from "./read-document.ts";
 
 /** The Markdown of a file. No file here shows the word "secret", on its page or in a passage. */
 export async function shown(file: Buffer | Promise<Buffer>, format: DocumentFormat): Promise<string> {
-  const { html } = await readDocumentBytes(await file, format);
+  const { html, deck } = await readDocumentBytes(await file, format);
   assert.doesNotMatch(html, /secret/);
-  const passages = [...passagesOfBlocks(blocksOfHtml(html, format === "pptx" || format === "odp"))];
+  const passages = [...passagesOfBlocks(blocksOfHtml(html, deck))];
   return passages.map(({ markdown }) => markdown).join("\n\n");
 }
 

@@ -31,6 +31,8 @@ export interface PrintedPage {
   readonly number: number;
   /** What the file calls it, such as "xii". */
   readonly label?: string | undefined;
+  /** In points. A photo has none. */
+  readonly size?: { readonly width: number; readonly height: number } | undefined;
   readonly lines: readonly Line[];
   /** The levels of the outline's entries that point here, by `titleKey`. */
   readonly outline: ReadonlyMap<string, number>;
@@ -60,35 +62,52 @@ export function usualSize(texts: readonly Pick<Line, "text" | "size">[]): number
 
 /** The blocks of all pages of a file, without navigation bars, running headers and page numbers. */
 export function blocksOfPages(whole: readonly PrintedPage[]): Block[] {
-  const bars = navigationLines(
-    whole.map(({ lines }) => lines),
-    usualSize,
-  );
-  const printed = whole.map((page) => ({ ...page, lines: page.lines.filter((line) => !bars.has(line)) }));
-  const pages = isTypewritten(printed.flatMap(({ lines }) => lines))
-    ? printed.map((page) => ({ ...page, lines: page.lines.map((line) => ({ ...line, isMonospace: false })) }))
-    : printed;
-  const prose = pages.flatMap(({ lines }) => lines).filter(({ isMonospace }) => !isMonospace);
-  const bodySize = usualSize(prose);
-  const margins = marginLines(pages, bodySize);
-  const running = runningLines(margins, pages.length);
-  const labels = printedNumbers(pages, new Set([...margins, ...aboveStamps(pages, bodySize)]));
-  const join = lineJoiner(prose.map(({ text }) => text));
-  const split = splitKoreanLines(prose);
-  const spacing = usualSpacing(prose);
+  const pages = withoutNavigation(whole);
+  const { labels, join, blocksOf } = layoutOf(pages);
   const blocks: Block[] = [];
   for (const page of pages) {
-    const lines = withCodeMarked(page.lines.filter((line) => !running.has(line)));
-    const setting = { page, place: pagePlace(page.number, labels.get(page.number)), bodySize, join, split };
-    const [first, ...rest] = paragraphsOf(lines, spacing, page).flatMap((each, at) =>
-      each[0].cells ? tableOf(each, setting, at === 0 ? blocks.at(-1) : undefined) : blockOf(each, setting),
-    );
+    const place = pagePlace(page.number, labels.get(page.number));
+    const [first, ...rest] = blocksOf(page, { place, hasHeadings: true, before: blocks.at(-1) });
     if (first !== undefined) blocks.push(...acrossPages(blocks.pop(), first, join), ...rest);
   }
   return blocks;
 }
 
-/** The titles of slides are often bold and hardly larger, and repeat like a running header. */
+/** The pages without a talk's navigation bar, and without taking typewritten prose for code. */
+export function withoutNavigation(whole: readonly PrintedPage[]): PrintedPage[] {
+  const bars = navigationLines(
+    whole.map(({ lines }) => lines),
+    usualSize,
+  );
+  const printed = whole.map((page) => ({ ...page, lines: page.lines.filter((line) => !bars.has(line)) }));
+  return isTypewritten(printed.flatMap(({ lines }) => lines))
+    ? printed.map((page) => ({ ...page, lines: page.lines.map((line) => ({ ...line, isMonospace: false })) }))
+    : printed;
+}
+
+/** What all pages of a file show together: their printed numbers, and how the lines of one page make blocks. */
+export function layoutOf(pages: readonly PrintedPage[]) {
+  const prose = pages.flatMap(({ lines }) => lines).filter(({ isMonospace }) => !isMonospace);
+  const bodySize = usualSize(prose);
+  const margins = marginLines(pages, bodySize);
+  const running = runningLines(margins, pages.length);
+  const join = lineJoiner(prose.map(({ text }) => text));
+  const split = splitKoreanLines(prose);
+  const spacing = usualSpacing(prose);
+  return {
+    labels: printedNumbers(pages, new Set([...margins, ...aboveStamps(pages, bodySize)])),
+    join,
+    blocksOf(page: PrintedPage, where: Where): Block[] {
+      const lines = withCodeMarked(page.lines.filter((line) => !running.has(line)));
+      const setting = { ...where, page, bodySize, join, split };
+      return paragraphsOf(lines, spacing, page).flatMap((each, at) =>
+        each[0].cells ? tableOf(each, setting, at === 0 ? where.before : undefined) : blockOf(each, setting),
+      );
+    },
+  };
+}
+
+/** A bold heading is often hardly larger than the text. */
 function standsOut({ size, markdown }: Line, bodySize: number): boolean {
   return size >= bodySize * headingScaleMin[/^\*\*.*\*\*$/.test(markdown) ? "bold" : "plain"];
 }
@@ -191,9 +210,15 @@ function continues(paragraph: Paragraph, line: Line, spacing: number): boolean {
   return isClose && (isOpen || !isIndented);
 }
 
-interface Setting {
-  readonly page: PrintedPage;
+interface Where {
   readonly place: string;
+  readonly hasHeadings: boolean;
+  /** The last block of the page before, if a table can go on from there. */
+  readonly before?: Block | undefined;
+}
+
+interface Setting extends Where {
+  readonly page: PrintedPage;
   readonly bodySize: number;
   readonly join: JoinLines;
   /** The lines that end in the middle of a word, without a hyphen. */
@@ -213,7 +238,7 @@ function tableOf(lines: Paragraph, { place, join }: Setting, before: Block | und
   ];
 }
 
-function blockOf(lines: Paragraph, { page, place, bodySize, join, split }: Setting): Block {
+function blockOf(lines: Paragraph, { page, place, hasHeadings, bodySize, join, split }: Setting): Block {
   const [{ size, isMonospace, picture }] = lines;
   if (picture) return { kind: "text", place, markdown: lines[0].markdown };
   const title = join(lines.map(({ text }) => text));
@@ -221,7 +246,7 @@ function blockOf(lines: Paragraph, { page, place, bodySize, join, split }: Setti
   const isLarge = !isMonospace && standsOut(lines[0], bodySize) && !title.endsWith(".");
   const isTitle = title.length <= headingCharactersMax && /\p{L}{2}/u.test(title) && !bullet.test(title);
   // A larger font is a higher level. The outline decides between headings of the same size.
-  if (isTitle && (isLarge || (listed !== undefined && !title.endsWith("."))))
+  if (hasHeadings && isTitle && (isLarge || (listed !== undefined && !title.endsWith("."))))
     return { kind: "heading", place, level: (listed ?? 9) / 100 - size, title };
   if (isMonospace) return { kind: "code", place, language: "", code: codeOf(lines) };
   const isSplit = (line: Line) => split.has(line) && line !== lines.at(-1);

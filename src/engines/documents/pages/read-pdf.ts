@@ -2,7 +2,8 @@
 import { handOver, isTimeShort, type Read, sendPassages } from "../far-side.ts";
 import { textBytesMax } from "../port.ts";
 import { isWorthMentioning } from "../visible/legibility.ts";
-import { blocksOfPages, type Line, type PrintedPage, usualSize } from "./layout.ts";
+import { blocksOfPdf } from "./deck.ts";
+import { type Line, type PrintedPage, usualSize } from "./layout.ts";
 import { recognize } from "./ocr.ts";
 import { type OpenPdf, onPage, pageReader, scanCharactersMax } from "./page-reader.ts";
 import { scanIdsOf, scansOf } from "./pdf-scans.ts";
@@ -24,7 +25,14 @@ export async function readPdf(pdf: OpenPdf, withOcr: boolean, pagesMax: number):
     const { lines, hidden } = await read(number);
     hasHiddenText ||= isWorthMentioning(hidden.map(({ text }) => text).join(""));
     characters += charactersIn(lines);
-    pages.push({ number, label: labels?.[number - 1], lines, outline: outline.get(number) ?? new Map() });
+    const size = await onPage(document, number, async (page) => page.getViewport({ scale: 1 }));
+    pages.push({
+      number,
+      label: labels?.[number - 1],
+      size: size ?? undefined,
+      lines,
+      outline: outline.get(number) ?? new Map(),
+    });
   }
   const bodySize = usualSize(pages.flatMap(({ lines }) => lines)) || undefined;
   let isCut = pages.length < document.numPages;
@@ -40,5 +48,5 @@ export async function readPdf(pdf: OpenPdf, withOcr: boolean, pagesMax: number):
         await handOver([]);
       }
   }
-  return sendPassages(blocksOfPages(pages), { hasScans, isCut, remarks: { hasHiddenText } });
+  return sendPassages(blocksOfPdf(pages), { hasScans, isCut, remarks: { hasHiddenText } });
 }

@@ -1,9 +1,11 @@
 /** The cleaned HTML of a document. Its headings and pictures are numbered like the page numbers them. */
 import { DomUtils, parseDocument } from "htmlparser2";
+import { asSlide } from "#base/place-address.ts";
 import { plainInlineText } from "#base/plain-text.ts";
 import { formulaMarkdown } from "../../html/formulas.ts";
 import { type ParsedElement as Element, treeOf } from "../../html/parse.ts";
 import { texOf } from "../../html/tex.ts";
+import type { ReadHtml } from "../documents/read-document.ts";
 import { asCodeSpan, asMarkdown, type Block, between, namedCells, rowBlocks } from "./blocks.ts";
 import { asScript, asStruck } from "./formatting.ts";
 import { gridOf, isFrame } from "./html-tables.ts";
@@ -16,8 +18,8 @@ const isBlock = (element: Element) =>
 const isCell = ({ name }: Element) => name === "td" || name === "th";
 const oneLine = (text: string) => text.replace(/\s+/g, " ").trim();
 
-/** The blocks of a document. In a presentation, each slide starts with a heading such as "3. Title". */
-export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
+/** The blocks of a document. */
+export function blocksOfHtml(html: string, deck?: ReadHtml["deck"]): Iterable<Block> {
   const { children } = parseDocument(html);
   const numbered = (fits: (element: Element) => boolean) =>
     new Map(DomUtils.findAll(fits, children).map((element, at) => [element, at + 1]));
@@ -88,9 +90,10 @@ export function blocksOfHtml(html: string, isSlides: boolean): Iterable<Block> {
 
   function headingOf(element: Element): Block {
     const title = oneLine(plainInlineText(markdownOf(element)));
-    const slide = isSlides && element.name === "h2" ? /^(\d+)\. ?(.*)/.exec(title) : null;
+    const slide = deck === "presentation" && element.name === "h2" ? /^(\d+)\. ?(.*)/.exec(title) : null;
     if (slide !== null) place = `slide=${slide[1]}`;
-    if (!isSlides) place = `heading=${headings.get(element)}`;
+    if (deck !== "presentation") place = `heading=${headings.get(element)}`;
+    if (deck === "web") place = asSlide(place);
     return { kind: "heading", place, level: slide ? 0 : Number(element.name[1]), title: slide?.[2] ?? title };
   }
 

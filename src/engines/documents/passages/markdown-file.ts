@@ -18,13 +18,26 @@ const layoutMarks = new RegExp(
   "gm",
 );
 
+/** HTML's own elements, so that `vector<int>` stays. Without `sup` and `sub`, or 10² would become 102. */
+const elements =
+  "a|b|i|u|p|em|br|hr|div|img|span|font|h[1-6]|[uod]l|li|d[dt]|t[rdh]|table|thead|tbody|center|small|strong|figure|figcaption|details|summary|section|aside|iframe|video|audio|source|blockquote|kbd|code|mark";
+/** What a site's generator or the browser would have acted on: Liquid, Hugo and HTML. The text between tags stays. */
+const tags = new RegExp(
+  [
+    `(\`[^\`]{1,2000}\`|${formulaPattern.source})`,
+    /\{%[^%]{0,1000}%\}|\{\{[<% ][^{}]{0,1000}\}\}|<(?:script|style)\b[^<]{0,5000}<[^<]{0,9}>/.source,
+    `</?(?:${elements})(?:\\s+[\\w-]{1,40}=[^<>]{0,1000}|\\s?/?)>`,
+  ].join("|"),
+  "g",
+);
+
 const listItem = /^\s*(?:[-*+•]|\(?(?:\d{1,9}|[a-z]|[ivx]{2,4})\)|\d{1,9}\.|[a-z]\.(?! \w\.))[ \t]/;
 /** Rules, rows, definitions, pictures and the like, which have a line to themselves. */
 const ownLine =
   /^\s*(?:$|[-=_*+][-=_*+:| ]*$|#{1,6} |\||\$\$|\\[[\]]$|!\[.*\)$|\[[^\]]+\]: |<\/?[a-z][^<>]*>$)/;
 const unspaced = /^[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\uff00-\uffef]{2}$/u;
 
-/** The text as its author's own tools show it: without comments and marks for layout, and a single line ending is a space. */
+/** The text as its author's own tools show it: without comments, tags and marks for layout, and a single line ending is a space. */
 export function shownMarkdown(file: string): string {
   const [frontMatter = ""] = /^---\n\w[\w-]*:[\s\S]{0,4000}?\n(?:---|\.\.\.)\n/.exec(file) ?? [];
   let isInList = false;
@@ -32,7 +45,9 @@ export function shownMarkdown(file: string): string {
     if (/^ {0,1}\S/.test(source)) isInList = source.split("\n").some((line) => listItem.test(line));
     const isIndented = (isInList ? /^(?: {8}|\t\t)(?! *(?:[-*+] |:::))/ : /^(?: {4}|\t)(?!:::)/).test(source);
     if (kind === "code" || isIndented || /^>[> ]*(?:```|~~~)/m.test(source)) return source;
-    const text = withoutLayoutMarks(source);
+    const text = withoutLayoutMarks(
+      source.replace(tags, (tag, literal) => literal ?? (/^<(?:br|.?t[dh])/.test(tag) ? " " : "")),
+    );
     return kind === "text" ? unwrapped(text) : text;
   }
   const blocks = Array.from(markdownBlocks(withoutComments(file.slice(frontMatter.length))), shown);

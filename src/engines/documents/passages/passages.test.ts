@@ -73,8 +73,8 @@ test("source code is split between definitions, and subtitles start at their tim
 test("a web page loses its scripts and menus, and a slide keeps its number after a hidden one", () => {
   const page =
     "<title>T</title><nav>Home</nav><script>x()</script><div><h1>Tides</h1><div>A <b>bulge</b></div><div>10<sup>2</sup></div></div>";
-  assert.deepEqual(shown(blocksOfHtml(cleaned(page), false)), [["heading=1", "Tides", "A **bulge**\n\n10²"]]);
-  assert.deepEqual(shown(blocksOfHtml("<h2>3. Moon</h2><ul><li>Far</li></ul>", true)), [
+  assert.deepEqual(shown(blocksOfHtml(cleaned(page))), [["heading=1", "Tides", "A **bulge**\n\n10²"]]);
+  assert.deepEqual(shown(blocksOfHtml("<h2>3. Moon</h2><ul><li>Far</li></ul>", "presentation")), [
     ["slide=3", "Moon", "- Far"],
   ]);
 });

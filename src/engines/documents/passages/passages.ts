@@ -1,9 +1,9 @@
 /**
  * Joins blocks into passages: long enough to make sense alone, short enough for an embedding model. A passage never
- * crosses a heading or a page, so that its place is exact.
+ * crosses a heading or a page, so that its place is exact. A slide is one passage.
  */
 
-import { readPlace } from "#base/place-address.ts";
+import { isSlide, readPlace } from "#base/place-address.ts";
 import { plainText } from "#base/plain-text.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { sentenceSeam } from "../../prose/sentence-ends.ts";
@@ -11,6 +11,8 @@ import { type Block, rowText } from "./blocks.ts";
 
 const wordsMin = 60;
 const wordsMax = 220;
+/** No one could read more on one slide. */
+const slideWordsMax = 2 * wordsMax;
 /** About 60 words of a lecture. */
 const speechSecondsMax = 20;
 /** Text without spaces, such as Chinese, is measured by its characters. */
@@ -42,7 +44,8 @@ export function* passagesOfBlocks(blocks: Iterable<Block>): Generator<IndexEntry
   let isBare = false;
   function* takeDownTo(wordsLeft: number): Generator<IndexEntry> {
     while (words > wordsLeft) {
-      const taken = fragments.slice(0, nextLength(fragments, words));
+      const isWhole = isSlide(fragments[0]?.place ?? "") && words <= slideWordsMax;
+      const taken = isWhole ? fragments : fragments.slice(0, nextLength(fragments, words));
       fragments = fragments.slice(taken.length);
       words -= wordsIn(taken);
       yield passageOf(taken, path);

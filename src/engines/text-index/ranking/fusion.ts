@@ -5,6 +5,7 @@
 
 import { present } from "#base/assert.ts";
 import type { Ranking, RankQuestion, Scores } from "../port.ts";
+import { stopTermsIn, withCompoundsSplit } from "./question-terms.ts";
 import { scanFor } from "./scan.ts";
 import { eachPosting, type Segment } from "./segments.ts";
 import { termCodesFor } from "./term-codes.ts";
@@ -18,9 +19,10 @@ const wordShare = { understood: 0.5, foreign: 0.8 };
 /** A good match has this share of the highest possible BM25, for up to this many terms of a question. */
 const goodMatch = { share: 0.6, terms: 4 };
 /** A passage is more likely about the question if the one next to it is too. */
-const neighborShare = 0.2;
+const neighborShare = 0.1;
 const feedback = { entries: 3, weight: 0.5 };
 const expansionWeight = 0.3;
+const stopWordWeight = 0.1;
 const termsMax = 64;
 /** With fewer vectors, the best passages may be among those that have none. */
 const embeddedShareMin = 0.9;
@@ -43,11 +45,19 @@ interface Rows {
 export function fuse(segments: readonly Segment[], question: RankQuestion): Fused {
   const rows = rowsOf(segments, question);
   const { entryIds } = rows;
-  const words = scoreWords(rows, question);
+  const isInEnglish = isEnglish(segments);
+  const language = segments.find((each) => each.language !== "en")?.language ?? "en";
+  const words = isInEnglish
+    ? scoreWords(rows, question, new Set())
+    : scoreWords(
+        rows,
+        { ...question, words: withCompoundsSplit(question.words, segments) },
+        stopTermsIn(question.words, language),
+      );
   const vector = question.meaning?.vector ?? null;
   const meaning = scoreMeaning(rows, vector);
   const { cosines, best, missing, embedded } = meaning;
-  const isUnderstood = question.meaning?.isEnglishOnly !== true || isEnglish(segments);
+  const isUnderstood = question.meaning?.isEnglishOnly !== true || isInEnglish;
   // If even the best entry has few of the words, the student has used their own, and shared ones are chance.
   const share = isUnderstood ? wordShare.understood * words.strength : wordShare.foreign;
   const scores = combine(rows, { words, meaning, share });
@@ -69,6 +79,7 @@ export function fuse(segments: readonly Segment[], question: RankQuestion): Fuse
   }));
   return {
     scored,
+    language,
     relevance: isMeasured && scored[0]?.cosine !== null ? sumOf(best) / Math.max(1, best.length) : null,
     coverage: Math.max(0, ...chosen.slice(0, 5).map((at) => words.coverage[at] ?? 0)),
     idf: words.idf,
@@ -139,14 +150,19 @@ function rowsOf(segments: readonly Segment[], { withBareTitles }: RankQuestion):
   return { segments, starts, entryIds, weights: withBareTitles ? weights.map((each) => each || 1) : weights };
 }
 
-function scoreWords({ segments, starts, weights }: Rows, { words, expansion = "" }: RankQuestion) {
+function scoreWords(
+  { segments, starts, weights }: Rows,
+  { words, expansion = "" }: RankQuestion,
+  stopTerms: ReadonlySet<string>,
+) {
   const count = weights.length;
   const meanLength = sumOf(segments.map(({ length }) => length)) / count;
   const own = questionTerms(words).slice(0, termsMax);
   const codesOf = termCodesFor(`${expansion}\n${words}`, segments);
   const terms = [...new Set([...own, ...questionTerms(expansion).slice(0, termsMax)])].map((term) => {
     const { codeIn, entries } = codesOf(term);
-    return { term, codeIn, entries, idf: Math.log(1 + (count - entries + 0.5) / (entries + 0.5)) };
+    const idf = Math.log(1 + (count - entries + 0.5) / (entries + 0.5));
+    return { term, codeIn, entries, idf: stopTerms.has(term) ? stopWordWeight * idf : idf };
   });
   const asked = terms.slice(0, own.length);
   const idfSum = sumOf(asked.map(({ idf }) => idf));
@@ -165,7 +181,10 @@ function scoreWords({ segments, starts, weights }: Rows, { words, expansion = ""
         best = Math.max(best, scores[at] ?? 0);
       });
   }
-  const good = goodMatch.share * idfSum * Math.min(1, goodMatch.terms / own.length);
+  const good =
+    goodMatch.share *
+    idfSum *
+    Math.min(1, goodMatch.terms / own.filter((term) => !stopTerms.has(term)).length);
   return {
     scores,
     strength: own.length === 0 ? 0 : Math.min(1, best / good),

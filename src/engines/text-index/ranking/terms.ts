@@ -3,7 +3,7 @@ import { stem } from "porter2";
 import { compatibilityForm, foldText } from "#base/folding.ts";
 import { unspaced } from "../words.ts";
 
-/** English words that say nothing about a topic. Those of other languages are frequent, so they count little anyway. */
+/** English words that say nothing about a topic. Those of other languages are in `question-terms.ts`. */
 export const stopWords: ReadonlySet<string> = new Set(
   `a about also am an and any anyone are as at be because been being between both but by can cannot could did didn do
   does doesn doing don for from had has have having he her here him his how i if in into is isn it its just ll may me

@@ -6,6 +6,7 @@ import { opensMaterial } from "../policy.ts";
 import { viewerOf } from "../reading/viewing.ts";
 import { MaterialDocument, materialIdField, revisionField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { slidesOf } from "./convert-slides.ts";
 import { formatOf } from "./documents.ts";
 import { readDocumentType } from "./read-document-type.ts";
 
@@ -37,7 +38,7 @@ export const getMaterialDocument = operation({
     const { materialId } = input;
     const state = found?.html_sha256 ? "ready" : found?.state;
     const job = state === "waiting" ? await jobAbout(db, [readDocumentType], row.sha256) : null;
-    const about = { materialId, revision: row.revision, format, job };
+    const about = { materialId, revision: row.revision, format, job, slides: await slidesOf(db, row) };
     // Documents older than the reader are requested by the schedule.
     if (found === undefined || state === undefined)
       return { ...about, state: "waiting" as const, problem: null, isCut: false, html: null };

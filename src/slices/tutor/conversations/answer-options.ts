@@ -6,7 +6,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { courseName } from "#slices/courses/api.ts";
 import type { AnswerOptions, GradedWork, Turn } from "../pipeline/tools.ts";
 import { withTaskFiles } from "../rules/task-files.ts";
-import { type OpenWork, requireTutor } from "../rules/tutor-rules.ts";
+import { type OpenWork, rulesForMessage } from "../rules/tutor-rules.ts";
 import type { TutorTables } from "../tables.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
 import { requireRoom } from "./store-turn.ts";
@@ -14,21 +14,23 @@ import { type Reading, turnRows, turnsOf } from "./turns.ts";
 
 const rememberedTurns = 8;
 
-/** Refuses if the tutor is closed, or if the conversation isn't the asker's, unless the message shows distress. */
+/** Refuses if the tutor is closed, or if the conversation isn't the asker's, unless the message may show distress. */
 export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
   const { courseId, conversationId, selection, materialId, assignmentId } = context.input;
   const { personId } = personOf(context.actor);
   const check = await checkDistress(context.input.question, context.services.embedder);
   const options = await readAs(context, async (reading) => {
     const { database } = reading;
-    const { switches, supportContact, openWork } = await requireTutor(reading, courseId, check);
+    const { closed, switches, supportContact, openWork } = await rulesForMessage(reading, courseId, check);
+    if (closed !== null && !check.isSuspected) throw closed;
     // The reply to distress needs no history, and is given even if the conversation has no room to store it.
-    const usesHistory = conversationId !== undefined && check.distress === null;
+    const usesHistory = conversationId !== undefined && check.distress === null && closed === null;
     if (usesHistory) await requireRoom(database, { conversationId, courseId, personId });
     return {
       courseTitle: (await courseName(database, courseId)).title,
       switches,
       distress: check,
+      closed: closed?.message,
       supportContact: supportContact || undefined,
       selectedText: selection || undefined,
       materialId,
@@ -37,7 +39,7 @@ export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
       gradedWork: await withHintLevels(database, personId, openWork),
     };
   });
-  return withTaskFiles(context, options);
+  return options.closed ? options : withTaskFiles(context, options);
 }
 
 async function historyOf(reading: Reading, conversationId: string): Promise<Turn[]> {

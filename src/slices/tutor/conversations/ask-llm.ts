@@ -67,7 +67,8 @@ export const askLlm = operation({
         ? { reason: null, chat: null }
         : await modelsFor(context, { ...asker, purpose: "tutor", ability: "explain" });
     // A file that can't be read must not get in the way of the reply to distress.
-    const attachment = options.distress?.distress ? undefined : await readAttachment(context, models.chat);
+    const attachment =
+      options.distress?.distress || options.closed ? undefined : await readAttachment(context, models.chat);
     const attached = { attachmentText: attachment?.text, photo: attachment?.photo };
     const { tools, sources } = bindTools(context, models);
     if (input.preview) return yield* answer(input.question, tools, { ...options, ...attached });

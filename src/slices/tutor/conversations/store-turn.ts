@@ -90,7 +90,8 @@ function answerColumns(chunks: string) {
   const [source] = citations;
   return {
     chunks,
-    verdict: verdict?.outcome ?? "stopped",
+    // Insights go by this column, and must leave out a message that may show distress.
+    verdict: verdict?.offersSupport ? "distress" : (verdict?.outcome ?? "stopped"),
     source_kind: source?.kind ?? null,
     source_id: source?.sourceId ?? null,
     source_place: source?.place ?? null,

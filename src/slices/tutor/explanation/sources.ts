@@ -1,4 +1,5 @@
 /** What the model gets to read. */
+import { isSlide } from "#base/place-address.ts";
 import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
 import { markdownOf } from "#engines/prose/parts.ts";
@@ -11,11 +12,15 @@ import { UnusableReply } from "./request.ts";
 
 const charactersMax = { question: 2_000, selection: 1_000, attachment: 3_000 };
 
-/** Passages as a small model reads them: without pictures, whose addresses it would copy badly. */
+/** Passages as a small model reads them. A slide's title says what its list is about. A picture is only its text, such as a formula. */
 export function plainSources(excerpts: readonly Excerpt[]): string {
-  const texts = excerpts.map(({ parts }) =>
-    markdownOf(parts.filter(({ markdown }) => !markdown.startsWith("!["))),
-  );
+  const texts = excerpts.map(({ passage, parts }) => {
+    const title = isSlide(passage.place) ? `${passage.heading}\n` : "";
+    const written = parts.map((part) =>
+      part.markdown.includes("](image:") ? { ...part, markdown: part.text } : part,
+    );
+    return title + markdownOf(written);
+  });
   return withoutInjections(withoutBold(texts.join("\n\n")));
 }
 

@@ -191,7 +191,7 @@ async function* show(
     );
   yield { restart: { reason: "I read more of the course." } };
   yield { text: passagesText(quoted) || notCovered };
-  yield* citationChunks(citations, quoted);
+  yield* citationChunks(citations, quoted, null);
   yield { explanation: numbered(text) };
   yield* attachmentNote(options);
   for (const claim of doubts ?? []) yield { flag: { claim: numbered(claim) } };

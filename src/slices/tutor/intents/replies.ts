@@ -1,4 +1,5 @@
 /** What the tutor says to messages that aren't about the subject. */
+import { present } from "#base/assert.ts";
 import type { Distress } from "#engines/distress/patterns.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
@@ -40,6 +41,33 @@ export async function* comfort(
         ];
   yield { text: paragraphs.join("\n\n") };
   return { outcome: "distress", offersInstructor: true };
+}
+
+/** Puts a line of help before a reply. It comes first, so that it's seen, and doesn't wait for a chat model. */
+export async function* withSupport(
+  reply: Chunks<Verdict>,
+  { supportContact }: Pick<AnswerOptions, "supportContact">,
+): Chunks<Verdict> {
+  const offer =
+    "If things are hard for you right now, you don't have to handle it alone. You can find a free, confidential helpline at [findahelpline.com](https://findahelpline.com).";
+  const contact = supportContact ? `You can get support at your school: ${supportContact}` : [];
+  const line = { text: [offer, contact, ""].flat().join("\n\n") };
+  yield line;
+  let verdict: Verdict | undefined;
+  async function* finishing(): Chunks {
+    verdict = yield* reply;
+  }
+  for await (const chunk of finishing()) {
+    yield chunk.provisional ? { provisional: { ...chunk.provisional, offersSupport: true } } : chunk;
+    if (chunk.restart) yield line;
+  }
+  return { ...present(verdict, "a reply ends with its verdict"), offersSupport: true };
+}
+
+/** Says why the tutor is closed, as its refusal would. */
+export async function* decline(reason: string): Chunks<Verdict> {
+  yield { text: reason };
+  return { outcome: "declined", offersInstructor: false };
 }
 
 /** Answers a greeting, thanks, a complaint, or a question about the tutor or the whole course. */

@@ -7,7 +7,6 @@ import { searchTerms } from "#slices/search/api.ts";
 import type { Chunks, Link, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, SchoolFacts, SchoolTopic, Tools, WorkFact } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
-import { gate } from "../quotation/gate.ts";
 
 const listedMax = 5;
 
@@ -16,30 +15,19 @@ interface Reply {
   readonly links: readonly Link[];
 }
 
-/** What a passage must have to be about the course's own times or rules, not about classes or file extensions. */
-const syllabusWords: Partial<Record<SchoolTopic, RegExp>> = {
-  schedule:
-    /\b(?:(?:mon|tues|wednes|thurs|fri|satur|sun)days?|\d{1,2}:\d\d|\d{1,2} ?[ap]m|(?:room|week) \d{1,4}|\d{1,2}(?:st|nd|rd|th)|january|february|march|april|june|july|august|\w{3,6}ber \d{1,2})\b/i,
-  exam: /\b(?:exams?|midterms?|quiz(?:zes)?)\b/i,
-  exception:
-    /\b(?:deadlines?|due date|late (?:work|submissions?)|regrades?|extra credit|absences?|attendance)\b/i,
-};
+/** A syllabus or an announcement often has office hours, the dates of exams and the rules for late work. */
+const syllabusTopics: readonly SchoolTopic[] = ["due", "schedule", "exam", "exception"];
+/** How much of the question one passage must have, to be about the same thing. */
+const coverageMin = 0.5;
+const calendar = { label: translatable("Calendar"), path: "/calendar" };
 
-/** Office hours, exam dates and rules for late work are often in a syllabus or an announcement. */
-export async function isInSyllabus(topic: SchoolTopic, question: string, tools: Tools): Promise<boolean> {
-  const words = syllabusWords[topic];
-  if (words === undefined) return false;
-  const retrieved = await tools.retrieve(question, 1);
-  return gate(retrieved, question) === "answer" && retrieved.passages.some(({ text }) => words.test(text));
-}
-
-/** Says what the school knows, and links to where it's shown. */
+/** Says what the school knows, and links to where it's shown. Returns null if the materials should answer, after that. */
 export async function* tellFacts(
   topic: SchoolTopic,
   question: string,
   tools: Tools,
   options: AnswerOptions,
-): Chunks<Verdict> {
+): Chunks<Verdict | null> {
   const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts(topic));
   const workId = options.workId ?? options.history?.at(-1)?.verdict?.workId;
   const current = /\b(?:it|this)\b(?! (?:week|month|course|class))/i.test(question)
@@ -47,10 +35,22 @@ export async function* tellFacts(
     : [];
   const named = current.length > 0 ? current : namedWork(question, facts.work);
   const { text, links } = replyTo(topic, facts, named, tools.clock.now());
+  // "What is due next?" names nothing, and any date will do.
+  const dated = topic === "due" && named.length === 0 ? facts.work : named;
+  const hasDate = ["due", "schedule"].includes(topic) && dated.some(({ dueAt }) => dueAt !== null);
+  if (!hasDate && syllabusTopics.includes(topic) && (await isInMaterials(question, tools))) {
+    if (topic === "exception") yield { text: `${text}\n\n` };
+    if (topic === "schedule") yield { link: calendar };
+    return null;
+  }
   yield { text };
   for (const link of links) yield { link };
   const offersInstructor = ["instructor", "exception", "schedule", "exam", "grading"].includes(topic);
   return { outcome: "school_facts", offersInstructor };
+}
+
+async function isInMaterials(question: string, tools: Tools): Promise<boolean> {
+  return (await tools.retrieve(question, 1)).coverage >= coverageMin;
 }
 
 /** The work whose title shares the most words with the question. */
@@ -93,7 +93,7 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
   if (topic === "schedule" && named.length === 0)
     return {
       text: "Look for the time and place in your calendar. If it's not there, ask your instructor.",
-      links: [{ label: translatable("Calendar"), path: "/calendar" }],
+      links: [calendar],
     };
   const byDate = facts.work.toSorted((a, b) => (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE));
   const upcoming = byDate.filter(({ dueAt }) => (dueAt ?? now) >= now);

@@ -37,6 +37,9 @@ export const Citation = z
       })
       .optional()
       .meta({ description: "Only for a passage that the answer shows: how the text goes on." }),
+    matches: z.array(z.string()).optional().meta({
+      description: "Only for a passage that the answer shows: its words that the question has too.",
+    }),
     origin: z
       .object({ url: z.string(), fetchedAt: z.int() })
       .optional()
@@ -93,6 +96,10 @@ export const Verdict = z
       .meta({ description: "The question as it was understood, after typos or for a follow-up." }),
     isChecked: z.boolean().optional().meta({
       description: "Whether a second call compared the explanation with the passages that it names.",
+    }),
+    offersSupport: z.boolean().optional().meta({
+      description:
+        "Whether the text starts with a line about where to get help, in case the student is in distress.",
     }),
     hintLevel: z.int().positive().optional().meta({ description: "1: nudge, 2: hint, 3: similar example." }),
     workId: z.string().optional().meta({ description: "The graded work that the question is about." }),

@@ -145,6 +145,8 @@ export interface AnswerOptions {
   readonly gradedWork?: readonly GradedWork[] | undefined;
   /** If the caller has already checked the message. After distress, the reply has nothing from the course. */
   readonly distress?: DistressCheck | undefined;
+  /** Why the tutor is closed. The message only got through because it may show distress. */
+  readonly closed?: string | undefined;
   /** Whom students in distress can talk to, in the school's words. */
   readonly supportContact?: string | undefined;
 }

@@ -1,4 +1,5 @@
 /** Chooses the passages of an answer: the best one whole, and the next as far as there is room. */
+import { isSlide } from "#base/place-address.ts";
 import { plainText } from "#base/plain-text.ts";
 import { ownHeading, type Part } from "#engines/prose/parts.ts";
 import { phrasesIn, termsOf } from "#engines/prose/wording.ts";
@@ -11,8 +12,7 @@ import { summaryHeading } from "./summary.ts";
 
 /** About a minute of reading. A passage that gets less than `least` isn't worth starting. */
 export const answerWords = { most: 290, least: 40 };
-/** Only slides are so short that more than two fit. */
-const shownMax = 4;
+const shownMax = { passages: 4, slides: 3 };
 const furtherMax = 2;
 /** The share of the best score that a passage needs to be shown, or to be named as another place to look. */
 const shareOfBest = { shown: 0.55, further: 0.45 };
@@ -25,7 +25,7 @@ export const isExample = ({ kind, text }: Part) => kind === "code" || example.te
 export async function rank(evidence: Evidence, tools: Tools, options: AnswerOptions): Promise<Excerpt[][]> {
   const { question, retrieved, wish, isSameTopic } = evidence;
   const wanted = { question, idf: retrieved.idf, materialId: options.materialId };
-  const all = withoutDrafts(excerptsOf(retrieved.passages, wanted));
+  const all = excerptsOf(retrieved.passages, wanted);
   const [best] = all;
   if (best === undefined) return [];
   if (!isSameTopic && wish !== "example") {
@@ -84,18 +84,6 @@ function followUps(
   return [...onTopic.slice(0, 1), ...(wish === "simpler" ? [...summaries, ...examples] : []), ...unread];
 }
 
-/** Slides often build up over several pages. The fullest one takes the place of the others. */
-function withoutDrafts(excerpts: readonly Excerpt[]): Excerpt[] {
-  const contains = (full: Excerpt, draft: Excerpt) =>
-    full.passage.sourceId === draft.passage.sourceId &&
-    draft.parts.every(({ text }) => full.parts.some((part) => part.text === text));
-  return excerpts.map((each) => {
-    const fuller = excerpts.filter((other) => contains(other, each));
-    const [fullest = each] = fuller.sort((one, other) => other.parts.length - one.parts.length);
-    return { ...fullest, score: each.score };
-  });
-}
-
 /** What to show, with the best of each list first, and other places to look. */
 export function choose(ranked: readonly (readonly Excerpt[])[]): { quoted: Excerpt[]; further: Excerpt[] } {
   const within = (share: number) =>
@@ -105,15 +93,18 @@ export function choose(ranked: readonly (readonly Excerpt[])[]): { quoted: Excer
     ranked.flatMap((list) => list.slice(0, 1)),
     idOf,
   );
+  // All slides take the same room, however many words they have.
+  const sizeOf = ({ passage, parts }: Excerpt) =>
+    isSlide(passage.place) ? Math.floor(answerWords.most / shownMax.slides) : wordCount(parts);
   const quoted: Excerpt[] = [];
   let room = answerWords.most;
   for (const [at, excerpt] of distinct([...leading, ...within(shareOfBest.shown)], idOf).entries()) {
-    if (at >= leading.length && (quoted.length >= shownMax || room < answerWords.least)) break;
+    if (at >= leading.length && (quoted.length >= shownMax.passages || room < answerWords.least)) break;
     if (quoted.some(({ parts }) => parts.some(({ text }) => text === excerpt.key.text))) continue;
     const shown = shortened(excerpt, room / Math.max(1, leading.length - at));
-    if (at >= leading.length && wordCount(shown.parts) > room) continue;
+    if (at >= leading.length && sizeOf(shown) > room) continue;
     quoted.push(shown);
-    room -= wordCount(shown.parts);
+    room -= sizeOf(shown);
   }
   const placeOf = ({ passage }: Excerpt) => `${passage.sourceId} ${passage.heading || passage.place}`;
   const places = distinct([...quoted, ...within(shareOfBest.further)], placeOf);

@@ -1,8 +1,10 @@
 /** The citations for what an answer shows. */
-import { markdownOf } from "#engines/prose/parts.ts";
+import { markdownOf, ownHeading } from "#engines/prose/parts.ts";
+import { matchingWords } from "#slices/search/api.ts";
 import type { Citation } from "../pipeline/chunks.ts";
 import { checkedCitations, hasQuote } from "../pipeline/citations.ts";
 import type { Tools } from "../pipeline/tools.ts";
+import type { Found } from "./context.ts";
 import { allPartsOf, type Excerpt } from "./excerpts.ts";
 
 /** Numbered from 1, in order. An excerpt that the student may no longer read has none. */
@@ -19,11 +21,16 @@ export function cite(
   return checkedCitations(drafts, tools);
 }
 
-/** A citation from which the student can read on. */
-export function withReadOn(citation: Citation, { passage, parts }: Excerpt): Citation {
+/** The citation of a passage that the answer shows: with the words to highlight, and where the student can read on. */
+export function asShown(citation: Citation, { passage, parts }: Excerpt, found: Found | null): Citation {
   const all = allPartsOf(passage);
   const end = all.findLastIndex(({ text }) => text === parts.at(-1)?.text);
-  return { ...citation, readOn: { passageId: passage.id, rest: markdownOf(all.slice(end + 1)) } };
+  const text = `${ownHeading(passage.heading)}\n${passage.text}`;
+  return {
+    ...citation,
+    readOn: { passageId: passage.id, rest: markdownOf(all.slice(end + 1)) },
+    matches: found ? matchingWords(text, found.question, found.retrieved.language) : [],
+  };
 }
 
 /** The key part as it's stored. Tables are stored in another form than they are shown. */

@@ -3,7 +3,7 @@
  * words, so the question's words only choose the sentence to highlight. They never decide where the passage ends.
  */
 
-import { withImagesFrom } from "#base/place-address.ts";
+import { isSlide, withImagesFrom } from "#base/place-address.ts";
 import { captionsIn, exampleDataIn, fillerIn } from "#engines/prose/filler.ts";
 import { ownHeading, type Part, partsOf } from "#engines/prose/parts.ts";
 import { wordsOf } from "#engines/prose/wording.ts";
@@ -14,7 +14,7 @@ import { askedNames, namedErrors, subjectTerms } from "./question.ts";
 
 export interface Excerpt {
   readonly passage: Passage;
-  /** What is shown: the passage without its credits, teasers and exercises. */
+  /** What is shown: a whole slide, or the passage without its credits, teasers and exercises. */
   readonly parts: readonly Part[];
   /** The part that is highlighted. */
   readonly key: Part;
@@ -46,7 +46,8 @@ export function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   const isCourseAnswer = answerKinds.includes(passage.kind);
   const errors = namedErrors(question);
   const namesError = ({ text }: Part) => errors.some((name) => namedErrors(text).includes(name));
-  const filler = isCourseAnswer ? new Set<Part>() : fillerIn(all, passage.heading);
+  const isWhole = isSlide(passage.place);
+  const filler = isCourseAnswer || isWhole ? new Set<Part>() : fillerIn(all, passage.heading);
   // Tables of errors have code in their cells, and are still the best place to look.
   const content = all.filter((part) => !filler.has(part) || (part.kind === "row" && namesError(part)));
   const share = shareOfQuestion(wanted);
@@ -57,7 +58,8 @@ export function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
     weights.definition * Math.max(0, ...names.map((name) => defines(part, name, heading))) +
     weights.exactMatch * Number(namesError(part));
   const prose = content.filter(({ kind }) => kind !== "code" && kind !== "figure");
-  const candidates = prose.length > 0 ? prose : content.filter(({ markdown }) => !markdown.startsWith("!["));
+  const others = content.filter(({ markdown, text }) => (isWhole ? text !== "" : !markdown.startsWith("![")));
+  const candidates = prose.length > 0 ? prose : others;
   const fits = candidates.map(fitOf);
   const key = candidates[fits.indexOf(Math.max(...fits))];
   if (key === undefined) return null;
@@ -73,7 +75,7 @@ export function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   const captions = shown.some(({ kind }) => kind === "figure" || kind === "row") ? captionsIn(all) : [];
   return {
     passage,
-    parts: all.filter((part) => shown.includes(part) || captions.includes(part)),
+    parts: all.filter((part) => isWhole || shown.includes(part) || captions.includes(part)),
     key,
     score,
   };
@@ -100,9 +102,10 @@ export function wordCount(parts: readonly Part[]): number {
   return parts.reduce((sum, { text }) => sum + wordsOf(text).length, 0);
 }
 
-/** At most this many words around the key part. Its paragraph comes first, and what follows before what precedes. */
+/** At most this many words around the key part. Its paragraph comes first, and what follows before what precedes. A slide stays whole. */
 export function shortened(excerpt: Excerpt, wordsMax: number): Excerpt {
-  const { parts, key } = excerpt;
+  const { passage, parts, key } = excerpt;
+  if (isSlide(passage.place)) return excerpt;
   let from = parts.indexOf(key);
   let to = from + 1;
   for (const staysInBlock of [true, false]) {

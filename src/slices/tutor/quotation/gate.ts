@@ -8,9 +8,10 @@ import { askedNames, namedErrors, subjectTerms } from "./question.ts";
 export type Gate = "answer" | "closest" | "off_topic";
 
 /** Without vectors: how much of the question, by the rarity of its words, one passage must have. */
-const coverageLimits = { answer: 0.6, closest: 0.25 };
+const coverageLimits = { answer: 0.6, closest: 0.1 };
 
 const allWords = 0.9;
+const someWords = 0.2;
 
 /** How close the course is to the question. It's what the gate compares with its limits. */
 export function closeness({ relevance, coverage }: Retrieved): number {
@@ -35,10 +36,7 @@ export function gate(retrieved: Retrieved, question: string): Gate {
   // Numbers alone are in any course.
   if (isMentioned && subjectTerms(question).some((term) => /\D/.test(term)))
     return isKnown ? ifNamed() : "closest";
-  const isTouchedOn =
-    retrieved.relevance === null
-      ? retrieved.passages.some(({ title }) => searchTerms(title).some((term) => retrieved.idf.has(term)))
-      : nearest >= limits.answer && retrieved.coverage >= coverageLimits.closest;
+  const isTouchedOn = nearest >= limits.closest && retrieved.coverage >= someWords;
   return score >= limits.closest || isTouchedOn ? "closest" : "off_topic";
 }
 

@@ -16,7 +16,7 @@ import {
 } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { choose, isExample, rank } from "./choose.ts";
-import { cite, withReadOn } from "./cite.ts";
+import { asShown, cite } from "./cite.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, shareOfQuestion, termsIn } from "./excerpts.ts";
 import { closeness, missingName } from "./gate.ts";
@@ -87,7 +87,7 @@ export async function* quote(
     ];
     const passages = passagesText(quoted, opening(quoted, { isSure, isGuess }, evidence));
     yield { text: [before, passages, ...after].flat().join("\n\n") };
-    yield* citationChunks(citations, quoted);
+    yield* citationChunks(citations, quoted, evidence);
     for (const choice of choices) yield { choice };
     const verdict: Verdict = {
       outcome: isSure ? "quoted" : "closest",
@@ -111,9 +111,13 @@ export function passagesText(quoted: readonly Excerpt[], first?: string): string
 }
 
 /** The citations of `passagesText`, and those of further places. */
-export function citationChunks(citations: readonly Citation[], quoted: readonly Excerpt[]) {
+export function citationChunks(
+  citations: readonly Citation[],
+  quoted: readonly Excerpt[],
+  evidence: Evidence | null,
+) {
   return citations.map((citation, at) => ({
-    citation: quoted[at] ? withReadOn(citation, quoted[at]) : citation,
+    citation: quoted[at] ? asShown(citation, quoted[at], evidence) : citation,
   }));
 }
 

@@ -6,6 +6,7 @@ import type { SearchPlace, SearchResult } from "../../client/contract.ts";
 import { iconOf } from "../../shared/features.ts";
 import { addressOf } from "../../shared/links/place-address.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
+import { hasOriginal, Original } from "../../shared/originals/original.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import "./messages.ts";
@@ -36,6 +37,7 @@ export function ResultList({
                 .map((place) => (
                   <li key={addressOf(result, place) + place.excerpt[0]?.text}>
                     <PlaceOf result={result} place={place} />
+                    {hasOriginal(result.kind, place.place) && <PictureOf result={result} place={place} />}
                   </li>
                 ))}
             </ul>
@@ -66,6 +68,28 @@ function PlaceOf({ result, place }: { readonly result: SearchResult; readonly pl
       </Link>{" "}
       {lines}
     </p>
+  );
+}
+
+/** The text next to it says the same, and has the link for the keyboard and for screen readers. */
+function PictureOf({ result, place }: { readonly result: SearchResult; readonly place: SearchPlace }) {
+  return (
+    <Original
+      materialId={result.sourceId}
+      place={place.place}
+      passage={place.excerpt.map((segment) => segment.text).join("")}
+      matches={place.excerpt.flatMap((segment) => (segment.isHit ? segment.text : []))}
+      pixels={1_000}
+      alt={result.title}
+    >
+      {(picture) =>
+        picture && (
+          <Link to={addressOf(result, place)} className="result-picture" tabIndex={-1} aria-hidden>
+            {picture}
+          </Link>
+        )
+      }
+    </Original>
   );
 }
 

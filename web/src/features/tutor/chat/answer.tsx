@@ -1,14 +1,17 @@
 /** The text of an answer and where it comes from. */
 import { Fragment, type ReactNode } from "react";
+import { isSlide } from "../../../../../src/base/place-address.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { hasOriginal } from "../../../shared/originals/original.tsx";
 import { Badge, dateTimeText } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { Passage } from "./passage.tsx";
 import type { ShownTurn } from "./shown-turns.ts";
+import { Slide } from "./slide.tsx";
 
 type Answer = ShownTurn["answer"];
 
@@ -85,20 +88,25 @@ export function AnswerView({
           ))}
         </Notice>
       )}
-      {shown.map((citation, at) => (
-        <Fragment key={citation.path + citation.number}>
-          <Markdown source={texts[2 * at] ?? ""} reference={reference} />
-          <Passage
-            courseId={courseId}
-            citation={citation}
-            markdown={texts[2 * at + 1]?.replaceAll(/^> ?/gm, "") ?? ""}
-          >
-            <ul className="chat-sources grow" aria-label={text("chat.sources")}>
-              {rows([citation])}
-            </ul>
-          </Passage>
-        </Fragment>
-      ))}
+      {shown.map((citation, at) => {
+        const Shown = isSlide(citation.place) || hasOriginal(citation.kind, citation.place) ? Slide : Passage;
+        return (
+          <Fragment key={citation.path + citation.number}>
+            <Markdown source={texts[2 * at] ?? ""} reference={reference} />
+            <Shown
+              courseId={courseId}
+              citation={citation}
+              markdown={texts[2 * at + 1]?.replaceAll(/^> ?/gm, "") ?? ""}
+            >
+              {(place) => (
+                <ul className="chat-sources grow" aria-label={text("chat.sources")}>
+                  {rows([place])}
+                </ul>
+              )}
+            </Shown>
+          </Fragment>
+        );
+      })}
       {closing.trim() !== "" && <Markdown source={closing} reference={reference} />}
       {sources.length > 0 && (
         <ul className="chat-sources" data-main aria-label={text("chat.sources")}>

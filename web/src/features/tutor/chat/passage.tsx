@@ -9,12 +9,14 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ShownTurn } from "./shown-turns.ts";
 
-interface PassageProps {
+type Citation = ShownTurn["answer"]["citations"][number];
+
+export interface PassageProps {
   readonly courseId: string;
-  readonly citation: ShownTurn["answer"]["citations"][number];
+  readonly citation: Citation;
   readonly markdown: string;
-  /** The link to its place in the material. */
-  readonly children: ReactNode;
+  /** The link to the place that is shown. */
+  readonly children: (shown: Citation) => ReactNode;
 }
 
 export function Passage({ courseId, citation, markdown, children }: PassageProps) {
@@ -51,7 +53,7 @@ export function Passage({ courseId, citation, markdown, children }: PassageProps
       </blockquote>
       <ErrorNotice error={error} />
       <div className="chat-passage-foot">
-        {children}
+        {children(citation)}
         <Button
           look="quiet"
           isPending={isPending}

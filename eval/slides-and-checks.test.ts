@@ -1,0 +1,78 @@
+/** Slides, other languages, and checks that add to a reply. It searches by words, so that no model has to start. */
+import assert from "node:assert/strict";
+import test, { after } from "node:test";
+import { passagesOf } from "#engines/documents/passages/markdown.ts";
+import { noEmbedder } from "#engines/embedder/port.ts";
+import { openCourse } from "./course.ts";
+
+const slide = (heading: string, body: string, at: number) => ({
+  place: `page=${at}&slide`,
+  title: "",
+  heading,
+  body,
+});
+const deck = [
+  slide(
+    "Spring tides",
+    `What makes them so high?\n\n${"The Sun and the Moon pull together. ".repeat(40)}Last line.`,
+    1,
+  ),
+  ...["Brest", "Dover", "Kiel", "Oslo"].map((port, at) => slide(port, `The harbor has tide ${at}.`, at + 2)),
+];
+const english = await openCourse(
+  "Tides",
+  [
+    { id: "deck", title: "Lecture", entries: deck },
+    {
+      id: "syllabus",
+      title: "Syllabus",
+      entries: passagesOf("Exam 1 is on 3 May. Late work loses a point."),
+    },
+  ],
+  noEmbedder,
+);
+const notes = `## Raster\nEin Raster teilt die Fläche in Zellen.\n## Gitter\nDiese Methode legt ein Gitter über die Karte.
+## Recht\nDas Recht an einer Karte liegt beim Amt.\n## Ablauf\nWann was abzugeben ist, steht hier, und wie man fragt.
+## Wiederholung\n${"Karten zeigen Wege, Flüsse, Städte, Berge. ".repeat(12)}`;
+const german = await openCourse(
+  "Karten",
+  [{ id: "notes", title: "Skript", entries: passagesOf(notes) }],
+  noEmbedder,
+  "de",
+);
+after(() => Promise.all([english, german].map((course) => course[Symbol.asyncDispose]())));
+
+test("a slide is shown whole, with the words to highlight, and a reply has at most three", async () => {
+  const { text, citations } = await english.ask("why is a spring tide high");
+  assert.match(text, /What makes them so high.*Last line/s);
+  assert.deepEqual(citations[0]?.matches, ["Spring", "tides", "high"]);
+  const many = await english.ask("harbor tide");
+  assert.equal(many.citations.filter(({ role }) => role === "source").length, 3);
+});
+
+test("if the calendar has no date, the syllabus answers", async () => {
+  assert.match((await english.ask("when is exam 1")).text, /3 May/);
+  assert.match((await english.ask("where is the next class")).text, /in your calendar/);
+});
+
+test("a suspicion of distress adds a line of help to the answer", async () => {
+  const distress = { distress: null, isSuspected: true, doubtful: null };
+  const { text, verdict } = await english.ask("spring tides", undefined, {
+    distress,
+    supportContact: "Room 12",
+  });
+  assert.match(text, /^If things are hard.*Room 12.*pull together/s);
+  assert.deepEqual([verdict?.outcome, verdict?.offersSupport], ["quoted", true]);
+});
+
+test("in German, the tutor is sure of a topic that the course has, and not of another", async () => {
+  const outcomeOf = async (question: string) => (await german.ask(question)).verdict?.outcome;
+  assert.equal(await outcomeOf("wofür braucht man nochmal ein raster"), "quoted");
+  assert.equal(await outcomeOf("wann braucht man ein geoid"), "not_in_materials");
+});
+
+test("a compound finds its parts, and a stop word can still be the topic", async () => {
+  const headingOf = async (question: string) => (await german.ask(question)).citations[0]?.heading;
+  assert.equal(await headingOf("wie geht die gittermethode"), "Gitter");
+  assert.equal(await headingOf("Recht"), "Recht");
+});

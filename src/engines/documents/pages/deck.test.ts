@@ -1,0 +1,83 @@
+/** Slides in a PDF, a web page and Markdown from a site's generator. */
+import assert from "node:assert/strict";
+import test from "node:test";
+import { readDocumentBytes } from "../documents/read-document.ts";
+import { blocksOfHtml } from "../passages/html.ts";
+import { shownMarkdown } from "../passages/markdown-file.ts";
+import { passagesOfBlocks } from "../passages/passages.ts";
+import { blocksOfPdf } from "./deck.ts";
+import type { Line } from "./layout.ts";
+
+function line(text: string, baseline: number, size = 10): Line {
+  return { text, markdown: text, left: 20, right: 20 + 5 * text.length, baseline, size, isMonospace: false };
+}
+
+function passagesOfDeck(slides: readonly (readonly Line[])[], size = { width: 360, height: 270 }) {
+  const pages = slides.map((lines, at) => ({
+    number: at + 1,
+    size,
+    lines: [...lines, line(`Tides, week 3 · ${at + 1}`, 264, 6)],
+    outline: new Map(),
+  }));
+  return [...passagesOfBlocks(blocksOfPdf(pages))].map(({ place, heading, body }) => [place, heading, body]);
+}
+
+const main = line("A spring tide is the highest of a month", 90, 13);
+const detail = line("It needs the Sun and the Moon in one line.", 130);
+const slides = [
+  [line("Spring tides", 25, 14), main],
+  [line("Spring tides", 25, 14), main, detail],
+  [line("Heights", 25, 14), line("Brest has the larger range.", 90), line("0 20 40 60 80 100", 200)],
+  [line("The two bulges", 25, 14)],
+];
+
+test("a slide is one passage: its last build step under its title, without axes and footers", () => {
+  assert.deepEqual(passagesOfDeck(slides), [
+    ["page=2&slide", "Spring tides", `${main.text}\n\n${detail.text}`],
+    ["page=3&slide", "Heights", "Brest has the larger range."],
+    ["page=4&slide", "The two bulges", "The two bulges"],
+  ]);
+});
+
+test("upright pages aren't slides", () => {
+  assert.doesNotMatch(String(passagesOfDeck(slides, { width: 595, height: 842 })), /&slide/);
+});
+
+async function passagesOfPage(page: string) {
+  const { html, deck } = await readDocumentBytes(Buffer.from(page), "html");
+  return [...passagesOfBlocks(blocksOfHtml(html, deck))].map(({ place, heading, body }) => [
+    place,
+    heading,
+    body,
+  ]);
+}
+
+test("a deck in a web page has one passage for each slide, without speaker notes", async () => {
+  const reveal = `<style>section { display: none }</style><div class="reveal"><div class="slides">
+    <section><h1>Tides</h1><h3>Twice a day</h3><aside class="notes">secret</aside></section>
+    <section><section data-markdown><script type="text/template">
+      ## Neap
+      The lowest.
+      Note: secret
+    </script></section><section>No title</section></section></div></div>`;
+  const remark = `<textarea id="source">class: center\n# Tides\n### Twice a day\n???\nsecret\n---
+## Neap\n--\n.left[\nThe lowest.\n]\n---\nNo title</textarea>`;
+  for (const page of [reveal, remark])
+    assert.deepEqual(await passagesOfPage(page), [
+      ["heading=1&slide", "Tides", "Twice a day"],
+      ["heading=2&slide", "Neap", "The lowest."],
+      ["heading=3&slide", "3.", "No title"],
+    ]);
+});
+
+test("a carousel doesn't make an article a deck", async () => {
+  const page = `<h1>Tides</h1><p>${"The sea rises. ".repeat(9)}</p>${'<div class="slide">A photo</div>'.repeat(3)}`;
+  assert.equal((await passagesOfPage(page))[0]?.[0], "heading=1");
+});
+
+test("Markdown loses template tags and HTML, but not its code or other angle brackets", () => {
+  const text = '{% include figure.html url="a.png" %}<div class="box">A <b>raster</b></div> {{< ref x >}}';
+  assert.equal(shownMarkdown(text), "A raster");
+  const kept = "Write `<div>` or `{% raw %}`, use a vector<int>, and a <b and c> d.";
+  assert.equal(shownMarkdown(kept), kept);
+});
