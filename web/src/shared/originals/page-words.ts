@@ -13,6 +13,8 @@ export interface PageWord extends Area {
 }
 
 const margin = { x: 10, y: 2 };
+/** A few words on their own would be enlarged to a headline. */
+const widthMin = 240;
 
 /** A file only says where each run of text is, so we measure its words in a similar font. A scan has none. */
 export async function wordsOnPage(page: PDFPageProxy): Promise<PageWord[]> {
@@ -64,7 +66,7 @@ export function areaOfPassage(words: readonly PageWord[], markdown: string): Are
   return {
     left: left - margin.x,
     top: top - margin.y,
-    width: width + 2 * margin.x,
+    width: Math.max(width, widthMin) + 2 * margin.x,
     height: height + 2 * margin.y,
   };
 }

@@ -115,6 +115,7 @@ function useSteps({ courseId, citation, markdown }: PassageProps) {
     <IconButton
       icon={direction === "before" ? "back" : "next"}
       label={text(`chat.${isSlide(shown.place) ? "slide" : "passage"}.${direction}`)}
+      look="plain"
       isDisabled={end === direction}
       onPress={() => void step(direction)}
     />
