@@ -7,7 +7,7 @@ import { searchTerms } from "#slices/search/api.ts";
 import { type Message, schoolTopics, type Tools, type Wish, wishes } from "../pipeline/tools.ts";
 import { plainQuestion } from "../quotation/evidence.ts";
 import { gate } from "../quotation/gate.ts";
-import { errorLine, refersBack, spelledOut, subjectTerms } from "../quotation/question.ts";
+import { errorLine, refersBack, subjectTerms } from "../quotation/question.ts";
 
 export const smallTalk = [
   "greeting",
@@ -80,7 +80,7 @@ export function readMessage(text: string, wish: Wish): Message {
   if (wish === "answer" || wish === "check") return { ...plainQuestion(text), wish };
   // Students mix these: "another example, but simpler".
   const known = termsFor(isOneOf(followUps, wish) ? followUps : [wish]);
-  const words = spelledOut(text).split(/\s+/);
+  const words = text.split(/\s+/);
   // The "for" of "for loop" is part of the topic.
   const isTopic = (word: string, at: number) =>
     hasNewTerm(word, known) ||

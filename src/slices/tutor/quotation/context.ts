@@ -53,9 +53,8 @@ export async function searchInContext(
 ): Promise<Found> {
   async function search(text: string): Promise<Found> {
     const question = text.slice(0, searchedCharactersMax).trim();
-    const retrieved = await ([...askedNames(question), ...namedErrors(question)].length > 0
-      ? tools.retrieve(withoutSubject(question, options.courseTitle), passagesForDefinitionMax)
-      : tools.retrieve(question, passagesMax));
+    const namesTerm = [...askedNames(question), ...namedErrors(question)].length > 0;
+    const retrieved = await tools.retrieve(question, namesTerm ? passagesForDefinitionMax : passagesMax);
     return { question: retrieved.corrected ?? question, retrieved };
   }
   const error = errorLine(message.text);
@@ -89,24 +88,20 @@ export async function searchInContext(
   if (own.length > followUpTermsMax) return alone;
   if (standsAlone && (!isDependent || isCompleteQuestion(message.text))) return alone;
   const together = await search(`${asked} (${named || context})`);
-  if (!isAboutTopic({ asked, own, isDependent, topic: named || context }, alone, together)) return alone;
+  if (!isAboutTopic({ own, isDependent, topic: named || context }, alone, together)) return alone;
   // Vague words, as in "Do I always need it?", only blur the topic.
   const isBlurred = own.length <= 2 && gate(together.retrieved, together.question) !== "answer";
   return { ...(isBlurred ? await search(named || context) : together), follows };
 }
 
 interface Candidate {
-  readonly asked: string;
   readonly own: readonly string[];
   readonly isDependent: boolean;
   readonly topic: string;
 }
 
 /** "Is it raining?" only looks like a follow-up. A real one has some words that the course has too. */
-function isAboutTopic({ asked, own, isDependent, topic }: Candidate, alone: Found, together: Found): boolean {
-  if (/\b(?:he|she|his|her)\b/i.test(asked)) return true;
-  // A number is no topic. In "Why 50?", it comes from the last answer, even if the course spells it out.
-  if (own.length === 1 && /^\D{1,40}\d+\W{0,3}$/.test(asked) && /^\d+$/.test(own.join())) return true;
+function isAboutTopic({ own, isDependent, topic }: Candidate, alone: Found, together: Found): boolean {
   const onTopic = together.retrieved.passages
     .slice(0, 3)
     .map(({ heading, text }) => termsOf(`${heading} ${text}`))
@@ -146,11 +141,4 @@ async function searchError(line: string, search: (text: string) => Promise<Found
 async function openTitle(tools: Tools, { materialId }: AnswerOptions): Promise<string | undefined> {
   if (materialId === undefined) return undefined;
   return (await tools.outline()).find((entry) => entry.materialId === materialId)?.title;
-}
-
-/** In a course about Python, "in Python" only finds the passages that happen to say so. */
-function withoutSubject(question: string, courseTitle: string): string {
-  return question.replace(/ in (\p{L}{1,30})(?=\W{0,3}$)/u, (all, word: string) =>
-    courseTitle.toLowerCase().split(/\P{L}/u).includes(word.toLowerCase()) ? "" : all,
-  );
 }

@@ -4,7 +4,6 @@ import type { AnswerOptions, Message, Tools, Wish } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Found, searchInContext } from "./context.ts";
 import { closeness, type Gate, gate } from "./gate.ts";
-import { spelledOut } from "./question.ts";
 
 export interface Evidence extends Found {
   /** What the student wrote. */
@@ -15,7 +14,7 @@ export interface Evidence extends Found {
 
 /** A message that only asks for an answer. */
 export function plainQuestion(text: string): Message {
-  return { text, wish: "answer", topic: spelledOut(text) };
+  return { text, wish: "answer", topic: text };
 }
 
 /** Searches for a message, together with whatever it refers to. */

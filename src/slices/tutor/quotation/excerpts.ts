@@ -5,7 +5,7 @@
 
 import { isSlide, withImagesFrom } from "#base/place-address.ts";
 import { captionsIn, exampleDataIn, fillerIn } from "#engines/prose/filler.ts";
-import { ownHeading, type Part, partsOf } from "#engines/prose/parts.ts";
+import { type Part, partsOf } from "#engines/prose/parts.ts";
 import { wordsOf } from "#engines/prose/wording.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import { answerKinds } from "../pipeline/tools.ts";
@@ -69,7 +69,6 @@ export function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
     fitOf(key) +
     passage.score * (isCourseAnswer ? 1 : (1 + substance) / 2) +
     (isCourseAnswer ? weights.courseAnswer * likeness(passage.title, question) : 0) +
-    (hasSameSymbols(passage.heading, question) ? weights.exactMatch : 0) +
     (passage.sourceId === materialId ? weights.openMaterial : 0);
   const shown = [...content, ...exampleDataIn(all)];
   const captions = shown.some(({ kind }) => kind === "figure" || kind === "row") ? captionsIn(all) : [];
@@ -117,14 +116,6 @@ export function shortened(excerpt: Excerpt, wordsMax: number): Excerpt {
     while (fits(parts[from - 1])) from--;
   }
   return { ...excerpt, parts: parts.slice(from, to) };
-}
-
-/** Search can't see `=` or `+`. A heading such as "= vs ==" has exactly the operators that a question asks about. */
-function hasSameSymbols(heading: string, question: string): boolean {
-  const symbols = (text = "") =>
-    [...new Set(text.match(/(?<![\w=<>!+*/%-])[-=<>!+*/%]{1,3}(?![\w=])/g))].sort().join(" ");
-  const asked = symbols(question);
-  return asked.length > 1 && asked === symbols(ownHeading(heading));
 }
 
 /** The share of their words that two questions have in common (Jaccard). */

@@ -1,8 +1,7 @@
 /** The relevance gate: whether the course has something to say about a question. */
 
-import { partsOf } from "#engines/prose/parts.ts";
+import { termsOf } from "#engines/prose/wording.ts";
 import { type Retrieved, searchTerms } from "#slices/search/api.ts";
-import { defines } from "./definitions.ts";
 import { askedNames, namedErrors, subjectTerms } from "./question.ts";
 
 export type Gate = "answer" | "closest" | "off_topic";
@@ -28,37 +27,20 @@ export function gate(retrieved: Retrieved, question: string): Gate {
   const nearest = Math.max(...retrieved.passages.map(({ cosine }) => cosine ?? 0));
   const ifNamed = () => (missingName(question, retrieved) === undefined ? "answer" : "closest");
   if (score >= limits.answer) return ifNamed();
-  // Vectors say little about an operator or the name of an error.
-  const isOperator = askedNames(question).some((name) => !/[\p{L}\p{N}]/u.test(name));
-  if (isOperator || namedErrors(question).length > 0) return ifNamed();
-  if (isDefined(question, retrieved)) return ifNamed();
-  const isKnown = nearest >= limits.answer || /^who (?:is|was) /i.test(question);
+  // Vectors say little about the name of an error.
+  if (namedErrors(question).length > 0) return ifNamed();
   // Numbers alone are in any course.
   if (isMentioned && subjectTerms(question).some((term) => /\D/.test(term)))
-    return isKnown ? ifNamed() : "closest";
+    return nearest >= limits.answer ? ifNamed() : "closest";
   const isTouchedOn = nearest >= limits.closest && retrieved.coverage >= someWords;
   return score >= limits.closest || isTouchedOn ? "closest" : "off_topic";
 }
 
-function isDefined(question: string, { passages }: Retrieved): boolean {
-  return askedNames(question).some((name) =>
-    passages.some(({ markdown, heading }) =>
-      partsOf(markdown).some((part) => defines(part, name, heading) > 0.5),
-    ),
-  );
-}
-
 /** The term that "What is a …?" asks about, if none of the best passages has it. */
 export function missingName(question: string, { passages }: Retrieved): string | undefined {
-  // "Dark matter" is one term, so its words must be together. Those of "the largest planet" needn't be.
-  const isCompound = /^what(?: is| are|['’]?s) (?:an? )?(?!the |an? )\p{L}{1,30} \p{L}{1,30}\W{0,3}$/iu.test(
-    question,
-  );
   const isFound = (wanted: readonly string[]) =>
-    passages.some(({ title, heading, text }) => {
-      const terms = searchTerms(`${title} ${heading} ${text}`);
-      const spans = isCompound ? terms.map((_, at) => terms.slice(at, at + wanted.length + 1)) : [terms];
-      return spans.some((span) => wanted.every((term) => span.includes(term)));
-    });
+    passages.some(({ title, heading, text }) =>
+      new Set(wanted).isSubsetOf(termsOf(`${title} ${heading} ${text}`)),
+    );
   return [...askedNames(question), ...namedErrors(question)].find((name) => !isFound(searchTerms(name)));
 }

@@ -1,18 +1,6 @@
 /** What the form of a question says about the answer that it wants. For English; other questions are taken as they are. */
 import { searchTerms } from "#slices/search/api.ts";
 
-/** Search would take these for topics, or correct them to words of the course. */
-const shortForms = new Map(
-  Object.entries({ wat: "what", wut: "what", wats: "whats", u: "you", pls: "please", plz: "please" }),
-);
-
-/** A message without the spellings of a chat. */
-export function spelledOut(message: string): string {
-  return message
-    .replaceAll(/(?<!\S)[a-z]{1,4}(?![^\s,.?!])/g, (word) => shortForms.get(word) ?? word)
-    .replaceAll(/\b(do|does|did|is|are|ca|wo|should|would|could)nt\b/gi, "$1n't");
-}
-
 /** Words that say how to answer, not what about. */
 const mannerWords =
   /\b(?:please|explain|actually|this (?:page|chapter|material|document)|tell|show|give|say|examples?|more|again|still|really|exactly|understand|confused|(?:do|ca|wo|are)n['’]t(?: get)?|diff|ok|okay|hi|hello|thanks)\b/gi;
@@ -33,7 +21,6 @@ const asksMeaning = [
   /\bwhat (?:does|do) (.{1,40}?) (?:mean|do)$/,
   /\b(?:meant by|(?:meaning|definition|point|purpose) of) (.{1,40})$/,
   /\b(?:what (?:exactly )?(?:is|are)|what['’]?s) (.{1,40})$/,
-  /\bwhat (.{1,40}) (?:is|are|means)$/,
   /(?:^define|\bexplain|\btell me about|\bunderstand) (?!how|why)(.{1,40})$/,
   /^(\S{1,30}(?: \S{1,30})?)$/,
 ];
@@ -80,14 +67,10 @@ export function refersBack(question: string): boolean {
   return pronoun.test(question.replaceAll(/\b(?:an?|the) \S{1,30} that\b/gi, ""));
 }
 
-/** Whether it first says what its pronoun refers to, as in "My sample is 10 people, is that enough?". */
+/** Whether it first says what its pronoun refers to, as in "My sample has 10 people, is that enough?". */
 export function statesOwnTopic(message: string): boolean {
   const [before = ""] = message.split(pronoun);
-  if (subjectTerms(before).length >= completeTermsMin) return true;
-  return (
-    /^(?:(?:my|our)(?: \S{1,30}){1,2} (?:is|are|was|has)|(?:i|we) have (?:an?|\d+)) /i.test(before) &&
-    subjectTerms(before).length > 1
-  );
+  return subjectTerms(before).length >= completeTermsMin;
 }
 
 /** Whether it goes on from the last question, as in "And what if it's empty?". */

@@ -22,7 +22,7 @@ import { type Excerpt, shareOfQuestion, termsIn } from "./excerpts.ts";
 import { closeness, missingName } from "./gate.ts";
 import { otherLanguage } from "./language.ts";
 import { inOtherLanguage, nothingFound, stillReading } from "./nothing-found.ts";
-import { askedNames, spelledOut, subjectTerms } from "./question.ts";
+import { askedNames, subjectTerms } from "./question.ts";
 
 /** What the student has been shown. A chat model can build on it. */
 export interface Quotation {
@@ -94,7 +94,7 @@ export async function* quote(
       offersInstructor: !isSure || isGuess || !isComplete || (evidence.wish === "simpler" && !isExplained),
       ...(retrieved.relevance !== null && { relevance: retrieved.relevance }),
       // Insights show this, and an attachment is the student's own.
-      ...(question !== spelledOut(asked) && !options.attachmentText && { searchedFor: question }),
+      ...(question !== asked.trim() && !options.attachmentText && { searchedFor: question }),
     };
     return { verdict, citations, quoted, evidence };
   }
@@ -123,7 +123,7 @@ export function citationChunks(
 
 /** What the student asked for that only a chat model could do. */
 function limitation({ asked, question, wish }: Evidence, { attachmentText }: AnswerOptions): string[] {
-  if (attachmentText && question !== spelledOut(asked))
+  if (attachmentText && question !== asked.trim())
     return ["I can't check your file without a chat model, but I looked for its topic in the course."];
   if (wish === "check")
     return ["I can't run or check your work without a chat model, but I looked for its topic in the course."];
