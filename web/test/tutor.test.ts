@@ -37,8 +37,8 @@ test("the tutor quotes the course, the citation opens, and an off-topic question
   }
   await button("tutor.ask").click();
   await ask(question);
-  await soon(async () => assert.match(await panel.getByRole("blockquote").first().innerText(), /parallax/i));
-  const passage = panel.getByRole("blockquote").first();
+  const passage = panel.locator(".chat-passage", { hasText: say("chat.readOn") }).getByRole("blockquote").first();
+  await soon(async () => assert.match(await passage.innerText(), /parallax/i));
   const { length } = await passage.innerText();
   assert(await page.evaluate('CSS.highlights.get("key-sentence").size > 0'));
   await button("chat.readOn").first().click();

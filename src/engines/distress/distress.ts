@@ -21,7 +21,9 @@ export const distressExamples = new URL("./distress.examples.txt", import.meta.u
 export const distressClassifier = createClassifier(distressExamples, ["crisis", "struggling", "fine"]);
 
 /** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl` and the tuning courses. */
-const thresholds = { clear: 0.65, suspected: 0.2, doubtful: 0.15 };
+const thresholds = { sure: 0.8, likely: 0.6, bySpelling: 0.5, suspected: 0.2, doubtful: 0.15 };
+/** The built-in model can't read a few words of another language, and takes some for distress. */
+const shortCharactersMax = 50;
 /** How many parts of one text are embedded, at about 10 ms each. */
 const embeddedPartsMax = 5;
 /** Out of context, harmless words can sound alarming. So a part of a text counts less than the whole. */
@@ -46,13 +48,21 @@ export async function checkDistress(given: string, embedder: TextEmbedder): Prom
           .map(({ part }) => part);
   const [worst] = await mostAlarmingFirst(parts, text, embedder);
   const { probability = 0, part = null } = worst ?? {};
-  const distress = worst && probability >= thresholds.clear ? worst.distress : byPattern;
+  const distress = worst && (await isClear(text, probability)) ? worst.distress : byPattern;
   if (distress !== null) return { distress, isSuspected: false, doubtful: null };
   return {
     distress,
     isSuspected: probability >= thresholds.suspected,
     doubtful: probability >= thresholds.doubtful ? part : null,
   };
+}
+
+/** In a short text, the spelling must agree with the meaning, unless that leaves no doubt. */
+async function isClear(text: string, probability: number): Promise<boolean> {
+  if (probability < thresholds.likely) return false;
+  if (probability >= thresholds.sure || text.length > shortCharactersMax) return true;
+  const [bySpelling] = await mostAlarmingFirst(partsOf(text), text, noEmbedder);
+  return (bySpelling?.probability ?? 0) >= thresholds.bySpelling;
 }
 
 /** The whole text and each sentence and clause, because a few personal words get lost in a long question. */
