@@ -37,7 +37,7 @@ test("the tutor quotes the course, the citation opens, and an off-topic question
   }
   await button("tutor.ask").click();
   await ask(question);
-  const passage = panel.locator(".chat-passage", { hasText: say("chat.readOn") }).getByRole("blockquote").first();
+  const passage = panel.locator(".chat-passage:not(:has(.chat-slide-steps)) blockquote").first();
   await soon(async () => assert.match(await passage.innerText(), /parallax/i));
   const { length } = await passage.innerText();
   assert(await page.evaluate('CSS.highlights.get("key-sentence").size > 0'));
