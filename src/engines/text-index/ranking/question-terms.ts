@@ -10,13 +10,15 @@ import { searchTerms, tokensOf } from "./terms.ts";
 
 const compound = { lengthMin: 9, lengthMax: 40, partMin: 4, wordsMax: 4 };
 
+/** The lists are only loaded if a course needs them. */
+const require = createRequire(import.meta.url);
 const stopWordsByLanguage = new Map<Language, ReadonlySet<string>>();
 
 /** Folded. None for English, whose stop words aren't terms at all. */
 function stopWordsOf(language: Language): ReadonlySet<string> {
   const known = stopWordsByLanguage.get(language);
   if (known !== undefined || language === "en") return known ?? new Set();
-  const lists: Readonly<Record<Language, string[]>> = createRequire(import.meta.url)("stopwords-iso");
+  const lists: Readonly<Record<Language, string[]>> = require("stopwords-iso");
   const forms = readFileSync(new URL("./question-forms.txt", import.meta.url), "utf8")
     .split("\n")
     .flatMap((line) => (line.startsWith(`${language}:`) ? tokensOf(line.slice(language.length)) : []));
