@@ -88,7 +88,7 @@ function SlideText({ title, markdown, quote }: Readonly<Record<"title" | "markdo
 
 /** Next to the picture, formulas and figures are only their text, which can be copied. */
 function withoutPictures(markdown: string): string {
-  return markdown.replaceAll(/!\[((?:\\.|[^\\\]])*)\]\(image:[^)]+\)/g, "$1");
+  return markdown.replaceAll(/!\[((?:\\.|[^\\[\]]){0,3000})\]\(image:[\w/-]{1,200}\)/g, "$1");
 }
 
 /** Steps go from passage to passage, so they skip the build steps of a slide. */
@@ -114,7 +114,7 @@ function useSteps({ courseId, citation, markdown }: PassageProps) {
   const button = (direction: Direction) => (
     <IconButton
       icon={direction === "before" ? "back" : "next"}
-      label={text(`chat.${isSlide(shown.place) ? "slide" : "passage"}.${direction}`)}
+      label={text(isSlide(shown.place) ? `chat.slide.${direction}` : `chat.passage.${direction}`)}
       look="plain"
       isDisabled={end === direction}
       onPress={() => void step(direction)}
