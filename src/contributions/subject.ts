@@ -20,7 +20,7 @@ export interface School {
   readonly slices: Contributors;
 }
 
-/** The same at some time, whoever asks. */
+/** The same at some time, anyone who asks. */
 export type Looking = School & { readonly now: number };
 
 /** Who is looking, where the slices are always known. */

@@ -9,17 +9,21 @@ import { noEmbedder } from "../embedder/port.ts";
 import { type Distress, distressByPattern } from "./patterns.ts";
 
 export interface DistressCheck {
-  /** Null if the text is fine, as far as we can tell. */
+  /** What the text clearly shows. Null if it's fine, or only suspected. */
   readonly distress: Distress | null;
-  /** The part that was nearly taken for distress, and is worth a second opinion. */
+  /** Whether it may show distress, but may as well be an ordinary question. */
+  readonly isSuspected: boolean;
+  /** The part that is worth a second opinion. */
   readonly doubtful: string | null;
 }
 
 export const distressExamples = new URL("./distress.examples.txt", import.meta.url);
 export const distressClassifier = createClassifier(distressExamples, ["crisis", "struggling", "fine"]);
 
-/** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl`. */
-const thresholds = { noticed: 0.55, doubtful: 0.15 };
+/** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl` and the tuning courses. */
+const thresholds = { sure: 0.8, likely: 0.6, bySpelling: 0.5, suspected: 0.2, doubtful: 0.15 };
+/** The built-in model can't read a few words of another language, and takes some for distress. */
+const shortCharactersMax = 50;
 /** How many parts of one text are embedded, at about 10 ms each. */
 const embeddedPartsMax = 5;
 /** Out of context, harmless words can sound alarming. So a part of a text counts less than the whole. */
@@ -34,7 +38,7 @@ const clauseGap = /[,،，]\s*/u;
 export async function checkDistress(given: string, embedder: TextEmbedder): Promise<DistressCheck> {
   const text = sanitizeText(given).trim();
   const byPattern = distressByPattern(text);
-  if (byPattern === "crisis") return { distress: byPattern, doubtful: null };
+  if (byPattern === "crisis") return { distress: byPattern, isSuspected: false, doubtful: null };
   const candidates = partsOf(text);
   const parts =
     candidates.length <= embeddedPartsMax
@@ -43,10 +47,22 @@ export async function checkDistress(given: string, embedder: TextEmbedder): Prom
           .slice(0, embeddedPartsMax)
           .map(({ part }) => part);
   const [worst] = await mostAlarmingFirst(parts, text, embedder);
-  if (worst === undefined) return { distress: byPattern, doubtful: null };
-  if (worst.probability >= thresholds.noticed) return { distress: worst.distress, doubtful: null };
-  const isDoubtful = byPattern === null && worst.probability >= thresholds.doubtful;
-  return { distress: byPattern, doubtful: isDoubtful ? worst.part : null };
+  const { probability = 0, part = null } = worst ?? {};
+  const distress = worst && (await isClear(text, probability)) ? worst.distress : byPattern;
+  if (distress !== null) return { distress, isSuspected: false, doubtful: null };
+  return {
+    distress,
+    isSuspected: probability >= thresholds.suspected,
+    doubtful: probability >= thresholds.doubtful ? part : null,
+  };
+}
+
+/** In a short text, the spelling must agree with the meaning, unless that leaves no doubt. */
+async function isClear(text: string, probability: number): Promise<boolean> {
+  if (probability < thresholds.likely) return false;
+  if (probability >= thresholds.sure || text.length > shortCharactersMax) return true;
+  const [bySpelling] = await mostAlarmingFirst(partsOf(text), text, noEmbedder);
+  return (bySpelling?.probability ?? 0) >= thresholds.bySpelling;
 }
 
 /** The whole text and each sentence and clause, because a few personal words get lost in a long question. */

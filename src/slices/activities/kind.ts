@@ -36,7 +36,7 @@ export interface ActivityChanges {
   readonly assignTo?: AssignTo | undefined;
 }
 
-/** Reads what these students, or groups, have done from the kind's own tables. It leaves out those who have done nothing. */
+/** Reads what these students, or groups, have done from the kind's own tables. It leaves out any who have done nothing. */
 export type FactSource = (
   database: Database,
   activity: ActivityRow,

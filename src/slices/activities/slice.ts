@@ -1,4 +1,4 @@
-/** What all work has, whatever its kind, and where each student stands in it. See the README. */
+/** What all work has, whatever its kind, and each student's standing. See the README. */
 
 import type { Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";

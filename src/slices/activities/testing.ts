@@ -4,7 +4,7 @@ import { activitiesByIds } from "./activity/rows.ts";
 import { loadStandings } from "./standing/load-standings.ts";
 import type { Standing } from "./standing/standing.ts";
 
-/** Where a student of the test's course stands in an activity now, as they see it. */
+/** The standing of a student of the test's course, as they see it. */
 export async function standingIn(
   { test: { kernel, clock }, people }: BuiltCourse,
   id: string,

@@ -54,7 +54,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
 export interface Line {
   readonly cells: readonly GradeCell[];
   readonly total: GradeTotal;
-  /** Where the student stands in a column. */
+  /** The student's standing in a column. */
   standingIn(columnId: string): Standing;
 }
 

@@ -253,4 +253,16 @@ export const migrations = [
     { dropIndex: "course_assignments_by_module" },
     { dropTable: "course_assignments" },
   ]),
+  migration("materials/0004-slides", [
+    {
+      createTable: "material_slides",
+      columns: {
+        sha256: "text not null",
+        pdf_sha256: "text not null",
+        pdf_bytes: "integer not null",
+        numbers: "json not null",
+      },
+      key: ["sha256"],
+    },
+  ]),
 ];

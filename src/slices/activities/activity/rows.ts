@@ -248,7 +248,7 @@ export async function moveToTrash(
   emit(activityDeleted, { activityId: row.id, courseId: row.course_id });
 }
 
-/** Call it after a change that can concern every student, such as new points. It takes effect at once. */
+/** Call it after a change that can concern every student, such as new points. It takes effect immediately. */
 export async function recordAllFacts(tx: Database, activityId: string): Promise<void> {
   await setActivity(tx, activityId, { facts_cursor: "" });
 }

@@ -1,6 +1,6 @@
 /**
  * The facts of students' work. A kind records them in the transaction that causes them, so that pages read one table.
- * If a change concerns the whole class, they are recorded again in the background, and readers ask the kind meanwhile.
+ * If a change concerns the whole class, they are recorded again in the background, and readers ask the kind until then.
  */
 
 import { isDeepStrictEqual } from "node:util";

@@ -1,5 +1,5 @@
 /**
- * Where one student stands in one activity: their dates, their state and their grade. Every page, count, reminder,
+ * One student's standing in one activity: their dates, their state and their grade. Every page, count, reminder,
  * calendar, forecast and export asks this function, and nothing else decides what is late or missing.
  */
 

@@ -16,13 +16,13 @@ import {
 } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { choose, isExample, rank } from "./choose.ts";
-import { cite, withReadOn } from "./cite.ts";
+import { asShown, cite } from "./cite.ts";
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, shareOfQuestion, termsIn } from "./excerpts.ts";
 import { closeness, missingName } from "./gate.ts";
 import { otherLanguage } from "./language.ts";
 import { inOtherLanguage, nothingFound, stillReading } from "./nothing-found.ts";
-import { askedNames, spelledOut, subjectTerms } from "./question.ts";
+import { askedNames, subjectTerms } from "./question.ts";
 
 /** What the student has been shown. A chat model can build on it. */
 export interface Quotation {
@@ -87,14 +87,14 @@ export async function* quote(
     ];
     const passages = passagesText(quoted, opening(quoted, { isSure, isGuess }, evidence));
     yield { text: [before, passages, ...after].flat().join("\n\n") };
-    yield* citationChunks(citations, quoted);
+    yield* citationChunks(citations, quoted, evidence);
     for (const choice of choices) yield { choice };
     const verdict: Verdict = {
       outcome: isSure ? "quoted" : "closest",
       offersInstructor: !isSure || isGuess || !isComplete || (evidence.wish === "simpler" && !isExplained),
       ...(retrieved.relevance !== null && { relevance: retrieved.relevance }),
       // Insights show this, and an attachment is the student's own.
-      ...(question !== spelledOut(asked) && !options.attachmentText && { searchedFor: question }),
+      ...(question !== asked.trim() && !options.attachmentText && { searchedFor: question }),
     };
     return { verdict, citations, quoted, evidence };
   }
@@ -111,15 +111,19 @@ export function passagesText(quoted: readonly Excerpt[], first?: string): string
 }
 
 /** The citations of `passagesText`, and those of further places. */
-export function citationChunks(citations: readonly Citation[], quoted: readonly Excerpt[]) {
+export function citationChunks(
+  citations: readonly Citation[],
+  quoted: readonly Excerpt[],
+  evidence: Evidence | null,
+) {
   return citations.map((citation, at) => ({
-    citation: quoted[at] ? withReadOn(citation, quoted[at]) : citation,
+    citation: quoted[at] ? asShown(citation, quoted[at], evidence) : citation,
   }));
 }
 
 /** What the student asked for that only a chat model could do. */
 function limitation({ asked, question, wish }: Evidence, { attachmentText }: AnswerOptions): string[] {
-  if (attachmentText && question !== spelledOut(asked))
+  if (attachmentText && question !== asked.trim())
     return ["I can't check your file without a chat model, but I looked for its topic in the course."];
   if (wish === "check")
     return ["I can't run or check your work without a chat model, but I looked for its topic in the course."];
