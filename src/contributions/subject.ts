@@ -20,7 +20,7 @@ export interface School {
   readonly slices: Contributors;
 }
 
-/** The same at some time, anyone who asks. */
+/** The same at some time, without an actor. */
 export type Looking = School & { readonly now: number };
 
 /** Who is looking, where the slices are always known. */
