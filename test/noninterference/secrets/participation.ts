@@ -32,7 +32,14 @@ const meet = ({ teacher, later }: Scene) =>
 
 export const participationSecrets = [
   secret("a draft survey", staff, ({ teacher, courseId, later, text }) =>
-    buildSurvey(teacher.does, { courseId, title: text(), points: 1, closesAt: later, published: false }),
+    buildSurvey(teacher.does, {
+      courseId,
+      title: text(),
+      description: text(),
+      points: 1,
+      closesAt: later,
+      published: false,
+    }),
   ),
   secret(
     "an answer in a survey with names",

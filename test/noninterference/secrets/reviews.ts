@@ -72,13 +72,14 @@ export const reviewSecrets = [
     });
     await teacher.does("reviews.hideReview", { reviewId });
   }),
-  secret("a peer review that is turned off", staff, async ({ teacher, text }) => {
+  secret("a peer review that is turned off", staff, async ({ teacher, text, either }) => {
     const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
     await teacher.does("reviews.setReviewRound", {
       ...settings,
       assignmentId,
       title: text(),
       points: 2,
+      reviewsEach: either(1, 2),
       enabled: false,
     });
   }),

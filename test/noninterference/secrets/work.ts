@@ -190,6 +190,24 @@ export const workSecrets = [
     await student.does("quizzes.saveAnswer", { ...place, sequence: 1, response: { fileIds: [fileId] } });
     await student.does("quizzes.submitAttempt", { attemptId });
   }),
+  secret("a draft game", staff, async ({ teacher, later, either }) => {
+    const settings = { pace: "homework", scoring: either("accuracy", "speed") };
+    const { gameId } = await teacher.does("games.createGame", {
+      itemIds: [await question(teacher)],
+      settings,
+      closesAt: later,
+    });
+    await teacher.does("activities.updateActivity", { activityId: gameId, published: false });
+  }),
+  secret("a draft SCORM package", staff, async ({ test, courseId, teacher, text }) => {
+    const packageId = await addSamplePackage(test.kernel, {
+      courseId,
+      title: text(),
+      isPublished: false,
+      number: 53,
+    });
+    await teacher.does("scorm.updateScormPackage", { packageId, version: 1, description: text() });
+  }),
   secret("a SCORM score", family, async ({ test, courseId, student, either }) => {
     const packageId = await addSamplePackage(test.kernel, {
       courseId,
@@ -227,7 +245,7 @@ export const workSecrets = [
   secret("the column of a tool's draft", staff, async ({ admin, teacher, courseId, text, system }) => {
     const { toolId = "" } = await admin.does("lti.saveTool", toolAt("https://draft.example"));
     const { linkId = "" } = await teacher.does("lti.addToolLink", { toolId, title: "Next lab" });
-    const item = { label: text(), scoreMaximum: 10, resourceLinkId: linkId };
+    const item = { label: text(), tag: text(), scoreMaximum: 10, resourceLinkId: linkId };
     await system("lti.saveLineItem", { toolId, courseId, scope: scope.lineItems, lineItemId: null, item });
   }),
 ];

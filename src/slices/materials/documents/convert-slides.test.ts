@@ -1,10 +1,12 @@
 /** Presentations as PDFs. The converter is a stand-in here, and `npm run prove -- slides` runs LibreOffice. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { minuteMs } from "#base/time-units.ts";
 import { presentation } from "#engines/documents/sample-documents.ts";
 import { pdfWith } from "#engines/documents/sample-pdfs.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { coursesTaughtBy } from "../../courses/api.ts";
 import { buildCourse } from "../../courses/fixtures.ts";
 import { coursesSlice } from "../../courses/slice.ts";
@@ -15,7 +17,7 @@ import { materialsSlice } from "../slice.ts";
 test("a presentation gets a PDF if its pages match its slides, and only its readers get that", async (t) => {
   const pdfs = [pdfWith("Tides"), pdfWith("One page", "too many")];
   const school = await openTestKernel({
-    slices: [identitySlice({ coursesTaughtBy }), coursesSlice, materialsSlice],
+    slices: [identitySlice({ coursesTaughtBy }), coursesSlice, activitiesSlice, materialsSlice],
     convertSlides: async () => pdfs.shift() ?? assert.fail("each file is converted once"),
   });
   t.after(school.close);
