@@ -5,7 +5,6 @@ import { minuteMs } from "#base/time-units.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
-import { hasMigration } from "#kernel/schema/has-migration.ts";
 import { job, type MaterialsTables, schedule } from "../tables.ts";
 
 type Db = Kysely<MaterialsTables>;
@@ -13,7 +12,6 @@ type Converted = Omit<MaterialsTables["material_slides"], "sha256">;
 
 const Input = z.object({ sha256: z.string(), format: z.enum(["pptx", "odp"]) });
 const atOnceMax = 50;
-const migration = "materials/0002-slides";
 const holderOf = (sha256: string) => `materials:slides:${sha256}`;
 
 /** Requests the missing PDFs, also of files from before the school had a converter, and deletes those without a file. */
@@ -21,7 +19,6 @@ export const keepSlides = schedule({
   name: "materials.keepSlides",
   everyMs: minuteMs,
   async run({ read, write, services }) {
-    if (!(await read((db) => hasMigration(db, migration)))) return false;
     const missing = services.documents.convertSlides === null ? [] : await read(withoutPdf);
     const unwanted = await read(withoutDocument);
     if (missing.length + unwanted.length === 0) return false;
@@ -86,7 +83,6 @@ export const convertSlides = job<z.output<typeof Input>, Partial<Converted>>({
 
 /** The PDF of a presentation for the API, or null if it has none. */
 export async function slidesOf(db: Db, { sha256, title }: Readonly<Record<"sha256" | "title", string>>) {
-  if (!(await hasMigration(db, migration))) return null;
   const row = await db
     .selectFrom("material_slides")
     .selectAll()
