@@ -54,7 +54,11 @@ const refused: [string, (schema: SchemaModule) => Statements, RegExp][] = [
     (schema) => [schema.createTable("_t").addColumn("id", "text", (c) => c.notNull().primaryKey())],
     /belong to the store/,
   ],
-  ["a trigger", raw("CREATE TRIGGER x AFTER INSERT ON notes BEGIN SELECT 1; END"), /only changes tables and indexes/],
+  [
+    "a trigger",
+    raw("CREATE TRIGGER x AFTER INSERT ON notes BEGIN SELECT 1; END"),
+    /only changes tables and indexes/,
+  ],
   ["a virtual table", raw("CREATE VIRTUAL TABLE f USING fts5(a)"), /only changes tables and indexes/],
   ["deleting rows", raw("DELETE FROM notes"), /only changes tables and indexes/],
   [
