@@ -5,6 +5,7 @@
  *
  * Needs Maven, xmllint, LibreOffice and Poppler. The sample needs none of them, and only checks the packages.
  */
+
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,6 +14,7 @@ import { PDFDocument } from "@cantoo/pdf-lib";
 import JSZip from "jszip";
 import { libreOffice } from "#engines/documents/slide-converter.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
@@ -44,7 +46,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   rmSync(kept, { recursive: true, force: true });
   mkdirSync(kept, { recursive: true });
   const school = await openTestKernel({
-    slices: [identitySlice({ coursesTaughtBy }), coursesSlice, ...slicesForSlides],
+    slices: [identitySlice({ coursesTaughtBy }), coursesSlice, activitiesSlice, ...slicesForSlides],
   });
   try {
     const instructor = instructorOf(await buildCourse(school));
