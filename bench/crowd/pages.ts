@@ -62,6 +62,7 @@ export const pages = {
       first: [
         ...courseHeader(courseId),
         ...reads({ assignmentId }, "assignments.getAssignment", "assignments.getRubric"),
+        ...reads({ activityId: assignmentId }, "activities.getActivity"),
         ...reads({ courseId }, "tutor.listWorkModes"),
       ],
       later: [
