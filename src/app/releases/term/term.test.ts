@@ -8,14 +8,16 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { unpack } from "../kept-school.ts";
+import type { OperationName, OutputOf } from "#app/client-types.ts";
+import { openSchool, unpack } from "../kept-school.ts";
 import { differencesAfterUpdate, intended, intendedFile } from "./compare.ts";
 import { type KeptTerm, termZip } from "./kept-term.ts";
 
 test("a school of 0.3 with a term's work is updated", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-term-"));
   t.after(() => rm(folder, { recursive: true, force: true }));
-  const found = await differencesAfterUpdate(folder, await unpack<KeptTerm>(termZip, folder));
+  const kept = await unpack<KeptTerm>(termZip, folder);
+  const found = await differencesAfterUpdate(folder, kept);
 
   await t.test("all dates, points, totals and settings are the same", () =>
     assert.deepEqual(found.facts, []),
@@ -26,4 +28,44 @@ test("a school of 0.3 with a term's work is updated", async (t) => {
         writeFileSync(intendedFile(part), found[part].map((line) => `${line}\n`).join(""));
       assert.deepEqual(found[part], intended(part), "review the change, then run with REWRITE=1");
     });
+
+  await t.test(
+    "instructors see which totals 0.3 got wrong, and get those that they were shown",
+    async (t) => {
+      const school = await openSchool(folder, kept.now);
+      t.after(school.close);
+      const found: Record<string, string[]> = {};
+      for (const { code, courseId } of kept.courses) {
+        const call = <Name extends OperationName>(name: Name) =>
+          school.call<OutputOf<Name>>(kept.people.grace?.token ?? "", name, { courseId });
+        const totals = async () =>
+          new Map(
+            (await call("grades.listGradebookRows")).items.map((row) => [
+              row.student.personId,
+              row.total.percent,
+            ]),
+          );
+        const [{ students }, expected] = [await call("grades.listCorrections"), await totals()];
+        found[code] = [...new Set(students.flatMap(({ reasons }) => reasons))].sort();
+        if (students.length === 0) continue;
+        for (const { student, before, after } of students) {
+          assert.equal(expected.get(student.personId), before);
+          expected.set(student.personId, after);
+        }
+        await call("grades.acceptCorrections");
+        assert.deepEqual(await totals(), expected, code);
+        assert.deepEqual(await call("grades.listCorrections"), {
+          uncategorized: [],
+          studentCount: 0,
+          students: [],
+        });
+      }
+      assert.deepEqual(found, {
+        ART: [],
+        BIO: ["category", "enrollment", "review", "team"],
+        GEO: [],
+        HIS: ["enrollment", "review", "team"],
+      });
+    },
+  );
 });
