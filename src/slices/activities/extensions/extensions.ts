@@ -101,7 +101,12 @@ export async function postponeExtensions(tx: Database, activityId: string, added
 
 /** The extensions of a course, for a policy. Only people who teach know of them. */
 export function extensionRowsFor<IdField extends string>(noun: string, idField: IdField) {
-  const rows = courseRow<ActivitiesTables>()({ table: "extensions", noun, idField, called: "this extension" });
+  const rows = courseRow<ActivitiesTables>()({
+    table: "extensions",
+    noun,
+    idField,
+    called: "this extension",
+  });
   return {
     requireVersion: rows.requireVersion,
     /** `isMeant` says whether this operation may touch an extension of that activity, or of the course for none. */
