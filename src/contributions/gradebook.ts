@@ -32,7 +32,7 @@ export interface GradeStanding {
   readonly total: number | null;
   /** Where the lowest letter grade ends, or null if the course has no letters. */
   readonly passingGrade: number | null;
-  /** Without what the student is excused from, and without anonymous work. */
+  /** Without what the student is excused from, anonymous work, and points for taking part. */
   readonly work: readonly WorkRecord[];
 }
 
@@ -42,8 +42,18 @@ export interface GradebookCell {
   readonly student_id: string;
   /** Overrides the grade of the work. */
   readonly hundredths: number | null;
+  /** The column's maximum when the grade was entered. Null for grades from before 0.4. */
+  readonly hundredths_max: number | null;
   readonly excused: boolean;
   readonly version: number;
+}
+
+/** The days by which each student of a course may be late without a deduction. */
+export interface LateDayRule {
+  /** For the whole term. */
+  readonly days: number;
+  /** The most for one activity, or null. */
+  readonly daysEach: number | null;
 }
 
 /** Says in which category an activity counts, and whether that gives it no weight. */
@@ -63,6 +73,8 @@ export const gradebookFacts = contributionPoint<{
       readonly columnId?: string;
     },
   ): Promise<readonly GradebookCell[]>;
+  /** By course. Leaves out those without late days. */
+  lateDayRules(database: Database, courseIds: readonly string[]): Promise<ReadonlyMap<string, LateDayRule>>;
   /** Whether any grade was entered in this column. */
   hasGrades(database: Database, columnId: string): Promise<boolean>;
   categoryIds(database: Database, courseId: string): Promise<readonly string[]>;
@@ -70,7 +82,7 @@ export const gradebookFacts = contributionPoint<{
   /** By student. */
   totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, GradeStanding>>;
   /**
-   * The grades that these students see in one column, in hundredths of a point, including overrides. Students without
+   * The grades that these students see in one column, in hundredths of a point, including overrides and the curve. Students without
    * one are left out, and so are excused students.
    */
   shownGrades(database: Database, question: ColumnQuestion): Promise<ReadonlyMap<string, number>>;

@@ -21,7 +21,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   recommendations: ["courses"],
   assignments: ["activities", "courses", "materials", "ai-grading", "tutor"],
   reviews: ["activities", "assignments"],
-  grades: ["courses", "progress"],
+  grades: ["activities", "courses", "progress"],
   observers: ["courses", "grades", "progress", "consent"],
   progress: ["consent"],
   identity: ["rosters", "courses", "observers", "consent"],

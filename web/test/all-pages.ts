@@ -177,6 +177,7 @@ export async function pagesOf(
     { name: "catalog", who: "rowan", path: "/catalog" },
     { name: "catalog-listing", who: "ines", path: `${at}/catalog` },
     { name: "progress-of-student", who: "ines", path: `${at}/progress/${personId}` },
+    { name: "final-grades", who: "ines", path: `${at}/grades/final` },
     { name: "grading-scheme", who: "ines", path: `${at}/grades/scheme` },
     { name: "forum-instructor", who: "ines", path: `${at}/forum` },
     { name: "forum-student", who: "jonas", path: `${at}/forum` },

@@ -16,6 +16,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { AssignTo, InCourse } from "#slices/courses/api.ts";
 import type { ExtensionRules } from "./extensions/extensions.ts";
 import type { DateName } from "./schema.ts";
+import type { Standing } from "./standing/standing.ts";
 import type { ActivityRow, Facts } from "./tables.ts";
 
 /** A command of any slice, with what its policy found. */
@@ -61,6 +62,19 @@ export interface CorrectedFacts {
   readonly facts: Partial<Facts>;
 }
 
+/** One student's work in an activity that deducts points for being late. */
+export interface LateWork {
+  /** The days by which it's late. 0 if it's on time, not submitted, or the grader has waived the deduction. */
+  readonly days: number;
+  /** The deduction in percent if this many late days are spent. */
+  percentAfter(lateDays: number): number;
+  /** Their grade if this many are spent. Null without one. */
+  hundredthsAfter(lateDays: number): number | null;
+}
+
+/** Returns null for an activity that deducts nothing. It must not reveal a grade that the standing doesn't have. */
+export type LateWorkOf = (activityId: string, studentId: string, standing: Standing) => LateWork | null;
+
 export interface ActivityKind {
   /** From `activitySubject`. */
   readonly about: Subject;
@@ -71,7 +85,7 @@ export interface ActivityKind {
   readonly facts?: FactSource;
   /** Its grades follow from something else, such as attending. It has no drafts, and is in no module. */
   readonly isOnlyColumn?: true;
-  /** Points for taking part. There is nothing to solve, so it doesn't count as progress. */
+  /** Points for taking part or attending. There is nothing to solve, so it doesn't count as progress. */
   readonly isParticipation?: true;
   /** It's taken in sittings, and a student's time factor and extra minutes move its closing date. */
   readonly isTimed?: true;
@@ -101,6 +115,8 @@ export interface ActivityKind {
   ): Promise<void> | void;
   /** For extensions that give more than a later deadline, or have rules of their own. */
   readonly extensions?: ExtensionRules;
+  /** Lets students spend late days on it. It's only asked in courses that have them. */
+  lateWork?(database: Database, courseId: string, studentIds: readonly string[]): Promise<LateWorkOf>;
   /** The task, so that the tutor recognizes it. */
   loadText?(database: Database, activity: ActivityRow): Promise<string>;
   /** What a student has open. By default, that follows from their standing. */

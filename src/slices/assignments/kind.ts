@@ -9,6 +9,7 @@ import { assignmentRow } from "./assignment/assignments.ts";
 import { changeAssignment } from "./assignment/update-assignment.ts";
 import { assignmentTiming } from "./deadlines/extensions.ts";
 import { grant } from "./deadlines/grant-extension.ts";
+import { lateAssignments } from "./deadlines/late-work.ts";
 import { revoke } from "./deadlines/revoke-extension.ts";
 import { assignmentCreated, assignmentDeleted, assignmentRestored } from "./events.ts";
 import { gradableAssignment } from "./grading/gradable.ts";
@@ -25,6 +26,7 @@ export const assignmentKind = activityKind({
   ...assignmentTiming,
   part: "assignments",
   facts: assignmentFacts,
+  lateWork: lateAssignments,
   gradingPath: (address) => `${assignmentSubject.path(address)}/submissions`,
   gradableTask: gradableAssignment,
   corrections: teamCorrections,

@@ -508,4 +508,7 @@ export const migrations = [
     ]),
     { createIndex: "assignments_by_course", on: "assignments", columns: ["course_id"] },
   ]),
+  migration("assignments/0003-keep-on-time-grades", [
+    { addColumn: "on_time_hundredths", to: "grades", as: "integer" },
+  ]),
 ];

@@ -237,6 +237,8 @@ export const assignmentsTables = declareTables({
       release_id: text.orNull,
       /** Whether the grader waived the late deduction. */
       late_waived: flag,
+      /** For a late revision: what the work had earned on time. It never gets less. */
+      on_time_hundredths: integer.orNull,
     },
     key: ["submission_id", "student_id"],
     indexes: {
@@ -245,7 +247,15 @@ export const assignmentsTables = declareTables({
       grades_by_assignment: ["assignment_id", "submission_id"],
       grades_by_release: ["release_id", "submission_id", "student_id"],
     },
-    personal: ["student_id", "points_hundredths", "raw_hundredths", "levels", "feedback", "graded_by"],
+    personal: [
+      "student_id",
+      "points_hundredths",
+      "raw_hundredths",
+      "on_time_hundredths",
+      "levels",
+      "feedback",
+      "graded_by",
+    ],
     person: { theirs: ["student_id"], authored: ["graded_by"], shown: { by: "grades" } },
   }),
 

@@ -3,20 +3,19 @@ import { csvText } from "#kernel/csv/csv-text.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
 import {
   courseIdField,
-  courseName,
   sectionFilterField,
   sectionTexts,
   studentsByName,
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { courseFile, csvFormatFields, decimalSigns, separators } from "./csv-format.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { lineOf, titleLine } from "./grades-csv.ts";
 import { keepsGradebook } from "./policy.ts";
 import { operation } from "./tables.ts";
 
 const linesAtOnce = 200;
-const signs = { comma: ",", semicolon: ";", tab: "\t" } as const;
 
 /**
  * Returns all students by name with all grades, as instructors see them, without anonymous assignments. Cells that start like a
@@ -32,23 +31,16 @@ export const exportGradebook = operation({
   input: z.strictObject({
     courseId: courseIdField,
     sectionId: sectionFilterField,
-    separator: z.enum(["comma", "semicolon", "tab"]).default("comma").meta({
-      description: "Choose `semicolon` for Excel in languages with a decimal comma.",
-    }),
-    decimal: z.enum(["point", "comma"]).default("point"),
-    bom: z
-      .boolean()
-      .default(true)
-      .meta({ description: "Whether to add a byte order mark, so that Excel recognizes UTF-8." }),
+    ...csvFormatFields,
   }),
   output: TextFile,
   policy: keepsGradebook,
   async handle({ input, found, db, now, slices }) {
     const { courseId } = input;
-    const decimal = input.decimal === "comma" ? "," : ".";
+    const decimal = decimalSigns[input.decimal];
     const book = await loadBook(db, courseId, slices);
     const columns = book.columns.filter(({ hidesNames }) => !hidesNames);
-    const separator = signs[input.separator];
+    const separator = separators[input.separator];
     const among = await visibleStudents(db, found, input.sectionId);
     const sections = await sectionTexts(db, courseId);
     const chunks = [
@@ -64,13 +56,14 @@ export const exportGradebook = operation({
         const line = lines.get(studentId);
         if (line === undefined) return [];
         const byColumn = new Map(line.cells.map((cell) => [cell.columnId, cell]));
-        const cells = columns.map(({ columnId }) => {
+        const cells = columns.map(({ columnId, curve }) => {
           const cell = byColumn.get(columnId);
           const points = cell?.points ?? null;
           return {
             columnId,
             hundredths: points === null ? null : Math.round(points * 100),
             excused: cell?.isExcused === true,
+            ...(curve !== null && { curved: cell?.curvedPoints ?? null }),
           };
         });
         const { percent, letter } = line.total;
@@ -82,12 +75,6 @@ export const exportGradebook = operation({
       if (rows.length > 0) chunks.push(csvText(rows, { separator }));
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
-    const { code, term } = await courseName(db, courseId);
-    const day = new Date(now).toISOString().slice(0, 10);
-    return {
-      fileName: `${[code, term, "grades", day].join(" ").replaceAll(/[^\p{L}\p{N} ._-]/gu, "-")}.csv`,
-      mediaType: "text/csv; charset=utf-8",
-      text: chunks.join(""),
-    };
+    return courseFile(db, { courseId, contents: "grades", at: now }, chunks.join(""));
   },
 });

@@ -7,7 +7,7 @@ import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";
-import { Gradebook, GradeCell, GradeTotal, studentIdField } from "./schema.ts";
+import { Gradebook, GradeCell, GradeTotal, lateDaysLeftField, studentIdField } from "./schema.ts";
 import { requireStudent } from "./students.ts";
 import { type GradesTables, operation } from "./tables.ts";
 
@@ -27,6 +27,7 @@ export const getStudentGrades = operation({
     student: PersonName,
     cells: z.array(GradeCell),
     total: GradeTotal.nullable().meta({ description: "Null if the course doesn't show totals." }),
+    lateDaysLeft: lateDaysLeftField,
   }),
   policy: seesGrades,
   async handle({ input, actor, db, now, slices }) {
@@ -74,6 +75,7 @@ export async function gradesOfStudent(
         dueAt: line?.standingIn(column.columnId).dueAt ?? column.dueAt,
       })),
     cells: [...(line?.cells ?? [])],
+    lateDaysLeft: line?.lateDaysLeft ?? null,
     total: book.scheme.showsTotal ? (line?.total ?? null) : null,
   };
 }

@@ -23,8 +23,8 @@ async function shownGrades(
   const lines = await loadLines(db, { ...book, columns, activities }, { studentIds, reader: "own", now });
   const grades = new Map<string, number>();
   for (const [studentId, { cells }] of lines)
-    for (const { points, isExcused } of cells)
-      if (points !== null && !isExcused) grades.set(studentId, Math.round(points * 100));
+    for (const { points, curvedPoints, isExcused } of cells)
+      if (points !== null && !isExcused) grades.set(studentId, Math.round((curvedPoints ?? points) * 100));
   return grades;
 }
 
@@ -48,6 +48,7 @@ async function totalsOfStudents(
       const work = book.columns.flatMap((column, at): WorkRecord[] => {
         const cell = cells[at];
         if (cell === undefined || cell.isExcused || cell.isUnassigned || column.hidesNames) return [];
+        if (book.activities[at]?.declared.isParticipation) return [];
         const { columnId, pointsMax } = column;
         const key = gradeKey(columnId, studentId);
         const grade = standingIn(columnId);
@@ -91,6 +92,15 @@ export const factsOfGradebook = gradebookFacts({
       .$if(columnId !== undefined, (query) => query.where("column_id", "=", columnId ?? ""))
       .where("course_id", "in", courseIds)
       .execute(),
+  async lateDayRules(database, courseIds) {
+    const rows = await tablesOf<GradesTables>(database)
+      .selectFrom("grading_schemes")
+      .select(["course_id", "late_days as days", "late_days_each as daysEach"])
+      .where("course_id", "in", courseIds)
+      .where("late_days", ">", 0)
+      .execute();
+    return new Map(rows.map(({ course_id, ...rule }) => [course_id, rule]));
+  },
   async hasGrades(database, columnId) {
     const graded = tablesOf<GradesTables>(database)
       .selectFrom("grade_cells")

@@ -1,8 +1,8 @@
 /** Builds a gradebook from a few queries: its scheme, its columns, and a row for each student. */
 
 import type { Kysely } from "kysely";
-import { present } from "#base/assert.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { Activity, Standing, StandingsQuestion } from "#slices/activities/api.ts";
 import {
   isDue,
@@ -12,11 +12,13 @@ import {
   withParents,
   workInGradebook,
 } from "#slices/activities/api.ts";
+import { gradeIn, overridesOf } from "./final/overrides.ts";
 import { isOwnColumn } from "./own-columns.ts";
 import type { GradeCell, GradeColumn, GradeTotal, GradingScheme } from "./schema.ts";
 import { categoryIn, loadScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
-import { type Cell, letterOf, type Rules, totalOf } from "./total.ts";
+import type { BareCell } from "./totals/calculation.ts";
+import { calculator } from "./totals/calculation.ts";
 
 type Db = Kysely<GradesTables>;
 
@@ -36,6 +38,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
   const dueAtOf = (row: Activity) => usualDates(row.declared, row, parents.get(row.parent_id ?? "")).dueAt;
   const scheme = await loadScheme(db, courseId);
   const categoryOf = categoryIn(scheme);
+  const curves = await db.selectFrom("grade_curves").selectAll().where("course_id", "=", courseId).execute();
   const columns = activities.map((row) => ({
     columnId: row.id,
     assignmentId: isOwnColumn(row) ? null : row.id,
@@ -45,15 +48,24 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     dueAt: isDue(row.declared, row) ? dueAtOf(row) : null,
     posted: row.posted,
     counts: row.in_total,
+    curve: curves.find(({ column_id }) => column_id === row.id)?.curve ?? null,
     hidesNames: row.hides_names,
     work: isOwnColumn(row) ? null : { kind: row.kind, ...pathsOf(row.declared, row) },
   }));
   return { courseId, slices, scheme, activities, columns };
 }
 
+/** The activity behind a column. Refuses if the gradebook has none with this id. */
+export function requireColumn({ activities }: Book, columnId: string): Activity {
+  const row = activities.find(({ id }) => id === columnId);
+  if (row === undefined) throw new Refusal("not_found", "This gradebook doesn't have this column.");
+  return row;
+}
+
 export interface Line {
   readonly cells: readonly GradeCell[];
   readonly total: GradeTotal;
+  readonly lateDaysLeft: number | null;
   /** The student's standing in a column. */
   standingIn(columnId: string): Standing;
 }
@@ -69,75 +81,48 @@ export async function loadLines(
     book.activities,
     question,
   );
+  const overrides = await overridesOf(db, book.courseId, question.studentIds);
   const isStaff = question.reader === "staff";
   const columns = book.columns.filter(({ posted }) => isStaff || posted);
+  const calculate = calculator(book);
   return new Map(
     question.studentIds.map((studentId) => {
       const standingIn = (id: string) => standings({ id }, studentId);
-      const cells = columns.flatMap((column): Unfated | [] => {
+      let lateDaysLeft = book.scheme.lateDays === 0 ? null : book.scheme.lateDays;
+      const cells = columns.flatMap((column): BareCell | [] => {
         const own = standingIn(column.columnId);
-        const cell = {
-          columnId: column.columnId,
-          points: own.hundredths === null ? null : own.hundredths / 100,
-          isOverride: own.isOverride && column.assignmentId !== null,
-          isReleased: own.isReleased,
-          isMissing: own.isMissing,
-          isExcused: own.isExcused,
-          version: own.cellVersion,
-        };
-        if (cell.points !== null || own.isAssigned) return cell;
-        return isStaff ? { ...cell, isUnassigned: true } : [];
+        lateDaysLeft = own.lateDays?.left ?? lateDaysLeft;
+        if (own.hundredths !== null || own.isAssigned) return cellOf(column, own, isStaff);
+        return isStaff ? { ...cellOf(column, own, isStaff), isUnassigned: true } : [];
       });
-      return [studentId, { ...withTotal(book, columns, cells), standingIn }];
+      const override = overrides.get(studentId);
+      return [
+        studentId,
+        { ...calculate(cells, override ? gradeIn(override) : null), lateDaysLeft, standingIn },
+      ];
     }),
   );
 }
 
-type Unfated = Omit<GradeCell, "fate">;
-
-function withTotal(
-  { scheme }: Book,
-  columns: readonly GradeColumn[],
-  cells: readonly Unfated[],
-): Omit<Line, "standingIn"> {
-  const columnOf = new Map(columns.map((column) => [column.columnId, column]));
-  const rules: Rules = {
-    method: scheme.method,
-    missing: scheme.missing,
-    categories: scheme.categories.map(({ categoryId, weight, dropLowest }) => ({
-      categoryId,
-      weight: Math.round(weight * 100),
-      dropLowest,
-    })),
-  };
-  const counting = cells.flatMap((cell): Cell[] => {
-    const column = present(columnOf.get(cell.columnId), "a cell is in a column");
-    if (!column.counts || cell.isUnassigned) return [];
-    return [
-      {
-        columnId: cell.columnId,
-        categoryId: column.categoryId,
-        hundredthsMax: Math.round(column.pointsMax * 100),
-        hundredths: cell.points === null ? null : Math.round(cell.points * 100),
-        isExcused: cell.isExcused,
-        isMissing: cell.isMissing,
-      },
-    ];
-  });
-  const total = totalOf(rules, counting);
-  const letters = scheme.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) }));
+function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff: boolean): BareCell {
+  const isOpen = own.hundredths === null && !own.isExcused;
+  // Students can't tell work that isn't graded from a grade that isn't released.
+  const isToGrade = isStaff
+    ? own.toGrade > 0 && !own.isOverride && !own.isExcused
+    : isOpen && own.isSubmitted;
+  const isExpected = own.isMissing || (own.isAssigned && !own.isConcealed && own.state !== "closed");
   return {
-    cells: cells.map((cell) => ({ ...cell, fate: total.fates.get(cell.columnId) ?? "left_out" })),
-    total: {
-      percent: total.percent === null ? null : total.percent / 100,
-      letter: letterOf(total.percent, letters),
-      categories: total.categories.map(({ categoryId, hundredths, hundredthsMax, percent, share }) => ({
-        categoryId,
-        points: hundredths / 100,
-        pointsMax: hundredthsMax / 100,
-        percent: percent === null ? null : percent / 100,
-        share: share / 100,
-      })),
-    },
+    columnId,
+    points: own.hundredths === null ? null : own.hundredths / 100,
+    isOverride: own.isOverride && assignmentId !== null,
+    isReleased: own.isReleased,
+    isMissing: own.isMissing,
+    isExcused: own.isExcused,
+    version: own.cellVersion,
+    ...(isToGrade && { isToGrade }),
+    ...(own.isLate && { isLate: true }),
+    ...(isOpen && !own.isSubmitted && isExpected && { isOwed: true }),
+    ...(own.lateDays?.spent && { lateDays: own.lateDays.spent }),
+    ...(own.earlierHundredthsMax !== null && { earlierPointsMax: own.earlierHundredthsMax / 100 }),
   };
 }

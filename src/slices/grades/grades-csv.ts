@@ -30,7 +30,11 @@ export type DecimalSign = "." | ",";
 
 export function valueText({ hundredths, excused }: CellValue, decimal: DecimalSign = "."): string {
   if (excused) return excusedWord;
-  return hundredths === null ? "" : String(hundredths / 100).replace(".", decimal);
+  return numberText(hundredths === null ? null : hundredths / 100, decimal);
+}
+
+export function numberText(value: number | null, decimal: DecimalSign): string {
+  return value === null ? "" : String(value).replace(".", decimal);
 }
 
 /** A column's title with its id, so that we recognize it even if it is renamed. */
@@ -98,17 +102,24 @@ export interface StudentLine {
   readonly email: string;
   /** Missing in a course without sections. */
   readonly section?: string | undefined;
-  /** In the order of the columns. */
-  readonly cells: readonly (CellValue & { readonly columnId: string })[];
+  /** In the order of the columns. `curved` is in points, and only there for a column with a curve. */
+  readonly cells: readonly (CellValue & { readonly columnId: string; readonly curved?: number | null })[];
   readonly percent: number | null;
   readonly letter: string | null;
 }
 
-export function titleLine(columns: readonly ColumnName[], { hasSections = false } = {}): string[] {
+/** A curve gets a column of its own, so that importing the file again doesn't apply it twice. */
+export function titleLine(
+  columns: readonly (ColumnName & { readonly curve?: object | null })[],
+  { hasSections = false } = {},
+): string[] {
   return [
     ...[titles.id, titles.name, titles.email],
     ...(hasSections ? [titles.section] : []),
-    ...columns.map(columnTitle),
+    ...columns.flatMap((column) => [
+      columnTitle(column),
+      ...(column.curve ? [`${column.title} - Curved`] : []),
+    ]),
     ...[titles.total, titles.letter, titles.base],
   ];
 }
@@ -120,8 +131,11 @@ export function lineOf(
   return [
     ...[studentId, name, email],
     ...(section === undefined ? [] : [section]),
-    ...cells.map((cell) => valueText(cell, decimal)),
-    percent === null ? "" : String(percent).replace(".", decimal),
+    ...cells.flatMap((cell) => [
+      valueText(cell, decimal),
+      ...(cell.curved === undefined ? [] : [numberText(cell.curved, decimal)]),
+    ]),
+    numberText(percent, decimal),
     letter ?? "",
     baseText(exportedAt, cells),
   ];
@@ -155,7 +169,9 @@ export function readCell(text: string, { pointsMax }: Pick<ColumnName, "pointsMa
   const points = read.value;
   const hundredths = Math.round(points * 100);
   if (points < 0) return problem("Points can't be negative.");
-  if (Math.abs(points * 100 - hundredths) > 1e-6) return problem("Use at most two decimals.");
+  // More than five decimals are a program's fraction, such as Gradescope's 8.333333, not a typo.
+  if (Math.abs(points * 100 - hundredths) > 1e-6 && !/[.,]\d{6,}$/.test(typed))
+    return problem("Use at most two decimals.");
   if (points > pointsOfAnyMax) return problem(`Enter at most ${pointsOfAnyMax} points.`);
   if (pointsMax > 0 && points > 2 * pointsMax)
     return problem(`${points} is more than twice the maximum of ${pointsMax} points. Is it a typo?`);

@@ -8,6 +8,7 @@ import {
   studentsByName,
   visibleStudents,
 } from "#slices/courses/api.ts";
+import { finalizedGrades } from "./final/records.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
 import { GradebookRow } from "./schema.ts";
@@ -36,10 +37,21 @@ export const listGradebookRows = operation({
     const book = await loadBook(db, courseId, slices);
     const studentIds = page.items.map(({ personId }) => personId);
     const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
+    const finalized = await finalizedGrades(db, courseId, studentIds);
     return {
       items: page.items.flatMap((student) => {
         const line = lines.get(student.personId);
-        return line === undefined ? [] : [{ student, cells: [...line.cells], total: line.total }];
+        if (line === undefined) return [];
+        const { cells, total, lateDaysLeft } = line;
+        return [
+          {
+            student,
+            cells: [...cells],
+            total,
+            lateDaysLeft,
+            finalized: finalized.get(student.personId) ?? null,
+          },
+        ];
       }),
       nextCursor: page.nextCursor,
     };

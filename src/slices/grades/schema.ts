@@ -54,6 +54,17 @@ const GradeCategory = z
   })
   .meta({ id: "GradeCategory" });
 
+export const GradeCurve = z
+  .strictObject({
+    method: z.enum(["add", "multiply"]).meta({ id: "GradeCurveMethod" }),
+    amount: z.number().min(-pointsMax).max(pointsMax).meta({
+      description: "The points to add to each grade, or the factor to multiply it by.",
+    }),
+    isCapped: z.boolean().meta({ description: "Whether it raises no grade above the column's maximum." }),
+  })
+  .meta({ id: "GradeCurve" });
+export type GradeCurve = z.output<typeof GradeCurve>;
+
 export const GradeColumn = z
   .object({
     columnId: z.string().meta({ description: "The assignment's id. Only for assignments." }),
@@ -69,6 +80,7 @@ export const GradeColumn = z
       .boolean()
       .meta({ description: "Whether students can see their grades in this column once they're released." }),
     counts: z.boolean().meta({ description: "Whether it counts toward the total." }),
+    curve: GradeCurve.nullable(),
     hidesNames: z.boolean().meta({
       description: "Whether the assignment is currently graded anonymously. If so, its grades aren't shown.",
     }),
@@ -85,6 +97,13 @@ export const GradeColumn = z
   .meta({ id: "GradeColumn" });
 export type GradeColumn = z.output<typeof GradeColumn>;
 
+export const lateDaysField = z.int().min(0).max(365).meta({
+  description: "The days by which each student may submit assignments late in the term, without a deduction.",
+});
+export const lateDaysEachField = z.int().min(1).max(365).nullable().meta({
+  description: "The most late days for one assignment. Null for no limit.",
+});
+
 export const GradingScheme = z
   .object({
     method: TotalMethod,
@@ -96,6 +115,8 @@ export const GradingScheme = z
       .string()
       .nullable()
       .meta({ description: "Where work without a category counts. Null unless categories are weighted." }),
+    lateDays: lateDaysField,
+    lateDaysEach: lateDaysEachField,
     version: z.int(),
   })
   .meta({ id: "GradingScheme" });
@@ -117,6 +138,9 @@ const CellFate = z.enum(cellFates).meta({
   description: "How a grade counts toward the total, and why.",
 });
 
+/** Left out if it's false, because a large gradebook has 100,000 cells. */
+const mark = (description: string) => z.boolean().optional().meta({ description });
+
 export const GradeCell = z
   .object({
     columnId: z.string(),
@@ -131,6 +155,18 @@ export const GradeCell = z
       .boolean()
       .optional()
       .meta({ description: "True if the work is for other students, and has no grade." }),
+    isToGrade: mark("True if submitted work waits for a grade. For a student, also for its release."),
+    isLate: mark("True if the work was submitted late."),
+    isOwed: mark("True if there is neither work nor a grade yet, although there should be in the end."),
+    lateDays: z.int().optional().meta({ description: "The late days spent on it, if any." }),
+    curvedPoints: z
+      .number()
+      .optional()
+      .meta({ description: "What counts instead of `points`, if the column is curved." }),
+    earlierPointsMax: z.number().optional().meta({
+      description:
+        "The maximum when the grade was entered in the gradebook, if the column has another one now.",
+    }),
     fate: CellFate,
     version: z
       .int()
@@ -149,17 +185,44 @@ const CategoryTotal = z
   })
   .meta({ id: "CategoryTotal" });
 
-export const GradeTotal = z
+export const CourseGrade = z
   .object({
     percent: z.number().nullable().meta({ description: "Null if nothing counts yet." }),
     letter: z.string().nullable(),
+  })
+  .meta({ id: "CourseGrade" });
+export type CourseGrade = z.output<typeof CourseGrade>;
+
+export const GradeTotal = z
+  .object({
+    ...CourseGrade.shape,
     categories: z.array(CategoryTotal),
+    calculated: CourseGrade.nullable().meta({
+      description: "What the grades come to, if an instructor has overridden that. Otherwise null.",
+    }),
+    ifNothingMore: CourseGrade.meta({
+      description:
+        "The calculated grade if nothing more is submitted. What is owed counts as 0, and so does a weighted category without work.",
+    }),
   })
   .meta({ id: "GradeTotal" });
 export type GradeTotal = z.output<typeof GradeTotal>;
 
+export const lateDaysLeftField = z
+  .int()
+  .nullable()
+  .meta({ description: "Null if the course has no late days." });
+
 export const GradebookRow = z
-  .object({ student: PersonName, cells: z.array(GradeCell), total: GradeTotal })
+  .object({
+    student: PersonName,
+    cells: z.array(GradeCell),
+    total: GradeTotal,
+    lateDaysLeft: lateDaysLeftField,
+    finalized: CourseGrade.nullable().meta({
+      description: "Their grade in the latest record of final grades, or null.",
+    }),
+  })
   .meta({ id: "GradebookRow" });
 
 export const Gradebook = z.object({

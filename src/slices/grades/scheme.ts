@@ -13,6 +13,8 @@ export const usualScheme: Omit<GradingSchemesTable, "course_id" | keyof Versione
   letters: [],
   shows_total: true,
   default_category_id: null,
+  late_days: 0,
+  late_days_each: null,
 };
 
 export async function loadScheme(database: Database, courseId: string): Promise<GradingScheme> {
@@ -43,6 +45,8 @@ export async function loadScheme(database: Database, courseId: string): Promise<
     })),
     defaultCategoryId:
       (weighted.find(({ id }) => id === scheme.default_category_id) ?? weighted[0])?.id ?? null,
+    lateDays: scheme.late_days,
+    lateDaysEach: scheme.late_days_each,
     version: row?.version ?? 1,
   };
 }

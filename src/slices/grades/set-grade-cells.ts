@@ -5,7 +5,7 @@ import { translatable } from "#base/languages.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, courseIdField, loadCourseAccess, manages } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { type Book, loadBook, loadLines } from "./gradebook.ts";
+import { type Book, loadBook, loadLines, requireColumn } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
   cellsPerCallMax,
@@ -75,6 +75,7 @@ export const setGradeCells = operation({
           studentId: request.studentId,
           before,
           after,
+          hundredthsMax: requireColumn(book, request.columnId).points_max_hundredths,
           reason: reason.trim(),
           by: changedBy(actor),
           importId: null,

@@ -7,6 +7,12 @@ import { addGradeColumn } from "./add-grade-column.ts";
 import { acceptCorrections, listCorrections } from "./corrections.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
+import { curveGradeColumn } from "./final/curve-grade-column.ts";
+import { exportFinalGrades } from "./final/export-final-grades.ts";
+import { finalizeGrades, recordFinalGrades } from "./final/finalize-grades.ts";
+import { getFinalCalculation } from "./final/get-final-calculation.ts";
+import { getFinalGrades } from "./final/get-final-grades.ts";
+import { overrideTotal } from "./final/override-total.ts";
 import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";
 import { factsOfGradebook } from "./gradebook-facts.ts";
@@ -48,6 +54,12 @@ export const gradesSlice = {
     setGradeCells,
     listGradeChanges,
     exportGradebook,
+    curveGradeColumn,
+    overrideTotal,
+    finalizeGrades,
+    getFinalGrades,
+    getFinalCalculation,
+    exportFinalGrades,
     listCorrections,
     acceptCorrections,
     uploadGradeImport,
@@ -61,7 +73,7 @@ export const gradesSlice = {
   ],
   staysOpen: [{ reason: "Their own grades, which are only points.", only: [getStudentGrades] }],
   migrations,
-  jobs: gradeImporter.jobs,
+  jobs: [...gradeImporter.jobs, recordFinalGrades],
   schedules: [gradeImporter.forget],
   withinSections: [
     { reason: "Columns, without grades.", only: [getGradebook] },

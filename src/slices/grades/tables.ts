@@ -6,8 +6,17 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
+import { FileColumn } from "./imports/file-column.ts";
 import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
-import type { MissingPolicy, TotalMethod } from "./schema.ts";
+import {
+  GradeCell,
+  GradeColumn,
+  GradeCurve,
+  GradeTotal,
+  GradingScheme,
+  type MissingPolicy,
+  type TotalMethod,
+} from "./schema.ts";
 
 export const gradesTables = declareTables({
   /** How a course calculates its totals. Without a row, the defaults apply. */
@@ -21,6 +30,9 @@ export const gradesTables = declareTables({
       shows_total: flag,
       /** With weights, where work without a category counts. If it's null or has no weight, the first with one does. */
       default_category_id: text.orNull,
+      /** What each student has for the term, and the most for one assignment. */
+      late_days: integer.withDefault(0),
+      late_days_each: integer.orNull,
       version: integer,
       updated_by: text,
       updated_at: integer,
@@ -51,6 +63,8 @@ export const gradesTables = declareTables({
       student_id: text,
       course_id: text,
       hundredths: integer.orNull,
+      /** The column's maximum when the grade was entered. Null for grades from before 0.4. */
+      hundredths_max: integer.orNull,
       excused: flag,
       version: integer,
     },
@@ -98,6 +112,78 @@ export const gradesTables = declareTables({
     },
   }),
 
+  /** The curve of a column. It changes no stored grade, so it can be removed again. */
+  grade_curves: table({
+    columns: { course_id: text, column_id: text, curve: json(GradeCurve) },
+    key: ["course_id", "column_id"],
+    personal: [],
+  }),
+
+  /** A course grade that an instructor has set instead of the calculated one. */
+  total_overrides: table({
+    columns: {
+      course_id: text,
+      student_id: text,
+      /** Hundredths of a percent. Null keeps the calculated percentage. */
+      percent: integer.orNull,
+      /** Null for the letter that the percentage earns. */
+      letter: text.orNull,
+      reason: text,
+      changed_by: text,
+      changed_at: integer,
+    },
+    key: ["course_id", "student_id"],
+    personal: ["student_id", "percent", "letter", "reason", "changed_by"],
+    person: {
+      theirs: ["student_id"],
+      authored: ["changed_by"],
+      shown: { never: "how a grade was decided. Students see the grade itself if the course shows totals" },
+    },
+  }),
+
+  /** One time that an instructor finalized the grades, with the rules and columns as they were. It never changes once it's complete. */
+  final_grade_records: table({
+    columns: {
+      id: text,
+      course_id: text,
+      scheme: json(GradingScheme),
+      grade_columns: json(z.array(GradeColumn)),
+      /** Null while its grades are being recorded. */
+      student_count: integer.orNull,
+      made_by: text,
+      made_at: integer,
+    },
+    key: ["id"],
+    indexes: { final_grade_records_by_course: ["course_id", "id"] },
+    personal: ["made_by"],
+    person: { authored: ["made_by"] },
+  }),
+
+  /** One student in a record. */
+  final_grades: table({
+    columns: {
+      record_id: text,
+      student_id: text,
+      course_id: text,
+      /** Hundredths of a percent. Null if nothing counted. */
+      percent: integer.orNull,
+      letter: text.orNull,
+      /** Empty unless the grade was overridden. */
+      override_reason: text,
+      calculation: json(z.object({ cells: z.array(GradeCell), total: GradeTotal })),
+    },
+    key: ["record_id", "student_id"],
+    indexes: { final_grades_by_course: ["course_id", "student_id"] },
+    personal: ["student_id", "percent", "letter", "override_reason", "calculation"],
+    person: {
+      theirs: ["student_id"],
+      shown: {
+        never:
+          "the instructor's record, which can have grades that aren't released. Released grades are included",
+      },
+    },
+  }),
+
   /** An uploaded file of grades, with its preview and progress. */
   grade_imports: table({
     columns: {
@@ -105,6 +191,8 @@ export const gradesTables = declareTables({
       course_id: text,
       /** When the file was exported. Null if it wasn't exported from here. */
       exported_at: integer.orNull,
+      /** How someone matched the file's columns by hand. Once it's read, how each of them was understood. */
+      file_columns: json(z.array(FileColumn)).orNull,
       lines_read: integer,
       cells_same: integer,
       changes: integer,

@@ -1,15 +1,19 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { saveCategory, saveInTotal, setActivity } from "#slices/activities/api.ts";
-import { courseIdField } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, manages } from "#slices/courses/api.ts";
 import { columnUpdated } from "./events.ts";
-import { loadBook } from "./gradebook.ts";
+import { loadBook, requireColumn } from "./gradebook.ts";
 import { isOwnColumn } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
 import { categoryIdField, columnIdField, GradeColumn, pointsField, titleField } from "./schema.ts";
 import { type GradesTables, operation } from "./tables.ts";
+import { writeCell } from "./write-cell.ts";
 
 /**
  * Changes the given settings of a column. The title and points of an assignment's column belong to the assignment.
@@ -30,6 +34,10 @@ export const updateGradeColumn = operation({
     counts: z.boolean().optional().meta({ description: "Whether it counts toward the total." }),
     title: titleField.optional(),
     pointsMax: pointsField.optional(),
+    scalesGrades: z.boolean().optional().meta({
+      description:
+        "What happens to grades that were entered in the gradebook out of another maximum: they keep their percentage, or their points. Without it, they keep their points and are marked until someone decides. Only for instructors.",
+    }),
   }),
   output: GradeColumn,
   policy: keepsGradebook,
@@ -38,8 +46,7 @@ export const updateGradeColumn = operation({
     const { input, tx, emit, slices } = context;
     const { courseId, columnId } = input;
     const book = await loadBook(tx, courseId, slices);
-    const row = book.activities.find(({ id }) => id === columnId);
-    if (row === undefined) throw new Refusal("not_found", "This gradebook doesn't have this column.");
+    const row = requireColumn(book, columnId);
     if (!isOwnColumn(row))
       for (const field of ["title", "pointsMax"] as const)
         if (input[field] !== undefined)
@@ -48,7 +55,12 @@ export const updateGradeColumn = operation({
     await saveCategory(context, row, input.categoryId);
     const { posted = row.posted, title = row.title, pointsMax = row.points_max_hundredths / 100 } = input;
     const points_max_hundredths = Math.round(pointsMax * 100);
-    if (points_max_hundredths !== row.points_max_hundredths)
+    if (input.scalesGrades !== undefined) {
+      if (!manages(context.found.access))
+        throw new Refusal("forbidden", "Only an instructor can scale grades.");
+      await fitCells(context, row, { hundredthsMax: points_max_hundredths, scales: input.scalesGrades });
+    }
+    if (points_max_hundredths !== row.points_max_hundredths && !input.scalesGrades)
       await requireNoGradeAbove(tx, columnId, pointsMax);
     await setActivity(tx, columnId, { posted, title: title.trim(), points_max_hundredths });
     emit(columnUpdated, { columnId, courseId });
@@ -59,6 +71,38 @@ export const updateGradeColumn = operation({
     );
   },
 });
+
+/** Moves the column's cells to a maximum. Extra credit has none, so it's never scaled. */
+async function fitCells(
+  step: Step<GradesTables> & { readonly actor: Actor },
+  { id: columnId, course_id: courseId, points_max_hundredths }: ActivityRow,
+  { hundredthsMax, scales }: { readonly hundredthsMax: number; readonly scales: boolean },
+): Promise<void> {
+  const { tx, actor } = step;
+  const cells =
+    scales && hundredthsMax > 0
+      ? await tx.selectFrom("grade_cells").selectAll().where("column_id", "=", columnId).execute()
+      : [];
+  for (const before of cells) {
+    const earlierMax = before.hundredths_max ?? points_max_hundredths;
+    if (before.hundredths === null || earlierMax === 0) continue;
+    await writeCell(step, {
+      ...{ courseId, columnId, studentId: before.student_id, before, hundredthsMax },
+      after: {
+        hundredths: Math.round((before.hundredths * hundredthsMax) / earlierMax),
+        excused: before.excused,
+      },
+      reason: `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`,
+      by: changedBy(actor),
+      importId: null,
+    });
+  }
+  await tx
+    .updateTable("grade_cells")
+    .set({ hundredths_max: hundredthsMax })
+    .where("column_id", "=", columnId)
+    .execute();
+}
 
 /** Extra credit has no maximum. */
 async function requireNoGradeAbove(
@@ -78,6 +122,6 @@ async function requireNoGradeAbove(
   const who = Number(count) === 1 ? "1 student has" : `${count} students have`;
   throw new Refusal(
     "points_below_grade",
-    `${who} more than ${pointsMax} points in this column, up to ${Number(highest) / 100}. Change those grades first.`,
+    `${who} more than ${pointsMax} points in this column, up to ${Number(highest) / 100}. Scale the grades, or change those first.`,
   );
 }

@@ -19,6 +19,8 @@ import {
   dropLowestMax,
   GradingScheme,
   Letter,
+  lateDaysEachField,
+  lateDaysField,
   MissingPolicy,
   percentField,
   TotalMethod,
@@ -55,6 +57,8 @@ export const updateGradingScheme = operation({
       .array(CategoryInput)
       .max(categoriesMax)
       .meta({ description: "The categories, in the order to show them." }),
+    lateDays: lateDaysField.optional(),
+    lateDaysEach: lateDaysEachField.optional(),
     defaultCategoryId: idField("the category for work without one").nullable().optional(),
     defaultCategoryIndex: z.int().min(0).max(categoriesMax).optional().meta({
       description:
@@ -74,10 +78,13 @@ export const updateGradingScheme = operation({
     const before = row ?? { version: 1, updated_by: "system", updated_at: now };
     await requireVersion(tx, "the grading scheme", before, input.version);
     requireDistinct(input);
-    const { defaultCategoryId } = await loadScheme(tx, courseId);
+    const old = await loadScheme(tx, courseId);
+    const { lateDays = old.lateDays, lateDaysEach = old.lateDaysEach } = input;
     const categoryIds = await replaceCategories(tx, courseId, input.categories, newId);
     const scheme = {
-      default_category_id: defaultOf(input, categoryIds, defaultCategoryId),
+      default_category_id: defaultOf(input, categoryIds, old.defaultCategoryId),
+      late_days: lateDays,
+      late_days_each: lateDaysEach,
       method: input.method,
       missing: input.missing,
       letters: input.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) })),

@@ -10,6 +10,10 @@ export const gradebookWeights = instructorSettings(async ({ database }, courseId
     .map((row) => {
       const category = scheme.categories.find(({ categoryId }) => categoryId === categoryOf(row).categoryId);
       const share = scheme.method === "weighted" ? [category?.categoryId, category?.weight] : null;
-      return { id: row.id, title: row.title, values: [row.posted, category?.dropLowest ?? 0, share] };
+      return {
+        id: row.id,
+        title: row.title,
+        values: [row.posted, category?.dropLowest ?? 0, share, scheme.lateDays, scheme.lateDaysEach],
+      };
     });
 });

@@ -13,6 +13,8 @@ export interface CellChange {
   /** The cell when its version was checked. */
   readonly before: Pick<GradeCellsTable, "hundredths" | "excused" | "version"> | undefined;
   readonly after: Pick<GradeCellsTable, "hundredths" | "excused">;
+  /** The maximum that the new grade is out of. */
+  readonly hundredthsMax: number;
   readonly reason: string;
   readonly by: string;
   readonly importId: string | null;
@@ -33,12 +35,17 @@ export function whyInstructorOnly(
 /** Does nothing if the cell already has this value. */
 export async function writeCell(
   { tx, now, newId, emit }: Pick<Step<GradesTables>, "tx" | "now" | "newId" | "emit">,
-  { courseId, columnId, studentId, before, after, reason, by, importId }: CellChange,
+  { courseId, columnId, studentId, before, after, hundredthsMax, reason, by, importId }: CellChange,
 ): Promise<void> {
   if ((before?.hundredths ?? null) === after.hundredths && (before?.excused ?? false) === after.excused)
     return;
   const key = { column_id: columnId, student_id: studentId, course_id: courseId };
-  const row = { ...after, version: (before?.version ?? 1) + 1 };
+  const isSameGrade = before?.hundredths === after.hundredths;
+  const row = {
+    ...after,
+    ...(!isSameGrade && { hundredths_max: hundredthsMax }),
+    version: (before?.version ?? 1) + 1,
+  };
   await tx
     .insertInto("grade_cells")
     .values({ ...key, ...row })

@@ -65,8 +65,22 @@ const column = activityPartFor<LiveClassesTables>()({
   isItem: false,
 });
 
+const attendanceRules = part({
+  choice: "outline",
+  read: ({ db, courseId }) =>
+    db.selectFrom("attendance_rules").selectAll().where("course_id", "=", courseId).execute(),
+  idOf: () => null,
+  async write({ tx, courseId }, rows) {
+    for (const row of rows)
+      await tx
+        .insertInto("attendance_rules")
+        .values({ ...row, course_id: courseId })
+        .execute();
+  },
+});
+
 export const liveClassesLife = courseLifeFor<LiveClassesTables>()({
-  parts: [scheduledClasses, slides, column],
+  parts: [scheduledClasses, slides, column, attendanceRules],
   async purge(step, courseId) {
     const { tx } = step;
     const row = await selectClasses(tx).where("course_id", "=", courseId).limit(1).executeTakeFirst();

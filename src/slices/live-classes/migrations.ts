@@ -162,4 +162,11 @@ export const migrations = [
     { dropIndex: "attendance_columns_by_course" },
     { dropTable: "attendance_columns" },
   ]),
+  migration("live-classes/0003-free-absences", [
+    {
+      createTable: "attendance_rules",
+      columns: { course_id: "text not null", free_absences: "integer not null" },
+      key: ["course_id"],
+    },
+  ]),
 ];

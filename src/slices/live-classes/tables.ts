@@ -9,6 +9,13 @@ import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { AttendanceStatus, StageKind } from "./schema.ts";
 
 export const liveClassesTables = declareTables({
+  /** How a course grades attendance, beyond what its column says. Without a row, no absence is free. */
+  attendance_rules: table({
+    columns: { course_id: text, free_absences: integer },
+    key: ["course_id"],
+    personal: [],
+  }),
+
   /** Attendance that doesn't follow from joining online. */
   attendance_marks: table({
     columns: {

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import { Menu as AriaMenu, MenuItem, MenuTrigger } from "react-aria-components/Menu";
 import { Popover } from "react-aria-components/Popover";
 import { Button, IconButton, type Look } from "./button.tsx";
@@ -16,18 +17,21 @@ export interface MenuProps {
   readonly actions: readonly MenuAction[];
   /** What the button shows instead of three dots. `label` must contain this text. */
   readonly button?: { readonly text: string; readonly icon: IconName; readonly look?: Look };
+  /** A button of your own, from React Aria. */
+  readonly trigger?: ReactNode;
 }
 
-export function Menu({ label, actions, button }: MenuProps) {
+export function Menu({ label, actions, button, trigger }: MenuProps) {
   return (
     <MenuTrigger>
-      {button === undefined ? (
-        <IconButton icon="more" label={label} />
-      ) : (
-        <Button look={button.look ?? "quiet"} icon={button.icon} aria-label={label}>
-          {button.text}
-        </Button>
-      )}
+      {trigger ??
+        (button === undefined ? (
+          <IconButton icon="more" label={label} />
+        ) : (
+          <Button look={button.look ?? "quiet"} icon={button.icon} aria-label={label}>
+            {button.text}
+          </Button>
+        ))}
       <Popover className="popover" placement="bottom end">
         <AriaMenu className="options" items={actions}>
           {(action) => (

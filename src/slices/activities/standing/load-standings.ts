@@ -23,6 +23,7 @@ import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
 import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
+import { loadLateDays } from "./late-days.ts";
 import type { Reader, Situation, Standing } from "./standing.ts";
 import { noFacts, standingOf } from "./standing.ts";
 
@@ -44,7 +45,10 @@ export async function loadStandings(
 ): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
   const { database, slices, now } = looking;
   const kinds = kindsOf(slices);
-  const byId = await withParents(database, studentIds.length === 0 ? [] : activities);
+  const asked = studentIds.length === 0 ? [] : activities;
+  // Counts don't depend on points.
+  const lateDays = await loadLateDays(looking, reader === "counter" ? [] : asked, studentIds);
+  const byId = await withParents(database, [...lateDays.related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
@@ -117,7 +121,8 @@ export async function loadStandings(
     };
     return standingOf(situation, asReader, now);
   }
-  return ({ id }, studentId) => standingIn(id, studentId, reader);
+  const standings = lateDays.apply((id, studentId) => standingIn(id, studentId, reader));
+  return ({ id }, studentId) => standings(id, studentId);
 }
 
 /** The groups of these students, by the `gradeKey` of group set and student. */

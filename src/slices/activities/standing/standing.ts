@@ -58,6 +58,10 @@ export interface Standing extends Dates {
   readonly isSubmitted: boolean;
   readonly submittedAt: number | null;
   readonly isLate: boolean;
+  /** The due date that their submission is held to. For group work, it's that of the group that submitted. */
+  readonly lateAfter: number | null;
+  /** Null unless the course has late days, and this work takes them. */
+  readonly lateDays: LateDays | null;
   readonly isExcused: boolean;
   /** Whether they no longer owe it: it's submitted, graded or excused. */
   readonly isDone: boolean;
@@ -77,6 +81,19 @@ export interface Standing extends Dates {
   /** Whether the reader must not learn anything about this student's work. */
   readonly isConcealed: boolean;
   readonly cellVersion: number;
+  /** The maximum when the grade was entered in the gradebook, if it's another one now. */
+  readonly earlierHundredthsMax: number | null;
+}
+
+/** A student's late days, as they concern one activity. */
+export interface LateDays {
+  /** What it can take, after the work that is due before it. */
+  readonly available: number;
+  readonly spent: number;
+  /** The deduction that remains, in percent. */
+  readonly percent: number;
+  /** What they have left for the term, after all their work. */
+  readonly left: number;
 }
 
 /** A student who has done nothing yet. */
@@ -150,6 +167,8 @@ export function standingOf(situation: Situation, reader: Reader, now: number): S
     isSubmitted: facts.is_submitted,
     submittedAt: facts.submitted_at,
     isLate,
+    lateAfter: dueAt,
+    lateDays: null,
     isExcused,
     isDone,
     ownerId,
@@ -162,6 +181,10 @@ export function standingOf(situation: Situation, reader: Reader, now: number): S
     releasedAt: isShown ? Math.max(facts.released_at ?? 0, situation.shownFrom) : null,
     isConcealed,
     cellVersion: cell?.version ?? 1,
+    earlierHundredthsMax:
+      override !== null && cell?.hundredths_max !== activity.points_max_hundredths
+        ? (cell?.hundredths_max ?? null)
+        : null,
   };
 }
 

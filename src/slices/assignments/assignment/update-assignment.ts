@@ -22,6 +22,7 @@ import { Assignment, assignmentIdField } from "../schema.ts";
 import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
+import { scaleGrades } from "./scale-grades.ts";
 import { activityOf, columnsOf, settingsOf, withChanges } from "./settings.ts";
 import { changedSettingsFields, publishedField } from "./settings-schema.ts";
 
@@ -31,6 +32,10 @@ const Input = z.strictObject({
   assignTo: AssignTo.optional(),
   ...changedSettingsFields,
   published: publishedField.optional(),
+  scalesGrades: z.boolean().optional().meta({
+    description:
+      "If `pointsMax` changes: whether grades keep their percentage instead of their points. Only for instructors.",
+  }),
   rubric: rubricField,
   categoryId: categoryIdField,
 });
@@ -72,6 +77,7 @@ export async function changeAssignment(
   {
     published,
     assignTo,
+    scalesGrades,
     ...changed
   }: Omit<z.output<typeof Input>, "assignmentId" | "version" | "rubric" | "categoryId">,
 ): Promise<AssignmentsTable> {
@@ -80,6 +86,7 @@ export async function changeAssignment(
   const isPublished = published ?? row.published;
   if (row.published && !isPublished) await requireNoWork(tx, row.id);
   const columns = columnsOf(withChanges(settingsOf(row), changed));
+  if (scalesGrades) await scaleGrades(context, row, columns.points_max_hundredths);
   if (columns.points_max_hundredths < row.points_max_hundredths)
     await requireNoGradeAbove(tx, row.id, columns.points_max_hundredths);
   if (columns.points_max_hundredths !== row.points_max_hundredths)

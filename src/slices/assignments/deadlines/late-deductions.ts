@@ -2,13 +2,13 @@
  * Late deductions that no longer match the dates. A deduction is fixed when the work is graded. If the due date, an
  * extension or the late policy changes later, this finds the grades that would be different today.
  */
+
 import type { Kysely } from "kysely";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import { afterLateness } from "../grading/grade-writer.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
 import { loadDeadlines } from "./extensions.ts";
-import { latePolicyOf, reductionPercent } from "./late-policy.ts";
+import { countedHundredths, latePolicyOf, reductionPercent } from "./late-policy.ts";
 
 export interface OutdatedDeduction {
   readonly grade: GradesTable;
@@ -49,7 +49,7 @@ export async function outdatedDeductions(
     const { dueAt } = deadlineOf(assignment, groupId ?? grade.student_id).dates;
     const percent = reductionPercent(policy, { dueAt, receivedAt, timeZone });
     if (percent === grade.late_percent || grade.late_waived) return [];
-    const hundredths = afterLateness(grade.raw_hundredths, percent);
+    const hundredths = countedHundredths(grade, percent);
     return [{ grade, percent, dueAt, hundredths }];
   });
 }

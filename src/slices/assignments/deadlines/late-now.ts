@@ -1,21 +1,26 @@
 /** What submitting now costs. Students see it first, and nothing is submitted that costs more than they have seen. */
-import type { Kysely } from "kysely";
+import type { Asking } from "#contributions/subject.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { ownStandings } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import type { SubmissionContext } from "../submissions/submitting.ts";
-import type { AssignmentsTables } from "../tables.ts";
 import { isLate } from "./dates.ts";
-import { latePolicyOf, reductionPercent } from "./late-policy.ts";
+import { latePolicyOf, percentForDays, startedDaysLate } from "./late-policy.ts";
 
-/** The late deduction in percent, or null if the work would be on time. */
+/** The actor's late deduction in percent, after their late days, or null if the work would be on time. */
 export async function latePercentAt(
-  db: Kysely<AssignmentsTables>,
+  asking: Asking,
   { assignment, dates: { dueAt } }: Pick<SubmissionContext, "assignment" | "dates">,
-  now: number,
 ): Promise<number | null> {
+  const { database, now } = asking;
   if (!isLate(dueAt, now)) return null;
-  const timeZone = await courseTimeZone(db, assignment.course_id);
-  return reductionPercent(latePolicyOf(assignment), { dueAt, receivedAt: now, timeZone });
+  const days = startedDaysLate({
+    dueAt,
+    receivedAt: now,
+    timeZone: await courseTimeZone(database, assignment.course_id),
+  });
+  const { lateDays } = (await ownStandings(asking, [assignment]))(assignment);
+  return percentForDays(latePolicyOf(assignment), days - (lateDays?.available ?? 0));
 }
 
 export function requireSeen(percent: number | null, seen: number | null): void {

@@ -27,14 +27,20 @@ export interface Lateness {
 
 /** The points in hundredths after the deduction, from 0 to the given points. */
 export function reducedHundredths(rawHundredths: number, policy: LatePolicy, lateness: Lateness): number {
-  const percent = reductionPercent(policy, lateness);
-  return Math.round((rawHundredths * (100 - percent)) / 100);
+  return countedHundredths(
+    { raw_hundredths: rawHundredths, on_time_hundredths: null },
+    reductionPercent(policy, lateness),
+  );
 }
 
 /** The deduction in percent of the given points, 0 to 100. */
-export function reductionPercent({ kind, percent, floorPercent }: LatePolicy, lateness: Lateness): number {
-  const days = startedDaysLate(lateness);
-  if (kind === "none" || days === 0) return 0;
+export function reductionPercent(policy: LatePolicy, lateness: Lateness): number {
+  return percentForDays(policy, startedDaysLate(lateness));
+}
+
+/** The same for a number of days. Below 1, there is none. */
+export function percentForDays({ kind, percent, floorPercent }: LatePolicy, days: number): number {
+  if (kind === "none" || days <= 0) return 0;
   if (kind === "fixed") return percent;
   return Math.min(days * percent, 100 - floorPercent);
 }
@@ -50,4 +56,12 @@ export function startedDaysLate({ dueAt, receivedAt, timeZone }: Lateness): numb
   const whole = due.until(received, { largestUnit: "day" }).days;
   const isExact = due.add({ days: whole }).epochMilliseconds === receivedAt;
   return isExact ? whole : whole + 1;
+}
+
+/** The points that count after losing `percent` of them. A late revision never gets less than the work earned on time. */
+export function countedHundredths(
+  grade: { readonly raw_hundredths: number; readonly on_time_hundredths: number | null },
+  percent: number,
+): number {
+  return Math.max(Math.round((grade.raw_hundredths * (100 - percent)) / 100), grade.on_time_hundredths ?? 0);
 }

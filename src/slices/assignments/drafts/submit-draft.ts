@@ -54,7 +54,7 @@ export const submitDraft = operation({
     upload_expired: "failed_precondition",
   },
   prepare: async ({ services }) => ({ sign: signerOf(services) }),
-  async handle({ input, found, actor, tx, now, newId, random, emit, blobs, facts }) {
+  async handle({ input, found, actor, tx, now, newId, random, emit, blobs, facts, slices }) {
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
     requireOpen(submitter, now);
@@ -64,7 +64,10 @@ export const submitDraft = operation({
     const text = row === undefined || row.text.trim() === "" ? null : row.text;
     requireWork(submitter.assignment, files, text);
     if (input.seenLatePercent !== undefined)
-      requireSeen(await latePercentAt(tx, submitter, now), input.seenLatePercent);
+      requireSeen(
+        await latePercentAt({ database: tx, actor, now, slices }, submitter),
+        input.seenLatePercent,
+      );
     const context = { tx, now, newId, random, emit, blobs };
     const work = { files, text, queuedAt: input.queuedAt };
     const receipt = await takeAttempt(context, submitter, personId, work, facts.sign);

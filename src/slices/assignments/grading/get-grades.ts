@@ -3,14 +3,16 @@ import { gradeKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { activitiesIn } from "#slices/activities/api.ts";
+import { activitiesIn, loadStandings, ownReader } from "#slices/activities/api.ts";
 import { courseIdField, idField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
+import { afterLateDays } from "../deadlines/late-work.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { assignmentSubject } from "../subjects.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import { GradeEntry } from "../submissions/submission-schema.ts";
+import type { GradesTable } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { hiddenAssignments, hiddenNames, openNames, pseudonymKeys } from "./pseudonyms.ts";
 
@@ -27,7 +29,7 @@ export const getGrades = operation({
   }),
   output: pageOf(GradeEntry),
   policy: takesPartInCourse,
-  async handle({ input, found: { access }, actor, db }) {
+  async handle({ input, found: { access }, actor, db, now, slices }) {
     const { courseId, assignmentId, studentId } = input;
     const assignments = new Map(
       (await activitiesIn(db, [courseId], assignmentSubject.kind)).map((row) => [row.id, row]),
@@ -83,6 +85,15 @@ export const getGrades = operation({
       rows.map((row) => row.student_id),
     );
     const open = openNames(lookups.people);
+    const standings = await loadStandings({ database: db, slices, now }, [...assignments.values()], {
+      studentIds: [...new Set(rows.map((row) => row.student_id))],
+      reader: isStaff ? "staff" : ownReader(actor),
+    });
+    const counting = (row: GradesTable) => {
+      const standing = standings({ id: row.assignment_id }, row.student_id);
+      // A student who changed groups can have a second grade, which doesn't count.
+      return standing.gradedAt === row.graded_at ? afterLateDays(row, standing) : row;
+    };
     const keys = isStaff
       ? await pseudonymKeys(
           db,
@@ -104,7 +115,7 @@ export const getGrades = operation({
         studentId: namesOf(row.assignment_id).idOf(row.student_id),
         studentName: namesOf(row.assignment_id).nameOf(row.student_id),
         grade: gradeOf(
-          row,
+          counting(row),
           assignments.get(row.assignment_id)?.points_max_hundredths ?? 0,
           lookups,
           namesOf(row.assignment_id),

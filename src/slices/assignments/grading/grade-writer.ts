@@ -7,12 +7,8 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { EventType } from "#kernel/declare/event.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { datesOfWork } from "../deadlines/extensions.ts";
-import {
-  type LatePolicy,
-  latePolicyOf,
-  reducedHundredths,
-  reductionPercent,
-} from "../deadlines/late-policy.ts";
+import { countedHundredths, latePolicyOf, reductionPercent } from "../deadlines/late-policy.ts";
+import { earnedOnTime } from "../deadlines/revisions.ts";
 import { gradeChanged, submissionGraded } from "../events.ts";
 import { type Choice, pointsOfChoices } from "../rubrics/rubric.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
@@ -118,12 +114,6 @@ export async function latenessOf(
   return { percent: reductionPercent(policy, { dueAt, receivedAt: attempt.received_at, timeZone }), dueAt };
 }
 
-/** The points after losing `percent` of them. */
-export function afterLateness(rawHundredths: number, percent: number): number {
-  const fixed: LatePolicy = { kind: "fixed", percent, floorPercent: 0 };
-  return reducedHundredths(rawHundredths, fixed, { dueAt: 0, receivedAt: 1, timeZone: "UTC" });
-}
-
 /** Refuses a withdrawn submission, and a grade meant for another student. */
 export function requireGradable(
   work: SubmissionsTable,
@@ -183,13 +173,15 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
   const late = await latenessOf(tx, assignment, work);
   const percent = planned.waivesLateness ? 0 : late.percent;
   const before = await gradesOf(tx, work.id);
+  const onTime = await earnedOnTime(tx, assignment, work);
   for (const studentId of members) {
     const raw = planned.adjusted.get(studentId) ?? grade.hundredths;
     const earlier = before.get(studentId);
+    const given = { raw_hundredths: raw, on_time_hundredths: onTime.get(studentId) ?? null };
     const row = {
       attempt: work.attempt,
-      points_hundredths: afterLateness(raw, percent),
-      raw_hundredths: raw,
+      points_hundredths: countedHundredths(given, percent),
+      ...given,
       late_percent: percent,
       late_due_at: percent === 0 ? null : late.dueAt,
       late_waived: planned.waivesLateness,

@@ -138,7 +138,7 @@ export const ProvisionalGrade = z
 export type ProvisionalGrade = z.output<typeof ProvisionalGrade>;
 
 const GradeChangeKind = z
-  .enum(["graded", "agreed", "rubric", "released", "hidden", "lateness"])
+  .enum(["graded", "agreed", "rubric", "released", "hidden", "lateness", "scaled"])
   .meta({ id: "GradeChangeKind" });
 
 export const GradeChange = z

@@ -120,7 +120,7 @@ export const gradingTables = declareTables({
       student_id: text,
       assignment_id: text,
       course_id: text,
-      kind: text.as<"graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness">(),
+      kind: text.as<"graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness" | "scaled">(),
       attempt: integer,
       from_hundredths: integer.orNull,
       to_hundredths: integer,

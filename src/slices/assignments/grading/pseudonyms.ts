@@ -124,9 +124,18 @@ function sealedVersion(key: string, version: string): number {
  */
 export function withoutLateness(
   grade: Pick<GradesTable, "points_hundredths" | "raw_hundredths">,
-): Pick<GradesTable, "points_hundredths" | "raw_hundredths" | "late_percent" | "late_due_at"> {
+): Pick<
+  GradesTable,
+  "points_hundredths" | "raw_hundredths" | "late_percent" | "late_due_at" | "on_time_hundredths"
+> {
   const raw = grade.raw_hundredths;
-  return { points_hundredths: raw, raw_hundredths: raw, late_percent: 0, late_due_at: null };
+  return {
+    points_hundredths: raw,
+    raw_hundredths: raw,
+    late_percent: 0,
+    late_due_at: null,
+    on_time_hundredths: null,
+  };
 }
 
 /** The assignments of a course with hidden names, as a query. */

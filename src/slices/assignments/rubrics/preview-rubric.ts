@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { afterLateness } from "../grading/grade-writer.ts";
+import { countedHundredths } from "../deadlines/late-policy.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { nameView, withoutLateness } from "../grading/pseudonyms.ts";
 import { teachesAssignment } from "../policy.ts";
@@ -90,7 +90,9 @@ export const previewRubric = operation({
         points:
           move.hundredths === null
             ? null
-            : fromHundredths(afterLateness(move.hundredths, seen(row).late_percent)),
+            : fromHundredths(
+                countedHundredths({ ...seen(row), raw_hundredths: move.hundredths }, seen(row).late_percent),
+              ),
         isReleased: row.released_at !== null,
       }),
     );

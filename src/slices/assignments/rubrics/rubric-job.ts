@@ -5,9 +5,10 @@ import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
+import { countedHundredths } from "../deadlines/late-policy.ts";
 import { gradeChanged, rubricChanged } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
-import { addChange, afterLateness } from "../grading/grade-writer.ts";
+import { addChange } from "../grading/grade-writer.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
 import { recordWork } from "../submissions/facts.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
@@ -112,7 +113,10 @@ async function moveGrades(
     if (move.outcome === "moves") {
       moved += 1;
       change.raw_hundredths = move.hundredths;
-      change.points_hundredths = afterLateness(move.hundredths, row.late_percent);
+      change.points_hundredths = countedHundredths(
+        { ...row, raw_hundredths: move.hundredths },
+        row.late_percent,
+      );
       const grade = { ...row, ...change };
       const reason = "The rubric was changed.";
       await addChange(

@@ -23,8 +23,19 @@ export interface CountedWork {
   readonly isWithdrawn: boolean;
   /** Whether they took part in its latest attempt, and have no grade for that. */
   readonly isToGrade: boolean;
-  readonly grade: Pick<GradesTable, "points_hundredths" | "graded_at" | "graded_by" | "released_at"> | null;
+  /** `receivedAt` is that of the attempt that it's for. */
+  readonly grade: (Pick<GradesTable, (typeof gradeColumns)[number]> & { readonly receivedAt: number }) | null;
 }
+
+const gradeColumns = [
+  "points_hundredths",
+  "raw_hundredths",
+  "on_time_hundredths",
+  "late_waived",
+  "graded_at",
+  "graded_by",
+  "released_at",
+] as const;
 
 interface WorkQuestion {
   readonly assignments: readonly string[];
@@ -124,7 +135,7 @@ export async function partsOf(
       "grades.attempt as gradedAttempt",
       "graded.received_at as gradedReceivedAt",
     ])
-    .select(["points_hundredths", "graded_at", "graded_by", "released_at"]);
+    .select(gradeColumns);
   const parts = [
     ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
     ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
@@ -140,19 +151,30 @@ export async function partsOf(
   );
   for (const {
     gradedAttempt,
-    gradedReceivedAt: receivedAt,
-    points_hundredths,
-    graded_at,
-    graded_by,
-    released_at,
-    ...row
+    gradedReceivedAt,
+    assignmentId,
+    submissionId,
+    studentId,
+    groupId,
+    withdrawnAt,
+    attempt,
+    ...grade
   } of grades) {
+    const row = {
+      assignmentId,
+      submissionId,
+      studentId,
+      groupId,
+      withdrawnAt,
+      attempt,
+      receivedAt: gradedReceivedAt,
+    };
     const key = gradeKey(row.submissionId, row.studentId);
     const known = work.get(key);
     work.set(key, {
-      ...(known ?? ungradedPart({ ...row, receivedAt })),
+      ...(known ?? ungradedPart(row)),
       isToGrade: known?.isToGrade === true && gradedAttempt < row.attempt,
-      grade: { points_hundredths, graded_at, graded_by, released_at },
+      grade: { ...grade, receivedAt: gradedReceivedAt },
     });
   }
   return Map.groupBy(work.values(), (part) => gradeKey(part.assignmentId, part.studentId));

@@ -1,14 +1,18 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { gradeKey } from "#contributions/grades.ts";
+import type { Asking } from "#contributions/subject.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
+import type { Standing } from "#slices/activities/api.ts";
+import { ownStandings } from "#slices/activities/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { isLate, windowAt, windowStarts } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
 import { latePercentAt } from "../deadlines/late-now.ts";
+import { afterLateDays } from "../deadlines/late-work.ts";
 import { draftOf } from "../drafts/drafts.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { submitsAssignment } from "../policy.ts";
@@ -55,8 +59,10 @@ export const getMySubmission = operation({
   // The late deduction grows with time.
   recheckMs: ({ terms }, now) => msUntilNext([...windowStarts(terms), now + 60_000], now),
   policy: submitsAssignment,
-  async handle({ input, found, actor, db, now }) {
+  async handle({ input, found, actor, db, now, slices }) {
     const { personId } = personOf(actor);
+    const asking = { database: db, actor, now, slices };
+    const standing = (await ownStandings(asking, [found.row]))(found.row);
     const submitter = await loadSubmissionContext(db, found.row, personId);
     const { assignmentId } = input;
     const counted = await workThatCounts(db, { assignments: [assignmentId], studentIds: [personId] });
@@ -66,14 +72,16 @@ export const getMySubmission = operation({
         ? undefined
         : await db.selectFrom("submissions").selectAll().where("id", "=", submissionId).executeTakeFirst();
     return {
-      submission: row === undefined ? null : await mySubmissionOf(db, submitter, row, { personId, now }),
+      submission:
+        row === undefined ? null : await mySubmissionOf(db, submitter, row, { personId, now, standing }),
       // Instructors only see work once it's submitted.
       draft: isLookedAs(actor)
         ? { text: "", files: [], version: 0, savedAt: null }
         : await draftOf(db, submitter),
       // What may still be submitted depends on what the group has submitted, with or without this student.
       terms: await termsOf(db, submitter, await submissionOf(db, assignmentId, submitter.owner), {
-        now,
+        asking,
+        standing,
         countedId: submissionId,
       }),
     };
@@ -84,7 +92,11 @@ async function mySubmissionOf(
   db: Kysely<AssignmentsTables>,
   { assignment }: Pick<SubmissionContext, "assignment">,
   row: SubmissionsTable,
-  { personId, now }: { readonly personId: string; readonly now: number },
+  {
+    personId,
+    now,
+    standing,
+  }: { readonly personId: string; readonly now: number; readonly standing: Standing },
 ): Promise<MySubmission> {
   const attempts = (await ownAttempts(db, personId, [row.id])).toReversed();
   const { dueAt } = await datesOfWork(db, assignment, row);
@@ -117,7 +129,10 @@ async function mySubmissionOf(
         receipt: each.receipt_text,
       };
     }),
-    grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, lookups),
+    grade:
+      grade === undefined
+        ? null
+        : gradeOf(afterLateDays(grade, standing), assignment.points_max_hundredths, lookups),
     ...(await myRegradeRequests(db, { assignment, submissionId: row.id, personId, grade, now })),
   };
 }
@@ -160,8 +175,13 @@ async function termsOf(
   db: Kysely<AssignmentsTables>,
   submitter: SubmissionContext,
   row: SubmissionsTable | undefined,
-  { now, countedId }: { readonly now: number; readonly countedId: string | undefined },
+  {
+    asking,
+    standing,
+    countedId,
+  }: { readonly asking: Asking; readonly standing: Standing; readonly countedId: string | undefined },
 ): Promise<MyTerms> {
+  const { now } = asking;
   const { assignment, owner, extension, dates } = submitter;
   const state = row === undefined ? null : await stateOf(db, row);
   const allowance = await allowanceOf(db, assignment, extension, dates, row);
@@ -176,7 +196,8 @@ async function termsOf(
     isOwnDate: isExtended(submitter),
     attemptsUsed: allowance.used,
     window: windowAt(dates, now),
-    latePercentNow: (await latePercentAt(db, submitter, now)) ?? 0,
+    latePercentNow: (await latePercentAt(asking, submitter)) ?? 0,
+    lateDays: standing.lateDays && { available: standing.lateDays.available, spent: standing.lateDays.spent },
     maySubmit: whyNot === null,
     whyNot: whyNot !== null && isOfOthers ? joinedLater : whyNot,
     mayWithdraw:

@@ -123,6 +123,18 @@ export const MyTerms = z
     attemptsUsed: z.int(),
     attemptsMax: z.int().nullable().meta({ description: "Null for unlimited." }),
     window: SubmissionWindow,
+    lateDays: z
+      .object({
+        available: z
+          .int()
+          .meta({ description: "How many this assignment can take, with those that it has taken." }),
+        spent: z.int(),
+      })
+      .meta({ id: "MyLateDays" })
+      .nullable()
+      .meta({
+        description: "Null unless the course has late days, and the assignment deducts for late work.",
+      }),
     latePercentNow: z.int().meta({
       description: "The percentage deducted if you submit now. 0 if you're on time.",
     }),

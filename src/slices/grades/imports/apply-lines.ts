@@ -8,7 +8,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { Applier, LineQuery } from "#kernel/imports/spec.ts";
 import { loadCourseAccess, manages, studentIdsOf } from "#slices/courses/api.ts";
 import { activeActor, unlessAllowed } from "#slices/identity/api.ts";
-import { type Line, loadBook, loadLines } from "../gradebook.ts";
+import { type Line, loadBook, loadLines, requireColumn } from "../gradebook.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
 import { whyInstructorOnly, writeCell } from "../write-cell.ts";
@@ -62,6 +62,7 @@ async function setCells(
       studentId: cell.student_id,
       before: set.find((each) => each.column_id === cell.column_id && each.student_id === cell.student_id),
       after: { hundredths: cell.hundredths, excused: cell.excused },
+      hundredthsMax: requireColumn(book, cell.column_id).points_max_hundredths,
       reason: `CSV: ${row.file_name}`.slice(0, 500),
       by,
       importId: row.id,

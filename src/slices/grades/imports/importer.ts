@@ -50,6 +50,7 @@ async function importsOf(db: Db, rows: readonly GradeImportsTable[]): Promise<Om
       importId: row.id,
       courseId: row.course_id,
       ...importFields(row),
+      fileColumns: row.file_columns ?? [],
       exportedAt: row.exported_at,
       linesRead: row.lines_read,
       same: row.cells_same,

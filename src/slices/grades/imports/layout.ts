@@ -1,4 +1,5 @@
 /** Finds the students and the gradebook's columns in the first line of a file. */
+
 import { foldTitle } from "#kernel/csv/csv-file.ts";
 import { columnsOf } from "#kernel/csv/csv-table.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
@@ -6,6 +7,7 @@ import { personColumns } from "#slices/identity/api.ts";
 import type { Book } from "../gradebook.ts";
 import { columnOfTitle, titles } from "../grades-csv.ts";
 import type { GradeColumn } from "../schema.ts";
+import { type FileColumn, fileTitleLengthMax } from "./file-column.ts";
 
 /** What the first row says. */
 export interface Layout {
@@ -15,12 +17,16 @@ export interface Layout {
   readonly base: number;
   readonly columns: readonly { readonly at: number; readonly column: GradeColumn }[];
   readonly ignored: readonly string[];
+  /** How each column with a title was understood, so that people can correct that. */
+  readonly fileColumns: readonly FileColumn[];
 }
 
 /** Titles of the columns about the student, in our files and in others. */
 const studentColumns = {
-  id: [...personColumns.studentNumber, "personid"],
+  id: [...personColumns.studentNumber, "personid", "sid"],
   ...personColumns,
+  // Canvas has no email addresses, but the login is usually one.
+  email: [...personColumns.email, "sisloginid"],
   section: [foldTitle(titles.section)],
   base: [foldTitle(titles.base)],
   total: [foldTitle(titles.total)],
@@ -28,38 +34,67 @@ const studentColumns = {
 } as const;
 type StudentColumn = keyof typeof studentColumns;
 
+const shortTitle = (title: string) => title.trim().slice(0, fileTitleLengthMax);
+const targets = { id: "studentId", email: "email" } as const;
+
+/** What each column says about the student. A match by hand wins over what its title suggests. */
+function studentColumnsIn(
+  fileTitles: readonly string[],
+  byHand: readonly FileColumn[],
+): (StudentColumn | null)[] {
+  const taken = (["id", "email"] as const).filter((column) =>
+    byHand.some(({ target }) => target === targets[column]),
+  );
+  return columnsOf<StudentColumn>(fileTitles, studentColumns).map((guess, at) => {
+    const match = byHand.find(({ title }) => title === shortTitle(fileTitles[at] ?? ""));
+    if (match !== undefined) return taken.find((column) => targets[column] === match.target) ?? null;
+    return taken.some((column) => column === guess) ? null : guess;
+  });
+}
+
 /** How many of these columns a row names. Returns 0 unless students can be found by id or email address. */
-export function knownTitles(fileTitles: readonly string[]): number {
-  const columns = columnsOf<StudentColumn>(fileTitles, studentColumns);
+export function knownTitles(fileTitles: readonly string[], byHand: readonly FileColumn[] = []): number {
+  const columns = studentColumnsIn(fileTitles, byHand);
   if (!columns.includes("id") && !columns.includes("email")) return 0;
   return columns.filter((column) => column !== null).length;
 }
 
-export function layoutOf(fileTitles: readonly string[], book: Pick<Book, "columns">): Layout {
-  const about = columnsOf<StudentColumn>(fileTitles, studentColumns);
+export function layoutOf(
+  fileTitles: readonly string[],
+  book: Pick<Book, "columns">,
+  byHand: readonly FileColumn[] = [],
+): Layout {
+  const about = studentColumnsIn(fileTitles, byHand);
   const at = (column: StudentColumn) => about.indexOf(column);
-  const [id, email, base] = [at("id"), at("email"), at("base")];
+  const open = book.columns.filter(({ hidesNames }) => !hidesNames);
+  const columns: { at: number; column: GradeColumn }[] = [];
+  const fileColumns: FileColumn[] = [];
+  for (const [index, title] of fileTitles.map(shortTitle).entries()) {
+    const kind = about[index];
+    if (kind === "id" || kind === "email") fileColumns.push({ title, target: targets[kind] });
+    if (kind !== null || title === "") continue;
+    const match = byHand.find((each) => each.title === title);
+    const guess = columnOfTitle(fileTitles[index] ?? "", book.columns)?.columnId;
+    const wanted = match?.target ?? (match || byHand.some(({ target }) => target === guess) ? null : guess);
+    const column = open.find(
+      ({ columnId }) => columnId === wanted && !columns.some((each) => each.column.columnId === wanted),
+    );
+    if (column !== undefined) columns.push({ at: index, column });
+    fileColumns.push({ title, target: column?.columnId ?? null });
+  }
+  const ignored = fileColumns
+    .flatMap(({ title, target }) => (target === null ? title.slice(0, 100) : []))
+    .slice(0, 100);
   const name = at("name") < 0 ? at("family") : at("name");
+  return { id: at("id"), email: at("email"), base: at("base"), name, columns, ignored, fileColumns };
+}
+
+/** Refuses a file in which we can't find the students or any grades. */
+export function requireUsable({ id, email, columns }: Layout): void {
   if (id < 0 && email < 0)
     throw new UnreadableImport(
-      `The first line must have a column named “${titles.id}” or “${titles.email}” to identify students. Start from an exported file.`,
+      `The first line must have a column named “${titles.id}” or “${titles.email}” to identify students. If yours has another name, match the columns by hand.`,
     );
-  const columns: { at: number; column: GradeColumn }[] = [];
-  const ignored: string[] = [];
-  for (const [index, title] of fileTitles.entries()) {
-    if (about[index] !== null || title.trim() === "") continue;
-    const column = columnOfTitle(title, book.columns);
-    if (
-      column === null ||
-      column.hidesNames ||
-      columns.some((each) => each.column.columnId === column.columnId)
-    )
-      ignored.push(title.trim().slice(0, 100));
-    else columns.push({ at: index, column });
-  }
   if (columns.length === 0)
-    throw new UnreadableImport(
-      "No column in the file matches this gradebook. Start from an exported file and don't change its first line.",
-    );
-  return { id, email, name, base, columns, ignored: ignored.slice(0, 100) };
+    throw new UnreadableImport("No column in the file matches this gradebook. Match them by hand.");
 }

@@ -1,4 +1,5 @@
 /** Reads a file of grades and prepares the preview: what would happen to each cell. Nothing else changes. */
+
 import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -10,7 +11,8 @@ import { type Book, loadBook, loadLines } from "../gradebook.ts";
 import { type Base, isAboutColumns, outcomeOf, readBase, readCell } from "../grades-csv.ts";
 import type { GradeColumn } from "../schema.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
-import { knownTitles, type Layout, layoutOf } from "./layout.ts";
+import { fileColumnsMax } from "./file-column.ts";
+import { knownTitles, type Layout, layoutOf, requireUsable } from "./layout.ts";
 import { gradeImportCellsMax } from "./schema.ts";
 
 type Db = Kysely<GradesTables>;
@@ -24,11 +26,14 @@ export async function previewGrades(
   context: PreviewContext<GradesTables, GradeImportsTable, GradeImportCellsTable>,
 ) {
   const { row, now, open, inChunks, read, save, slices } = context;
-  const file = await openCsvFile(open, { recordBytesMax, knownTitles });
+  const byHand = row.file_columns ?? [];
+  const file = await openCsvFile(open, { recordBytesMax, knownTitles: (line) => knownTitles(line, byHand) });
   const { layout, students } = await read(async (db) => ({
-    layout: layoutOf(file.titles, await loadBook(db, row.course_id, slices)),
+    layout: layoutOf(file.titles, await loadBook(db, row.course_id, slices), byHand),
     students: await whoStudies(db, row.course_id),
   }));
+  await save([], { file_columns: layout.fileColumns.slice(0, fileColumnsMax) });
+  requireUsable(layout);
   const lineOfStudent = new Map<string, number>();
   const found: Found = { same: 0, cells: 0, exportedAt: null };
   for await (const lines of inChunks(withoutEmpty(file.rows))) {

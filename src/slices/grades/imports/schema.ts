@@ -6,6 +6,7 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { importStates } from "#kernel/imports/tables.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { PersonName } from "#slices/courses/api.ts";
+import { FileColumn } from "./file-column.ts";
 
 export const gradeImportBytesMax = 8 * 1_024 * 1_024;
 export const gradeImportLinesMax = 20_000;
@@ -39,6 +40,9 @@ export const GradeImport = z
     state: z.enum(importStates).meta({ id: "GradeImportState" }),
     problem: serverText.nullable().meta({ description: "Why the file couldn't be read." }),
     ignoredColumns: z.array(z.string()),
+    fileColumns: z
+      .array(FileColumn)
+      .meta({ description: "How the columns were matched. To change that, upload the file again." }),
     exportedAt: z.int().nullable().meta({
       description:
         "When the file was exported from Lyceum, in milliseconds UTC. Null if it was created elsewhere.",

@@ -5,6 +5,7 @@ import { requireTableFile } from "#kernel/imports/csv.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { keepsGradebook } from "../policy.ts";
 import { operation } from "../tables.ts";
+import { FileColumn, fileColumnsMax } from "./file-column.ts";
 import { gradeImporter } from "./importer.ts";
 import { GradeImport, gradeImportBytesMax } from "./schema.ts";
 
@@ -14,7 +15,15 @@ export const uploadGradeImport = operation({
   summary: "Uploads a CSV file of grades and prepares a preview of the changes, including conflicts.",
   kind: "command",
   accepts: "blob",
-  input: z.strictObject({ courseId: courseIdField, uploadId: uploadIdField }),
+  input: z.strictObject({
+    courseId: courseIdField,
+    uploadId: uploadIdField,
+    fileColumns: z
+      .array(FileColumn)
+      .max(fileColumnsMax)
+      .optional()
+      .meta({ description: "Columns that you match by hand. The others are matched by their titles." }),
+  }),
   output: GradeImport,
   policy: keepsGradebook,
   refusals: fileRefusals,
@@ -24,6 +33,7 @@ export const uploadGradeImport = operation({
     gradeImporter.upload(context, {
       course_id: context.input.courseId,
       exported_at: null,
+      file_columns: context.input.fileColumns ?? null,
       cells_same: 0,
       chosen: 0,
       default_choice: null,

@@ -5,6 +5,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import type { ActivityRow, FactSource } from "#slices/activities/api.ts";
 import { activityKind, activitySubject, allActivitiesIn, recordFacts } from "#slices/activities/api.ts";
 import { classesByIds, selectClasses } from "../class/classes.ts";
+import type { LiveClassesTables } from "../tables.ts";
 import { hasAttended, loadRecords } from "./records.ts";
 
 export const attendanceSubject = activitySubject(
@@ -16,6 +17,16 @@ export const attendanceSubject = activitySubject(
 /** A course has at most one, which may be in the trash. */
 export async function attendanceIn(database: Database, courseId: string): Promise<ActivityRow | undefined> {
   return (await allActivitiesIn(database, [courseId])).find(({ kind }) => kind === attendanceSubject.kind);
+}
+
+/** How many absences of each student count as if they had attended. */
+export async function freeAbsencesIn(database: Database, courseId: string): Promise<number> {
+  const row = await tablesOf<LiveClassesTables>(database)
+    .selectFrom("attendance_rules")
+    .select("free_absences")
+    .where("course_id", "=", courseId)
+    .executeTakeFirst();
+  return row?.free_absences ?? 0;
 }
 
 const attendanceFacts: FactSource = async (
@@ -34,9 +45,11 @@ const attendanceFacts: FactSource = async (
     classes.map(({ id }) => id),
     studentIds,
   );
+  const free = await freeAbsencesIn(database, course_id);
   const counted = records.filter(({ status }) => status !== "excused");
   return [...Map.groupBy(counted, (record) => record.person_id)].map(([studentId, own]) => {
-    const hundredths = Math.round((points_max_hundredths * own.filter(hasAttended).length) / own.length);
+    const credited = Math.min(own.length, own.filter(hasAttended).length + free);
+    const hundredths = Math.round((points_max_hundredths * credited) / own.length);
     return [studentId, { is_started: true, hundredths, released_at: 0 }];
   });
 };
@@ -57,5 +70,6 @@ export const attendanceColumn = activityKind({
   dates: [],
   facts: attendanceFacts,
   isOnlyColumn: true,
+  isParticipation: true,
   isSingle: true,
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import { attendanceIn } from "./column.ts";
+import { attendanceIn, freeAbsencesIn } from "./column.ts";
 
 /** Students see the same among their grades. */
 export const getAttendanceGrading = operation({
@@ -12,12 +12,14 @@ export const getAttendanceGrading = operation({
   output: z.object({
     title: z.string().nullable().meta({ description: "Null if it never had a column." }),
     points: z.int(),
+    freeAbsences: z.int(),
   }),
   policy: teachesCourse,
   async handle({ input, db }) {
     const row = await attendanceIn(db, input.courseId);
     return {
       title: row?.title ?? null,
+      freeAbsences: await freeAbsencesIn(db, input.courseId),
       points: row?.deleted_at === null ? row.points_max_hundredths / 100 : 0,
     };
   },

@@ -4,6 +4,7 @@ import {
   categoryIdField,
   insertActivity,
   newActivity,
+  recordAllFacts,
   saveActivity,
   saveCategory,
 } from "#slices/activities/api.ts";
@@ -25,12 +26,15 @@ export const setAttendanceGrading = operation({
       .max(1_000)
       .meta({ description: "For attending every class. 0 removes the column." }),
     categoryId: categoryIdField,
+    freeAbsences: z.int().min(0).max(100).optional().meta({
+      description: "How many absences count as if the student had attended. Default: as before, or 0.",
+    }),
   }),
   output: z.object({}),
   policy: managesCourse,
   async handle(context) {
     const {
-      input: { courseId, title, points, categoryId },
+      input: { courseId, title, points, categoryId, freeAbsences: free_absences },
       tx,
       newId,
     } = context;
@@ -48,6 +52,13 @@ export const setAttendanceGrading = operation({
     if (known === undefined) await insertActivity(tx, row);
     await saveActivity(context, row, settings);
     await saveCategory(context, row, categoryId);
+    if (free_absences === undefined) return {};
+    await tx
+      .insertInto("attendance_rules")
+      .values({ course_id: courseId, free_absences })
+      .onConflict((conflict) => conflict.column("course_id").doUpdateSet({ free_absences }))
+      .execute();
+    await recordAllFacts(tx, row.id);
     return {};
   },
 });

@@ -27,12 +27,38 @@ export const usualPassingGrade = 50;
 const fallMin = 20;
 const latestGrades = 2;
 
+/** Pieces of work that must be due or graded before grades or submissions put anyone on the list. One bad day says little. */
+const evidenceMin = 3;
+
+/** The list is for people to write to, so it has at most this share of a class, or this many in a small one. */
+const listed = { shareMax: 0.15, small: 5 };
+
 export interface Assessment {
   readonly band: HelpBand;
   /** Orders students within a band, the highest first. */
   readonly score: number;
   /** The most important first. */
   readonly reasons: readonly HelpReason[];
+}
+
+/** The features, if there is enough work behind them to name anyone. */
+export function withEvidence(known: StudentFeatures | undefined): StudentFeatures | undefined {
+  return known !== undefined && known.evidence >= evidenceMin ? known : undefined;
+}
+
+/** Leaves the most urgent students on the list. Anyone with a failing total stays, however many they are. */
+export function nameFew<Each extends Assessment>(all: readonly Each[]): Each[] {
+  const named = all
+    .filter(({ reasons }) => reasons.length > 0)
+    .toSorted(
+      (one, other) =>
+        Number(other.band === "high") - Number(one.band === "high") ||
+        other.reasons.length - one.reasons.length ||
+        other.score - one.score,
+    );
+  const beyond = named.slice(Math.max(listed.small, Math.floor(listed.shareMax * all.length)));
+  const dropped = new Set(beyond.filter(({ reasons }) => !reasons.some(({ kind }) => kind === "low_grade")));
+  return all.map((each) => (dropped.has(each) ? { ...each, band: "low", reasons: [] } : each));
 }
 
 /** What the model says. Without `known`, nothing was due or graded yet, or the student wants no forecast. */
@@ -70,8 +96,7 @@ function explanations({ due, missing, late, quietDays, grades }: StudentFeatures
     { features: ["quiet"], reason: { kind: "no_submissions", count: quietDays, of: null } },
     {
       features: ["submissionOrder", "daysLate"],
-      reason:
-        late > 0 ? { kind: "late", count: late, of: null } : { kind: "submits_last", count: null, of: null },
+      reason: late > 0 ? { kind: "late", count: late, of: null } : null,
     },
   ];
 }

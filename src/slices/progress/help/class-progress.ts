@@ -1,5 +1,6 @@
 /** All students of a course with what they have done, and who may need help. Every page for instructors starts here. */
 
+import { present } from "#base/assert.ts";
 import { foldText } from "#base/folding.ts";
 import { lastActive } from "#contributions/last-active.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -11,7 +12,15 @@ import { loadPersonalized } from "#slices/skills/api.ts";
 import { withPercent } from "../counting.ts";
 import { HelpBand, type StudentProgress } from "../schema.ts";
 import { readingOfClass, type Sources } from "../sources.ts";
-import { forecast, medianFall, medianShare, warningsOf, withWarnings } from "./assessment.ts";
+import {
+  forecast,
+  medianFall,
+  medianShare,
+  nameFew,
+  warningsOf,
+  withEvidence,
+  withWarnings,
+} from "./assessment.ts";
 import { type GradedClass, loadClass } from "./class-record.ts";
 import { featuresAsOf } from "./features.ts";
 import { helpModel } from "./trainable.ts";
@@ -54,14 +63,25 @@ export async function loadClassProgress(
     medianShare: medianShare(facts),
     medianFall: medianFall(facts),
   };
-  // Students are compared with the whole class, so that a filter never changes who may need help.
-  const shown = facts.filter(({ personId }) => among?.has(personId) ?? true);
-  const students = shown.map((student): AssessedStudent => {
-    const { personId, count, late, missing, lastActiveAt, standing } = student;
-    const warnings = warningsOf(student, ofClass);
+  const findings = facts.map((student) => {
+    const { personId, late, missing, standing } = student;
+    const known = withEvidence(features.get(personId));
+    const warnings = warningsOf({ ...student, standing: known && standing }, ofClass);
+    // Reasons have the figures that the page shows next to them.
+    const explained = known && { ...known, late, missing, due: known.due - known.missing + missing };
     // Without personalization there is no forecast. The fixed rules only repeat what instructors see anyway.
-    const known = isPersonalized(personId) ? features.get(personId) : undefined;
-    const { band, score, reasons } = withWarnings(forecast(parameters, known), warnings);
+    const assessment = withWarnings(
+      forecast(parameters, isPersonalized(personId) ? explained : undefined),
+      warnings,
+    );
+    return { ...assessment, warnings };
+  });
+  // Students are compared with the whole class, so that a filter never changes who may need help.
+  const assessments = nameFew(findings);
+  const students = facts.flatMap((student, at): AssessedStudent | [] => {
+    const { personId, count, late, missing, lastActiveAt, standing } = student;
+    if (among?.has(personId) === false) return [];
+    const { band, score, reasons, warnings } = present(assessments[at], "each student is assessed");
     const { name = "", sortName = "" } = people.get(personId) ?? {};
     return {
       progress: {

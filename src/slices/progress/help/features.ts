@@ -47,6 +47,8 @@ export type FeatureName = (typeof featureNames)[number];
 /** What is known about a student at one point in time. */
 export interface StudentFeatures {
   readonly features: Readonly<Record<FeatureName, number>>;
+  /** How many pieces of work were due or graded. */
+  readonly evidence: number;
   /** The facts behind the features, to explain them. */
   readonly due: number;
   readonly missing: number;
@@ -106,6 +108,7 @@ export function featuresAsOf(record: ClassRecord, at: number): Map<string, Stude
         daysLate: meanOrZero(daysLate.map(Math.log1p)),
         earlierAttempts: Math.min(3, student.earlierAttempts),
       },
+      evidence: new Set([...due, ...graded]).size,
       due: due.length,
       missing: missing.length,
       late: daysLate.filter((days) => days > 0).length,

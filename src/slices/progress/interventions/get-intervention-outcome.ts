@@ -3,7 +3,7 @@ import { activeVersion } from "#slices/predictions/api.ts";
 import { loadPersonalized, type MasteryLevel, masteryOfStudents } from "#slices/skills/api.ts";
 import { loadActivity } from "../dashboard/activity.ts";
 import { moduleOpenings } from "../dashboard/subjects.ts";
-import { forecast } from "../help/assessment.ts";
+import { forecast, withEvidence } from "../help/assessment.ts";
 import { loadClass } from "../help/class-record.ts";
 import { type ClassRecord, featuresAsOf, isDone, isDue, isEnrolledAt, knownAt } from "../help/features.ts";
 import { helpModel } from "../help/trainable.ts";
@@ -101,7 +101,7 @@ async function generalMeasures({ db }: Sources, { row, record, period }: Followe
     // Leaving the course must not look like a success.
     needs_help: (id, when) =>
       (students.get(id)?.leftAt ?? Infinity) <= period[when] ||
-      forecast(parameters, features[when].get(id)).reasons.length > 0,
+      forecast(parameters, withEvidence(features[when].get(id))).reasons.length > 0,
   };
 }
 

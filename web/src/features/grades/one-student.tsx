@@ -1,20 +1,27 @@
 /** The gradebook on a phone: one student at a time. */
 
 import { useState } from "react";
-import { percentText } from "../../shared/numbers.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { text } from "../../ui/text.ts";
+import { type Book, type Column, cellIn, type Row } from "./book.ts";
 import { ColumnFacts } from "./column-facts.tsx";
-import type { Book, Column, Row } from "./get-gradebook.tsx";
-import { wordsOf } from "./gradebook-grid.tsx";
+import { columnFigure, type Figure } from "./figures.ts";
+import { cellLabel, gradeText, wordsOf } from "./grade-text.ts";
+import { totalNotes } from "./grid/grid-row.tsx";
 
 export function OneStudent({
   book,
+  columns,
   rows,
   onDetails,
+  onTotal,
+  onFigure,
 }: {
   readonly book: Book;
+  readonly columns: readonly Column[];
   readonly rows: readonly Row[];
+  readonly onTotal: (studentId: string) => void;
+  readonly onFigure: (figure: Figure) => void;
   readonly onDetails: (row: Row, column: Column) => void;
 }) {
   const idAt = (at: number) => rows[at]?.student.personId;
@@ -37,8 +44,18 @@ export function OneStudent({
         />
         <div className="one-student">
           <h3>{row.student.name}</h3>
-          <p className="soft number">
-            {row.total.percent === null ? "–" : percentText(row.total.percent)} {row.total.letter}
+          <Button
+            look="link"
+            aria-label={text("calculation.open", { student: row.student.name, grade: gradeText(row.total) })}
+            onPress={() => onTotal(row.student.personId)}
+          >
+            <bdi>{gradeText(row.total)}</bdi>
+          </Button>
+          <p className="faint">
+            {[
+              `${text("gradebook.ifNothingMore")}: ${gradeText(row.total.ifNothingMore)}`,
+              ...totalNotes(row),
+            ].join(" · ")}
           </p>
         </div>
         <IconButton
@@ -49,24 +66,28 @@ export function OneStudent({
         />
       </div>
       <ul className="list">
-        {book.columns.map((column) => {
-          const cell = row.cells.find(({ columnId }) => columnId === column.columnId);
-          const words = wordsOf(cell, undefined);
+        {columns.map((column) => {
+          const words = wordsOf(cellIn(row, column.columnId));
           return (
             <li key={column.columnId}>
               <div className="grow">
-                <p className="item-title">{column.title}</p>
+                <p>
+                  <button
+                    type="button"
+                    className="gradebook-link item-title"
+                    onClick={() => onFigure(columnFigure(column))}
+                  >
+                    {column.title}
+                  </button>
+                </p>
                 <ColumnFacts book={book} column={column} />
+                {words.notes.length > 0 && <p className="gradebook-notes">{words.notes.join(", ")}</p>}
               </div>
               <Button
-                aria-label={text("gradebook.cellLabel", {
-                  student: row.student.name,
-                  column: column.title,
-                  grade: words === "" ? text("gradebook.noGrade") : words,
-                })}
+                aria-label={cellLabel(row.student.name, column.title, words)}
                 onPress={() => onDetails(row, column)}
               >
-                {words === "" ? "–" : words}
+                {words.points || "–"}
               </Button>
             </li>
           );

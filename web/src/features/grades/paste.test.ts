@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Text } from "../../ui/text.ts";
 import { readPasted } from "./cell-text.ts";
-import { readPaste, rowsUpTo, skippedText, type Table } from "./paste.ts";
+import { readPaste, skippedText, type Table } from "./paste.ts";
 
 const column: Table["columns"][number] = {
   ...{ columnId: "oral", assignmentId: null, title: "Oral exam", pointsMax: 10, dueAt: null },
@@ -10,6 +10,7 @@ const column: Table["columns"][number] = {
   posted: true,
   counts: true,
   hidesNames: false,
+  curve: null,
   work: null,
 };
 
@@ -18,7 +19,15 @@ function row(at: number, points: number | null): Table["rows"][number] {
   return {
     student: { personId: `student-${at}`, name: `Student ${at}` },
     cells: [{ ...cell, isExcused: false, version: 1, fate: "counted" }],
-    total: { percent: null, letter: null, categories: [] },
+    total: {
+      percent: null,
+      letter: null,
+      categories: [],
+      calculated: null,
+      ifNothingMore: { percent: null, letter: null },
+    },
+    lateDaysLeft: null,
+    finalized: null,
   };
 }
 
@@ -50,16 +59,4 @@ test("what can't be saved is named with its reason and its student", () => {
     "grid.skipped.outside 8",
   ])
     assert(words.includes(part), words);
-});
-
-test("rows that people haven't scrolled to are loaded for a paste", async () => {
-  const all = Array.from({ length: 5 }, (_, at) => row(at, null));
-  const pagesOf = (count: number): Parameters<typeof rowsUpTo>[0] => ({
-    data: { pages: Array.from({ length: count }, (_, at) => ({ items: all.slice(2 * at, 2 * at + 2) })) },
-    hasNextPage: count < 3,
-    fetchNextPage: async () => pagesOf(count + 1),
-  });
-  assert.equal((await rowsUpTo(pagesOf(1), 2)).length, 2);
-  assert.equal((await rowsUpTo(pagesOf(1), 3)).length, 4);
-  assert.equal((await rowsUpTo(pagesOf(1), 9)).length, 5);
 });

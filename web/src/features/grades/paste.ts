@@ -1,11 +1,9 @@
 /** What typing or pasting into the gradebook would change, and what of it can't be saved. Pure functions. */
-import type { ReadOutput } from "../../client/contract.ts";
+
 import type { Text } from "../../ui/text.ts";
+import type { Column, Row } from "./book.ts";
 import { readTyped, type Spot } from "./cell-text.ts";
 import type { CellChange } from "./use-cells.ts";
-
-type Column = ReadOutput<"grades.getGradebook">["columns"][number];
-type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
 
 export interface Table {
   readonly columns: readonly Column[];
@@ -89,20 +87,4 @@ export function skippedText(skipped: readonly Skipped[], text: Text): string {
     return [text(`grid.skipped.${problem}`, { values: shown.join(", ") })];
   });
   return [text("grid.notSaved", { count: skipped.length }), ...reasons].join(" ");
-}
-
-/** A list that loads page by page. */
-interface Pages {
-  readonly data: { readonly pages: readonly { readonly items: readonly Row[] }[] } | undefined;
-  readonly hasNextPage: boolean;
-  readonly fetchNextPage: (options: { readonly throwOnError: true }) => Promise<Pages>;
-}
-
-/** The first `count` rows, or all if there are fewer. Loads those that people haven't scrolled to. */
-export async function rowsUpTo(pages: Pages, count: number): Promise<readonly Row[]> {
-  let loaded = pages;
-  const rows = () => loaded.data?.pages.flatMap(({ items }) => items) ?? [];
-  while (loaded.hasNextPage && rows().length < count)
-    loaded = await loaded.fetchNextPage({ throwOnError: true });
-  return rows();
 }

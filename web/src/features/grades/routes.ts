@@ -18,4 +18,9 @@ export const gradesRoutes = [
     path: "grades/imports/$importId",
     component: lazyRouteComponent(() => import("./imports/get-grade-import.tsx"), "GradeImportPage"),
   }),
+  createRoute({
+    getParentRoute: () => course,
+    path: "grades/final",
+    component: lazyRouteComponent(() => import("./final/get-final-grades.tsx"), "FinalGradesPage"),
+  }),
 ] as const;

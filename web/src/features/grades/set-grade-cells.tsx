@@ -13,14 +13,14 @@ import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import type { Column, Row } from "./book.ts";
+import { wordsOf } from "./grade-text.ts";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 
 const form = formFor("grades.setGradeCells", ["cells.points", "cells.excused", "reason"]);
 
-type Column = ReadOutput<"grades.getGradebook">["columns"][number];
-type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
 type Change = ReadOutput<"grades.listGradeChanges">["items"][number];
 
 export interface OpenCell {
@@ -65,7 +65,7 @@ export function SetGradeCellDialog({
         <p className="row row-apart">
           <span>
             {cell.points === null ? text("gradebook.noGrade") : pointsText(cell.points)}
-            {cell.isOverride && ` (${text("gradebook.override")})`}
+            {wordsOf(cell).notes.map((note) => `, ${note}`)}
           </span>
           <PlaceLink href={column.work.gradingPath}>{text("cell.open")}</PlaceLink>
         </p>
@@ -111,7 +111,7 @@ function History(of: { readonly courseId: string; readonly columnId: string; rea
   const words = (points: number | null, excused: boolean) =>
     [
       points === null ? text("gradebook.noGrade") : pointsText(points),
-      ...(excused ? [text("gradebook.excused")] : []),
+      ...(excused ? [text("gradebook.state.excused")] : []),
     ].join(", ");
   return (
     <section className="stack-tight" aria-label={text("cell.history")}>

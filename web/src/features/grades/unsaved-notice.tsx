@@ -2,9 +2,9 @@
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
-import type { Row } from "./get-gradebook.tsx";
-import { wordsOf } from "./gradebook-grid.tsx";
-import { type Cell, type CellSaver, isConflict, placeOf, type Unsaved } from "./use-cells.ts";
+import type { Cell, Row } from "./book.ts";
+import { cellLabel, wordsOf } from "./grade-text.ts";
+import { type CellSaver, isConflict, placeOf, type Unsaved } from "./use-cells.ts";
 
 /** A pasted column can have hundreds. */
 const namedMax = 5;
@@ -42,11 +42,7 @@ export function UnsavedNotice({ unsaved, saver, rows }: Props) {
       <ul>
         {cellChanges.slice(0, namedMax).map((each) => (
           <li key={placeOf(each)}>
-            {text("gradebook.cellLabel", {
-              student: each.student.name,
-              column: each.column.title,
-              grade: wordsOf(each.cell, each) || text("gradebook.noGrade"),
-            })}
+            {cellLabel(each.student.name, each.column.title, wordsOf(each.cell, each))}
           </li>
         ))}
         {cellChanges.length > namedMax && (

@@ -1,8 +1,11 @@
 /** Adds or edits a column of the gradebook. */
 
+import { useState } from "react";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
+import { useCourse } from "../../shared/course/course-context.ts";
 import { CategoryField } from "../../shared/grading/category-field.tsx";
+import { canScale, ScaleChoice } from "../../shared/grading/scale-choice.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
@@ -33,9 +36,12 @@ export function GradeColumnDialog({ courseId, column = null, onClose }: GradeCol
   const update = useCommand("grades.updateGradeColumn");
   const remove = useCommand("grades.removeGradeColumn");
   const isOwn = column?.assignmentId == null;
+  const [maximum, setMaximum] = useState(String(column?.pointsMax ?? 10));
+  const [scales, setScales] = useState(true);
+  const asksToScale = useCourse().mayManage && column !== null && canScale(column.pointsMax, maximum);
 
   async function save({ title, pointsMax, counts, ...values }: ValuesOf<typeof form>, key: string) {
-    const own = isOwn ? { title, pointsMax } : {};
+    const own = isOwn ? { title, pointsMax, ...(asksToScale && { scalesGrades: scales }) } : {};
     if (column === null) await add.run({ courseId, title, pointsMax, ...values }, key);
     else await update.run({ courseId, columnId: column.columnId, counts, ...values, ...own }, key);
     onClose();
@@ -64,9 +70,18 @@ export function GradeColumnDialog({ courseId, column = null, onClose }: GradeCol
                 <NumberField
                   {...form.field("pointsMax")}
                   label={text("column.pointsMax")}
-                  defaultValue={String(column?.pointsMax ?? 10)}
-                  hint={text(column === null ? "column.pointsHint" : "column.pointsKept")}
+                  value={maximum}
+                  onChange={setMaximum}
+                  hint={text("column.pointsHint")}
                 />
+                {asksToScale && (
+                  <ScaleChoice
+                    before={column.pointsMax}
+                    typed={maximum}
+                    scales={scales}
+                    onChange={setScales}
+                  />
+                )}
               </>
             )}
             <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={column?.columnId} />

@@ -22,7 +22,13 @@ import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 
-const form = formFor("grades.updateGradingScheme", ["method", "missing", "showsTotal"]);
+const form = formFor("grades.updateGradingScheme", [
+  "method",
+  "missing",
+  "showsTotal",
+  "lateDays",
+  "lateDaysEach",
+]);
 const rows = formFor("grades.updateGradingScheme", [
   "categories.title",
   "categories.weight",
@@ -125,6 +131,22 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
               {text("scheme.showsTotal")}
             </Checkbox>
           </div>
+          <section className="card stack" aria-labelledby="late-days">
+            <h3 id="late-days">{text("scheme.late")}</h3>
+            <p className="soft prose">{text("scheme.lateText")}</p>
+            <div className="scheme-line">
+              <NumberField
+                {...form.field("lateDays")}
+                label={text("scheme.lateDays")}
+                defaultValue={String(scheme.lateDays)}
+              />
+              <NumberField
+                {...form.field("lateDaysEach")}
+                label={text("scheme.lateDaysEach")}
+                defaultValue={String(scheme.lateDaysEach ?? "")}
+              />
+            </div>
+          </section>
           {/* The draft above already keeps these rows. */}
           <Draft name={null}>
             <Categories lines={categories} onChange={setCategories} hasWeights={method === "weighted"}>

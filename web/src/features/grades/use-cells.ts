@@ -6,15 +6,11 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import { batchesOf } from "../../../../src/base/batches.ts";
 import { CallError } from "../../client/client.ts";
-import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import type { Cell, Column, Row } from "./book.ts";
 import { ownPoints, type Table } from "./paste.ts";
-
-type Column = ReadOutput<"grades.getGradebook">["columns"][number];
-type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
-export type Cell = Row["cells"][number];
 
 export interface CellChange {
   readonly column: Column;
@@ -38,8 +34,8 @@ export function isConflict(error: unknown): error is CallError {
 export interface CellSaver {
   /** `left` says what else was pasted and can't be saved. It joins the message about what was saved. */
   readonly save: (cellChanges: readonly CellChange[], left?: string) => Promise<void>;
-  /** The value that's being saved, or undefined. */
-  readonly pendingOf: (columnId: string, studentId: string) => CellChange | undefined;
+  /** The values that are being saved, the latest first. */
+  readonly pending: readonly CellChange[];
   /** An earlier table with what was saved here since, so that people are never in conflict with themselves. */
   readonly withOwnChanges: (table: Table) => Table;
   /** Each stays until people decide or save its cells again, because they may be typing in the next cell already. */
@@ -115,10 +111,9 @@ export function useCellSaver(courseId: string): CellSaver {
     }
   }
 
-  const pendingByPlace = new Map(pending.map((cellChange) => [placeOf(cellChange), cellChange]));
   return {
     save,
-    pendingOf: (columnId, studentId) => pendingByPlace.get(keyOf(columnId, studentId)),
+    pending: pending.toReversed(),
     withOwnChanges: ({ columns, rows }) => ({
       columns,
       rows: rows.map((row) => ({ ...row, cells: row.cells.map((cell) => withOwnChange(cell, row.student)) })),

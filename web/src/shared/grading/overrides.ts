@@ -1,4 +1,4 @@
-/** Grades that were changed in the gradebook, for pages that show an assignment's own grade. They must say the same. */
+/** Grades that were changed or curved in the gradebook, for pages that show an assignment's own grade. They must say the same. */
 import { useRead } from "../../client/data.ts";
 
 /** The points that count instead of the assignment's own grade, by assignment. As the student sees them. */
@@ -7,6 +7,10 @@ export function useOverrides(courseId: string, studentId?: string): ReadonlyMap<
     courseId,
     ...(studentId === undefined ? {} : { studentId }),
   });
-  const changed = data?.cells.filter(({ isOverride }) => isOverride) ?? [];
-  return new Map(changed.flatMap(({ columnId, points }) => (points === null ? [] : [[columnId, points]])));
+  return new Map(
+    (data?.cells ?? []).flatMap(({ columnId, points, curvedPoints, isOverride }) => {
+      const counted = curvedPoints ?? (isOverride ? points : null);
+      return counted === null ? [] : [[columnId, counted]];
+    }),
+  );
 }

@@ -15,11 +15,11 @@ export interface ImportUploadProps {
   readonly accept: readonly string[];
   readonly hint: string;
   /** Starts the import and opens its page. */
-  readonly onUploaded: (uploadId: string, key: string) => Promise<void>;
+  readonly onUploaded: (uploadId: string, key: string, file: File) => Promise<void>;
 }
 
 export function ImportUpload({ accept, hint, onUploaded }: ImportUploadProps) {
-  const uploads = useUploads((uploadId, _file, key) => onUploaded(uploadId, key));
+  const uploads = useUploads((uploadId, file, key) => onUploaded(uploadId, key, file));
   return (
     <UploadField
       uploads={uploads}

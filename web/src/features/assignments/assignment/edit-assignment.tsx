@@ -15,6 +15,7 @@ import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { bestOf, type CriterionDraft, criteriaOf } from "../../../shared/grading/rubric-draft.ts";
 import { RubricGrid } from "../../../shared/grading/rubric-grid.tsx";
+import { canScale, ScaleChoice } from "../../../shared/grading/scale-choice.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../../ui/elements.tsx";
@@ -119,6 +120,12 @@ function AssignmentForm({
   const publishes = useRef(wasPublished);
   const gradedCount = (assignment?.counts?.submitted ?? 0) - (assignment?.counts?.toGrade ?? 0);
   const hasRubric = criteria.length > 0;
+  const [scales, setScales] = useState(true);
+  const mayScale = useRead("courses.getCourse", { courseId }).data?.mayManage === true;
+  const scalesFrom =
+    mayScale && gradedCount > 0 && !hasRubric && assignment && canScale(assignment.pointsMax, points)
+      ? assignment.pointsMax
+      : null;
   // A module's "Add" menu links here. The id is empty for the items outside all modules.
   const [moduleId] = useState(() => new URLSearchParams(location.search).get("module"));
 
@@ -127,7 +134,17 @@ function AssignmentForm({
     const published = publishes.current;
     const attachmentIds = newFiles.files.map(({ attachmentId }) => attachmentId);
     const saved = await warnBeforeLeaving(
-      save({ settings, published, criteria, attachmentIds, moduleId: moduleId ?? undefined }, key),
+      save(
+        {
+          settings,
+          published,
+          criteria,
+          attachmentIds,
+          scalesGrades: scalesFrom !== null && scales,
+          moduleId: moduleId ?? undefined,
+        },
+        key,
+      ),
     );
     if (saved === null) return notSent;
     const { assignmentId, needsReview } = saved;
@@ -204,7 +221,6 @@ function AssignmentForm({
             />
             <NumberField
               label={text("assignments.points")}
-              {...(gradedCount > 0 && { hint: text("assignments.pointsKept", { count: gradedCount }) })}
               {...(hasRubric && { hint: text("assignments.pointsFromRubric") })}
               {...form.field("pointsMax")}
               value={hasRubric ? String(bestOf(criteria)) : points}
@@ -215,8 +231,11 @@ function AssignmentForm({
               {...form.field("categoryId")}
               courseId={courseId}
               activityId={assignment?.assignmentId}
-            />
+            />{" "}
           </div>
+          {scalesFrom !== null && (
+            <ScaleChoice before={scalesFrom} typed={points} scales={scales} onChange={setScales} />
+          )}
           {showsSections && assignTo}
           {assignment !== undefined && rubricFields}
           <MoreOptions label={text(assignment ? "moreOptions" : "assignments.moreOptions")}>

@@ -25,14 +25,14 @@ export const form = formFor(
     "filesMax",
     "latePolicy",
     "latePercent",
-    "lateFloorPercent",
+
     "attemptsMax",
     "resubmission",
     "withdrawal",
     "groupSetId",
     "isAnonymous",
   ],
-  { fileMegabytes: "number", acceptedEndings: "text" },
+  { fileMegabytes: "number", latePercentMax: "number", acceptedEndings: "text" },
 );
 
 export interface SettingsFieldsProps {
@@ -129,9 +129,11 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
             />
             {latePolicy === "per_day" && (
               <NumberField
-                {...form.field("lateFloorPercent")}
-                label={text("assignments.lateFloor")}
-                defaultValue={String(assignment?.lateFloorPercent ?? 0)}
+                {...form.field("latePercentMax")}
+                min={0}
+                max={100}
+                label={text("assignments.latePercentMax")}
+                defaultValue={String(100 - (assignment?.lateFloorPercent ?? 0))}
               />
             )}
           </div>
@@ -194,7 +196,7 @@ export const settingLabels = {
   acceptedEndings: "assignments.endings",
   latePolicy: "assignments.latePolicy",
   latePercent: "assignments.latePercent",
-  lateFloorPercent: "assignments.lateFloor",
+  lateFloorPercent: "assignments.latePercentMax",
   attemptsMax: "assignments.attemptsMax",
   resubmission: "assignments.resubmission",
   withdrawal: "assignments.withdrawal",
@@ -203,11 +205,16 @@ export const settingLabels = {
 } satisfies Record<keyof ReturnType<typeof settingsSaid>, MessageKey>;
 
 /** Turns the form's fields into the operation's input. */
-export function settingsSaid({ fileMegabytes, acceptedEndings, ...values }: ValuesOf<typeof form>) {
+export function settingsSaid({
+  fileMegabytes,
+  acceptedEndings,
+  latePercentMax = 100,
+  ...values
+}: ValuesOf<typeof form>) {
   return {
     // Only some late policies have these fields.
     latePercent: 0,
-    lateFloorPercent: 0,
+    lateFloorPercent: 100 - latePercentMax,
     ...values,
     fileBytesMax: fileMegabytes * megabyte,
     acceptedEndings: acceptedEndings

@@ -24,6 +24,8 @@ export interface Edited {
   readonly settings: Settings;
   readonly published: boolean;
   readonly criteria: readonly CriterionDraft[];
+  /** Whether grades keep their percentage if the points have changed. */
+  readonly scalesGrades: boolean;
   /** For a new assignment: its module, or an empty text for the contents outside all modules. */
   readonly moduleId: string | undefined;
   /** For a new assignment: its files. */
@@ -77,7 +79,7 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
   /** Returns false if someone else has changed the same settings. */
   async function saveSettings(
     before: Assignment,
-    { settings, published, criteria }: Edited,
+    { settings, published, criteria, scalesGrades }: Edited,
   ): Promise<boolean> {
     const { assignmentId } = before;
     const begun = { ...before, published: before.state === "published" };
@@ -88,6 +90,7 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     const input = {
       assignmentId,
       ...changes,
+      ...(scalesGrades && { scalesGrades }),
       ...(change && { rubric: change }),
       ...changedFields({ published }, begun),
     };
@@ -109,7 +112,7 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
 
   /** Returns null if people must decide something first. `needsReview` means that the rubric would change grades. */
   async function save(edited: Edited, key: string) {
-    const { settings, criteria, ...rest } = edited;
+    const { settings, criteria, scalesGrades: _, ...rest } = edited;
     if (opened === undefined) {
       const created = await create.run(
         { courseId, ...settings, ...rest, rubric: changedRubric(criteria) },

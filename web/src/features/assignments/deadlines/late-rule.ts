@@ -10,5 +10,5 @@ export function lateRuleText(assignment: Assignment): string | null {
   if (latePolicy === "fixed") return text("assignments.lateRule.fixed", { percent });
   return floor === 0
     ? text("assignments.lateRule.perDay", { percent })
-    : text("assignments.lateRule.perDayFloor", { percent, floor });
+    : text("assignments.lateRule.perDayUpTo", { percent, percentMax: 100 - floor });
 }

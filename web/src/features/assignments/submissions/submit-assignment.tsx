@@ -159,6 +159,13 @@ function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignme
           )}
         </Notice>
       )}
+      {terms.lateDays !== null && (
+        <p className="soft">
+          {terms.lateDays.spent > 0
+            ? text("submit.lateDaysSpent", { count: terms.lateDays.spent })
+            : terms.maySubmit && text("submit.lateDays", { count: terms.lateDays.available })}
+        </p>
+      )}
       {terms.untilAt !== null && terms.window !== "closed" && (
         <p className="soft">{text("submit.until", { when: dateTimeIn(terms.untilAt, timeZone) })}</p>
       )}

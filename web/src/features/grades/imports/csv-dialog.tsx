@@ -1,24 +1,13 @@
 /** Exports grades as CSV and imports them again. */
-import { useNavigate } from "@tanstack/react-router";
-import { useState } from "react";
-import { command, read } from "../../../client/client.ts";
+import { read } from "../../../client/client.ts";
 import { usePages } from "../../../client/data.ts";
 import { IfOpen, UnlessLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { csvTypes, EarlierImports, ImportUpload } from "../../../shared/imports/start-import.tsx";
-import { Button } from "../../../ui/button.tsx";
-import { saveCsv } from "../../../ui/csv-chunks.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
-import { Select } from "../../../ui/forms/choices.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { CsvDownload } from "../csv-download.tsx";
+import { useStartImport } from "./match-columns.tsx";
 import "../messages.ts";
-
-const forms = {
-  plain: { separator: "comma", decimal: "point" },
-  excel: { separator: "semicolon", decimal: "comma" },
-  tab: { separator: "tab", decimal: "point" },
-} as const;
-type Form = keyof typeof forms;
 
 export function CsvDialog({
   courseId,
@@ -38,11 +27,7 @@ export function CsvDialog({
 }
 
 function Import({ courseId }: { readonly courseId: string }) {
-  const navigate = useNavigate();
-  async function start(uploadId: string, key: string) {
-    const { importId } = await command("grades.uploadGradeImport", { courseId, uploadId }, key);
-    await navigate({ to: "/courses/$courseId/grades/imports/$importId", params: { courseId, importId } });
-  }
+  const start = useStartImport(courseId);
   const imports = usePages("grades.listGradeImports", { courseId });
   return (
     <>
@@ -50,7 +35,11 @@ function Import({ courseId }: { readonly courseId: string }) {
         <section className="section" aria-labelledby="csv-in">
           <h3 id="csv-in">{text("csv.in")}</h3>
           <p className="soft">{text("csv.inText")}</p>
-          <ImportUpload accept={csvTypes} hint={text("csv.dropHint")} onUploaded={start} />
+          <ImportUpload
+            accept={csvTypes}
+            hint={text("csv.dropHint")}
+            onUploaded={(uploadId, key, file) => start({ uploadId }, key, file)}
+          />
         </section>
       </IfOpen>
       <EarlierImports
@@ -64,37 +53,17 @@ function Import({ courseId }: { readonly courseId: string }) {
 
 function Export({ courseId }: { readonly courseId: string }) {
   const isOpenCourse = useIsOpen();
-  const [form, setForm] = useState<Form>("plain");
-  const [isPending, setPending] = useState(false);
-  const [error, setError] = useState<unknown>(null);
-  function save() {
-    setPending(true);
-    setError(null);
-    read("grades.exportGradebook", { courseId, ...forms[form] })
-      .then((file) => saveCsv(file.fileName, file.text), setError)
-      .finally(() => setPending(false));
-  }
+
   return (
     <section className="section" aria-labelledby="csv-out">
       <h3 id="csv-out">{text("csv.out")}</h3>
       <p className="soft">
         {text("csv.outText")} {isOpenCourse && text("csv.outBack")}
       </p>
-      <div className="progress-filters">
-        <Select
-          label={text("csv.form")}
-          options={(["plain", "excel", "tab"] as const).map((value) => ({
-            value,
-            label: text(`csv.form.${value}`),
-          }))}
-          value={form}
-          onChange={setForm}
-        />
-        <Button icon="download" isPending={isPending} onPress={save}>
-          {text("csv.save")}
-        </Button>
-      </div>
-      <ErrorNotice error={error} />
+      <CsvDownload
+        label={text("csv.save")}
+        load={(format) => read("grades.exportGradebook", { courseId, ...format })}
+      />
     </section>
   );
 }

@@ -20,6 +20,7 @@ import "../grades.css";
 import "../messages.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { CsvDialog } from "./csv-dialog.tsx";
+import { MatchColumns } from "./match-columns.tsx";
 
 type GradeImport = ReadOutput<"grades.getGradeImport">;
 type Cell = ReadOutput<"grades.listGradeImportCells">["items"][number];
@@ -89,6 +90,11 @@ function View({ one }: { readonly one: GradeImport }) {
           </Notice>
         }
       />
+      {(one.state === "ready" || one.state === "failed") && one.fileColumns.length > 0 && (
+        <IfOpen>
+          <MatchColumns one={one} />
+        </IfOpen>
+      )}
       {(one.state === "ready" || one.state === "done") && <Cells one={one} />}
     </>
   );
@@ -212,7 +218,7 @@ function Cells({ one }: { readonly one: GradeImport }) {
 
 function Here({ cell }: { readonly cell: Cell }) {
   const grade = cell.hereExcused
-    ? text("gradebook.excused")
+    ? text("gradebook.state.excused")
     : cell.herePoints === null
       ? text("gradebook.noGrade")
       : pointsText(cell.herePoints);

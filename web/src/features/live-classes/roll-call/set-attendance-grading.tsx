@@ -9,7 +9,7 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { useActivities } from "../../activities/activity/use-activities.ts";
 
-const form = formFor("live-classes.setAttendanceGrading", ["points", "categoryId"]);
+const form = formFor("live-classes.setAttendanceGrading", ["points", "freeAbsences", "categoryId"]);
 
 export function AttendanceGrading({
   courseId,
@@ -37,6 +37,12 @@ export function AttendanceGrading({
         hint={text("live-classes.grading.hint")}
         defaultValue={String(grading.points)}
         autoFocus
+      />
+      <NumberField
+        {...form.field("freeAbsences")}
+        label={text("live-classes.grading.free")}
+        hint={text("live-classes.grading.freeHint")}
+        defaultValue={String(grading.freeAbsences)}
       />
       <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={column?.activityId} />
     </FormDialog>

@@ -2,8 +2,9 @@
  * Calculates a student's total from their cells, so that every step can be explained. Points are whole hundredths and
  * percentages whole hundredths of a percent, so the same grades always give the same total.
  */
+
+import type { MissingPolicy, TotalMethod } from "../schema.ts";
 import { bestDrops, type Droppable } from "./best-drops.ts";
-import type { MissingPolicy, TotalMethod } from "./schema.ts";
 
 export interface CategoryRule {
   readonly categoryId: string;

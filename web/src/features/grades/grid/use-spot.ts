@@ -1,8 +1,8 @@
 /** Where people are in the gradebook, and what they are typing. Both stay with their cell when rows or columns move. */
 import { useState } from "react";
-import { useEditing } from "../../client/live/editing.ts";
-import type { Spot } from "./cell-text.ts";
-import type { Table } from "./paste.ts";
+import { useEditing } from "../../../client/live/editing.ts";
+import type { Spot } from "../cell-text.ts";
+import type { Table } from "../paste.ts";
 
 export interface CellId {
   readonly studentId: string | undefined;
@@ -15,7 +15,7 @@ interface Edit {
   readonly seen: Table;
 }
 
-export function cellIdAt({ rows, columns }: Table, { row, column }: Spot): CellId {
+function cellIdAt({ rows, columns }: Table, { row, column }: Spot): CellId {
   return { studentId: rows[row]?.student.personId, columnId: columns[column]?.columnId };
 }
 

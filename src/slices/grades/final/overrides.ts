@@ -1,0 +1,22 @@
+/** Course grades that an instructor has set instead of the calculated ones. */
+import type { Kysely } from "kysely";
+import type { CourseGrade } from "../schema.ts";
+import type { GradesTables } from "../tables.ts";
+
+/** The overrides of these students, by student. */
+export async function overridesOf(db: Kysely<GradesTables>, courseId: string, studentIds: readonly string[]) {
+  const all = db.selectFrom("total_overrides").selectAll().where("course_id", "=", courseId);
+  // A course has few, but one student's page shouldn't depend on the others'.
+  const rows = await all
+    .$if(studentIds.length === 1, (own) => own.where("student_id", "in", studentIds))
+    .execute();
+  return new Map(rows.map((row) => [row.student_id, row]));
+}
+
+/** A stored grade for the API. */
+export function gradeIn({
+  percent,
+  letter,
+}: Pick<GradesTables["total_overrides"], "percent" | "letter">): CourseGrade {
+  return { percent: percent === null ? null : percent / 100, letter };
+}

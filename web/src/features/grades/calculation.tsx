@@ -1,0 +1,215 @@
+/** How a student's total comes about. Students, observers, instructors and the record of final grades all show this. */
+import type { ReactNode } from "react";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { percentText, pointsText } from "../../shared/numbers.ts";
+import { Badge } from "../../ui/elements.tsx";
+import { inOneLine } from "../../ui/list-text.ts";
+import { Table } from "../../ui/table.tsx";
+import { text } from "../../ui/text.ts";
+import { type Book, type Cell, type Column, type CourseGrade, hasState, type Row } from "./book.ts";
+
+export interface Grades extends Pick<Book, "scheme" | "columns"> {
+  readonly cells: readonly Cell[];
+  /** Null if the course doesn't show totals. */
+  readonly total: Row["total"] | null;
+  readonly lateDaysLeft?: number | null;
+}
+
+interface CalculationProps {
+  readonly grades: Grades;
+  /** Whether the titles lead to the work. */
+  readonly hasLinks?: boolean;
+  /** Replaces a cell's points, with a field for example. */
+  readonly pointsOf?: ((cell: Cell, column: Column) => ReactNode) | undefined;
+}
+
+export function Calculation(props: CalculationProps) {
+  const { scheme, columns, cells } = props.grades;
+  const categoryOf = new Map(columns.map(({ columnId, categoryId }) => [columnId, categoryId]));
+  // In the order of the grading scheme. Grades without a category come last.
+  const groups = [...scheme.categories, null].flatMap((category) => {
+    const own = cells.filter(
+      ({ columnId }) => (categoryOf.get(columnId) ?? null) === (category?.categoryId ?? null),
+    );
+    const isToCome = scheme.method === "weighted" && (category?.weight ?? 0) > 0;
+    return own.length > 0 || isToCome ? [{ category, cells: own }] : [];
+  });
+  return (
+    <>
+      <TotalCard grades={props.grades} />
+      {groups.map((group) => (
+        <Group key={group.category?.categoryId ?? "none"} {...props} {...group} />
+      ))}
+    </>
+  );
+}
+
+function TotalCard({ grades: { total, scheme, lateDaysLeft = null } }: { readonly grades: Grades }) {
+  const lateDays = lateDaysLeft !== null && (
+    <p className="soft">
+      {text("myGrades.lateDays", { left: lateDaysLeft, count: scheme.lateDays })}{" "}
+      {scheme.lateDaysEach !== null && text("myGrades.lateDaysEach", { count: scheme.lateDaysEach })}
+    </p>
+  );
+  if (total === null)
+    return (
+      <>
+        <p className="soft">{text("myGrades.noTotal")}</p>
+        {lateDays}
+      </>
+    );
+  const calculated = total.calculated ?? total;
+  return (
+    <div className="card stack-tight total-card">
+      <div className="total-figures">
+        <TotalFigure
+          label={text(total.calculated === null ? "myGrades.total" : "myGrades.overridden")}
+          grade={total}
+        />
+        {total.calculated !== null && <TotalFigure label={text("final.calculated")} grade={calculated} />}
+        {total.calculated === null && (
+          <TotalFigure label={text("gradebook.ifNothingMore")} grade={total.ifNothingMore} />
+        )}
+      </div>
+      {calculated.percent !== null && <p className="number">{sumText(scheme, total, calculated.percent)}</p>}
+      <p className="soft prose">{text(`myGrades.explain.${scheme.missing}`)}</p>
+      {lateDays}
+    </div>
+  );
+}
+
+function TotalFigure({
+  label,
+  grade: { percent, letter },
+}: {
+  readonly label: string;
+  readonly grade: CourseGrade;
+}) {
+  return (
+    <div>
+      <p className="soft">{label}</p>
+      <p className="total-figure number">
+        {percent === null ? "–" : percentText(percent)}
+        {letter !== null && (
+          <Badge tone="accent">
+            <bdi>{letter}</bdi>
+          </Badge>
+        )}
+      </p>
+    </div>
+  );
+}
+
+/** The last step of the calculation, which a student can check with a calculator. */
+function sumText({ method }: Book["scheme"], { categories }: Row["total"], percent: number): string {
+  const sum = (part: "points" | "pointsMax") =>
+    pointsText(categories.reduce((all, each) => all + each[part], 0));
+  const steps =
+    method === "points"
+      ? text("myGrades.pointsOf", { points: sum("points"), pointsMax: sum("pointsMax") })
+      : categories
+          .flatMap((each) =>
+            each.percent === null || each.share === 0
+              ? []
+              : `${percentText(each.percent)} × ${percentText(each.share)}`,
+          )
+          .join(" + ");
+  return `${steps} = ${percentText(percent)}`;
+}
+
+type Category = Book["scheme"]["categories"][number];
+
+function Group({
+  grades,
+  category,
+  cells,
+  hasLinks,
+  pointsOf,
+}: CalculationProps & { readonly category: Category | null; readonly cells: readonly Cell[] }) {
+  const columnOf = new Map(grades.columns.map((column) => [column.columnId, column]));
+  const total = grades.total?.categories.find((each) => each.categoryId === (category?.categoryId ?? null));
+  const title = category?.title ?? (grades.scheme.categories.length > 0 ? text("myGrades.other") : null);
+  const weight = grades.scheme.method === "weighted" ? category?.weight : undefined;
+  const rows = cells.flatMap((cell) => {
+    const column = columnOf.get(cell.columnId);
+    return column === undefined || cell.isUnassigned ? [] : [{ cell, column }];
+  });
+  return (
+    <div className="stack-tight">
+      {title !== null && (
+        <div>
+          <div className="row row-apart">
+            <h3>{title}</h3>
+            {total?.percent != null && <strong className="number">{percentText(total.percent)}</strong>}
+          </div>
+          <p className="soft">
+            {inOneLine(
+              total?.percent != null &&
+                text("myGrades.pointsOf", {
+                  points: pointsText(total.points),
+                  pointsMax: pointsText(total.pointsMax),
+                }),
+              weight !== undefined && text("myGrades.weight", { percent: percentText(weight) }),
+              weight !== undefined &&
+                total?.percent != null &&
+                total.share !== weight &&
+                text("myGrades.share", { percent: percentText(total.share) }),
+              (category?.dropLowest ?? 0) > 0 && text("myGrades.drops", { count: category?.dropLowest ?? 0 }),
+              rows.length === 0 && text("myGrades.none"),
+            )}
+          </p>
+        </div>
+      )}
+      {rows.length > 0 && (
+        <Table
+          caption={title ?? text("myGrades.grades")}
+          rows={rows}
+          keyOf={({ cell }) => cell.columnId}
+          columns={[
+            {
+              title: text("myGrades.what"),
+              isLead: true,
+              cell: ({ column }) =>
+                column.work === null || !hasLinks ? (
+                  column.title
+                ) : (
+                  <PlaceLink href={column.work.path}>
+                    <bdi>{column.title}</bdi>
+                  </PlaceLink>
+                ),
+            },
+            {
+              title: text("myGrades.points"),
+              align: "end",
+              cell: ({ cell, column }) => {
+                const points = cell.curvedPoints ?? cell.points;
+                return (
+                  <span className="number calculation-points">
+                    {pointsOf?.(cell, column) ?? (points === null ? "–" : pointsText(points))}
+                    {column.pointsMax > 0 && ` / ${pointsText(column.pointsMax)}`}
+                  </span>
+                );
+              },
+            },
+            { title: text("status"), cell: ({ cell, column }) => statusText(cell, column) },
+          ]}
+        />
+      )}
+    </div>
+  );
+}
+
+function statusText(cell: Cell, { hidesNames }: Column): string {
+  const { fate, points, curvedPoints, lateDays, isToGrade, isLate } = cell;
+  return inOneLine(
+    fate === "ungraded" && isToGrade ? text("myGrades.awaitsGrade") : text(`gradebook.fate.${fate}`),
+    hidesNames && fate === "ungraded" && !isToGrade && !cell.isOwed && text("gradebook.hidesNames"),
+    hasState(cell, "unreleased") && text("gradebook.state.unreleased"),
+    lateDays
+      ? text("gradebook.lateDays", { count: lateDays })
+      : isLate === true && text("gradebook.state.late"),
+    curvedPoints !== undefined &&
+      points !== null &&
+      text("myGrades.curvedFrom", { points: pointsText(points) }),
+  );
+}

@@ -1,0 +1,84 @@
+/** Everything in the gradebook that has one number for each student: columns, subtotals and totals. Pure functions. */
+import { type Book, type Column, cellIn, countedPoints, type Row } from "./book.ts";
+
+export interface Figure {
+  readonly id: string;
+  readonly title: string;
+  readonly unit: "points" | "percent";
+  /** Where its histogram ends, unless someone has more. */
+  readonly max: number;
+  valueFor(row: Row): number | null;
+}
+
+export function columnFigure({ columnId, title, pointsMax }: Column): Figure {
+  return {
+    id: columnId,
+    title,
+    unit: "points",
+    max: pointsMax,
+    valueFor: (row) => countedPoints(cellIn(row, columnId)),
+  };
+}
+
+export function percentFigure(id: string, title: string, valueFor: Figure["valueFor"]): Figure {
+  return { id, title, unit: "percent", max: 100, valueFor };
+}
+
+/** The subtotal of each category. */
+export function categoryFigures({ scheme }: Book): Figure[] {
+  return scheme.categories.map(({ categoryId, title }) =>
+    percentFigure(
+      categoryId,
+      title,
+      ({ total }) => total.categories.find((each) => each.categoryId === categoryId)?.percent ?? null,
+    ),
+  );
+}
+
+/** The values that there are, lowest first. */
+export function valuesOf(figure: Figure, rows: readonly Row[]): number[] {
+  return rows.flatMap((row) => figure.valueFor(row) ?? []).sort((one, other) => one - other);
+}
+
+/** Of values that are sorted. Null if there are none. */
+export function averagesOf(
+  values: readonly number[],
+): { readonly mean: number; readonly median: number } | null {
+  if (values.length === 0) return null;
+  const middle = (values.length - 1) / 2;
+  return {
+    mean: values.reduce((sum, value) => sum + value, 0) / values.length,
+    median: ((values[Math.floor(middle)] ?? 0) + (values[Math.ceil(middle)] ?? 0)) / 2,
+  };
+}
+
+const binCount = 10;
+
+/** How many values are in each tenth of `max`. The last one includes `max` and anything above. */
+export function binsOf(
+  values: readonly number[],
+  max: number,
+): { readonly from: number; readonly count: number }[] {
+  // The addend keeps a value that is exactly on a limit out of the lower bin.
+  const binOf = (value: number) => Math.min(binCount - 1, Math.floor((binCount * value) / max + 1e-9));
+  return Array.from({ length: binCount }, (_, at) => ({
+    from: (at * max) / binCount,
+    count: values.filter((value) => binOf(value) === at).length,
+  }));
+}
+
+export interface Sorting {
+  /** Null for the students' names. */
+  readonly figure: Figure | null;
+  readonly isDescending: boolean;
+}
+
+/** `rows` come by name. Students without a value are last in both directions. */
+export function sorted(rows: readonly Row[], { figure, isDescending }: Sorting): readonly Row[] {
+  if (figure === null) return isDescending ? rows.toReversed() : rows;
+  const keyOf = (row: Row) => {
+    const value = figure.valueFor(row);
+    return value === null ? Number.MAX_SAFE_INTEGER : isDescending ? -value : value;
+  };
+  return rows.toSorted((one, other) => keyOf(one) - keyOf(other));
+}

@@ -1,0 +1,188 @@
+/** The way to final grades on one page: check, adjust, finalize, and export for the registrar. */
+import { Link } from "@tanstack/react-router";
+import { useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { read } from "../../../client/client.ts";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { dateTimeText, EmptyState, Skeleton } from "../../../ui/elements.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
+import { listText } from "../../../ui/list-text.ts";
+import { Notice } from "../../../ui/notice.tsx";
+import { text } from "../../../ui/text.ts";
+import { type Book, differsFromRecord, type Row } from "../book.ts";
+import { CsvDownload } from "../csv-download.tsx";
+import { EarlierMaximums } from "../earlier-maximums.tsx";
+import { gradeText } from "../grade-text.ts";
+import { Corrections } from "../list-corrections.tsx";
+import { useRows } from "../use-rows.ts";
+import { type Check, CheckList, useChecks } from "./checks.tsx";
+import { CurveDialog } from "./curve-grade-column.tsx";
+import { LetterLimitsDialog } from "./letter-limits.tsx";
+import { CourseGrades } from "./preview.tsx";
+import { GradeTable, StudentList } from "./students.tsx";
+import "../../progress/progress.css";
+import "../grades.css";
+import "../messages.ts";
+
+interface Props {
+  readonly book: Book;
+  readonly rows: readonly Row[];
+  readonly final: ReadOutput<"grades.getFinalGrades">;
+}
+
+export function FinalGradesPage() {
+  const { courseId } = useCourse();
+  const final = useJob("grades.getFinalGrades", { courseId });
+  const book = useRead("grades.getGradebook", { courseId });
+  const rows = useRows({ courseId, search: "" });
+  const data =
+    final.data && book.data && rows.data && rows.isWhole
+      ? { final: final.data, book: book.data, rows: rows.data }
+      : undefined;
+  const failed = [final, book, rows].find(({ error }) => error !== null) ?? final;
+  return (
+    <section className="stack" aria-labelledby="final">
+      <Link to="/courses/$courseId/grades" params={{ courseId }}>
+        {text("gradebook.title")}
+      </Link>
+      <h2 id="final">{text("final.title")}</h2>
+      <Loaded of={{ data, error: failed.error, refetch: failed.refetch }}>
+        {(loaded) =>
+          loaded.book.columns.length === 0 || loaded.rows.length === 0 ? (
+            <EmptyState icon="grade" title={text("gradebook.noColumns")} hint={text("final.noneText")} />
+          ) : (
+            <Steps {...loaded} />
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}
+
+function Steps(props: Props) {
+  const { book, rows, final } = props;
+  const { letters } = book.scheme;
+  const checks = useChecks(book, rows);
+  const [open, setOpen] = useState<"curve" | "letters" | null>(null);
+  const curved = book.columns.filter(({ curve }) => curve !== null).map(({ title }) => title);
+  return (
+    <>
+      {final.records.length > 0 && <Record {...props} />}
+      <section className="section" aria-labelledby="final-check">
+        <h3 id="final-check">{text("final.step.check")}</h3>
+        <IfOpen>
+          <Corrections courseId={book.course.courseId} />
+          <EarlierMaximums book={book} rows={rows} />
+        </IfOpen>
+        {checks === undefined ? <Skeleton lines={1} /> : <CheckList checks={checks} />}
+      </section>
+      <section className="section" aria-labelledby="final-adjust">
+        <div className="row row-apart">
+          <h3 id="final-adjust">{text("final.step.adjust")}</h3>
+          <IfOpen>
+            <div className="row">
+              <Button onPress={() => setOpen("curve")}>{text("curve.title")}</Button>
+              {letters.length > 0 && (
+                <Button onPress={() => setOpen("letters")}>{text("final.moveLimits")}</Button>
+              )}
+            </div>
+          </IfOpen>
+        </div>
+        <div className="card stack-tight">
+          <CourseGrades letters={letters} series={[rows]} />
+          {curved.length > 0 && <p className="soft">{text("final.curved", { titles: listText(curved) })}</p>}
+        </div>
+        <StudentList book={book} rows={rows} overrides={final.overrides} />
+      </section>
+      <IfOpen>
+        <Finalize {...props} checks={checks} />
+      </IfOpen>
+      {open === "curve" && <CurveDialog book={book} rows={rows} onClose={() => setOpen(null)} />}
+      {open === "letters" && <LetterLimitsDialog book={book} rows={rows} onClose={() => setOpen(null)} />}
+    </>
+  );
+}
+
+function Finalize({
+  book,
+  rows,
+  final: { records, job },
+  checks,
+}: Props & { readonly checks: readonly Check[] | undefined }) {
+  const { run } = useCommand("grades.finalizeGrades");
+  const [isAsking, setAsking] = useState(false);
+  const label = text(records.length === 0 ? "final.finalize" : "final.finalizeAgain");
+  return (
+    <section className="section" aria-labelledby="final-finalize">
+      <h3 id="final-finalize">{text("final.step.finalize")}</h3>
+      <p className="soft prose">{text("final.finalizeText")}</p>
+      {job !== null && <JobProgress job={job} label={text("final.recording")} />}
+      <div>
+        <Button
+          look="primary"
+          isDisabled={checks === undefined || (job !== null && !hasStopped(job))}
+          onPress={() => setAsking(true)}
+        >
+          {label}
+        </Button>
+      </div>
+      <ConfirmDialog
+        title={text("final.confirm", { count: rows.length })}
+        isOpen={isAsking}
+        isLive
+        onClose={() => setAsking(false)}
+        confirmLabel={label}
+        cancelLabel={text("cancel")}
+        onConfirm={async (key) => {
+          await run({ courseId: book.course.courseId }, key);
+          document.getElementById("final")?.scrollIntoView();
+        }}
+      >
+        <p>{text(checks?.length ? "final.confirmOpen" : "final.finalizeText")}</p>
+        {checks !== undefined && checks.length > 0 && <CheckList checks={checks} />}
+      </ConfirmDialog>
+    </section>
+  );
+}
+
+/** The latest record with what has changed since, and the file of any record. */
+function Record({ book, rows, final: { records, formerStudents } }: Props) {
+  const [chosenId, choose] = useState<string>();
+  const options = records.map(({ recordId, madeAt, madeBy }) => ({
+    value: recordId,
+    label: `${dateTimeText(madeAt)} · ${madeBy.name}`,
+  }));
+  const recordId = chosenId ?? options[0]?.value ?? "";
+  const changed = rows.filter((row) => row.finalized === null || differsFromRecord(row));
+  const former = formerStudents.map(({ student, finalized }) => `${student.name} (${gradeText(finalized)})`);
+  return (
+    <section className="card stack" aria-labelledby="final-record">
+      <h3 id="final-record">{text("final.finalized", { when: options[0]?.label ?? "" })}</h3>
+      <CsvDownload
+        label={text("final.export")}
+        load={(format) =>
+          read("grades.exportFinalGrades", { courseId: book.course.courseId, recordId, ...format })
+        }
+      >
+        {records.length > 1 && (
+          <Select label={text("final.record")} options={options} value={recordId} onChange={choose} />
+        )}
+      </CsvDownload>
+      {changed.length + former.length === 0 ? (
+        <Notice tone="good" title={text("final.same")} />
+      ) : (
+        <Notice tone="warm" title={text("final.changed", { count: changed.length + former.length })}>
+          <p>{text("final.changedText")}</p>
+          {former.length > 0 && <p>{text("final.left", { names: listText(former) })}</p>}
+        </Notice>
+      )}
+      {changed.length > 0 && <GradeTable book={book} rows={changed} />}
+    </section>
+  );
+}

@@ -1,0 +1,48 @@
+/** Cells and course grades in words. */
+import { percentText, pointsText } from "../../shared/numbers.ts";
+import { text } from "../../ui/text.ts";
+import { type Cell, type CourseGrade, cellStates, hasState } from "./book.ts";
+import type { CellChange } from "./use-cells.ts";
+
+/** "91.5% A", or a dash while nothing counts. */
+export function gradeText({ percent, letter }: CourseGrade): string {
+  return [percent === null ? "" : percentText(percent), letter ?? ""].join(" ").trim() || "–";
+}
+
+export interface CellWords {
+  /** Empty without a grade. */
+  readonly points: string;
+  /** Its states, such as "late". */
+  readonly notes: readonly string[];
+}
+
+/** What a cell shows. A value that is being saved appears already. */
+export function wordsOf(cell: Cell | undefined, pending?: CellChange): CellWords {
+  const { points = null } = pending ?? cell ?? {};
+  const shown = points === null ? "" : pointsText(points);
+  if (pending !== undefined)
+    return { points: shown, notes: pending.excused ? [text("gradebook.state.excused")] : [] };
+  if (cell === undefined) return { points: shown, notes: [] };
+  const { curvedPoints, lateDays, isUnassigned } = cell;
+  const states = cellStates.filter((state) => state !== "empty" && hasState(cell, state));
+  return {
+    points: shown,
+    notes: [
+      ...(curvedPoints === undefined
+        ? []
+        : [text("gradebook.curvedTo", { points: pointsText(curvedPoints) })]),
+      ...states.map((state) =>
+        state === "late" && lateDays
+          ? text("gradebook.lateDays", { count: lateDays })
+          : text(`gradebook.state.${state}`),
+      ),
+      ...(isUnassigned ? [text("gradebook.unassigned")] : []),
+    ],
+  };
+}
+
+/** For screen readers and messages: whose grade it is, in which column, and what it says. */
+export function cellLabel(student: string, column: string, { points, notes }: CellWords): string {
+  const grade = [points, ...notes].filter((word) => word !== "").join(", ");
+  return text("gradebook.cellLabel", { student, column, grade: grade || text("gradebook.noGrade") });
+}

@@ -1,0 +1,188 @@
+/** The students and their grades, with filters and the dialogs that open from them. */
+import { useRouter } from "@tanstack/react-router";
+import { useCallback, useDeferredValue, useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
+import { useCourse } from "../../shared/course/course-context.ts";
+import { everyGroup, GroupFilter } from "../../shared/course/group-filter.tsx";
+import { useIsLimited, useIsOpen } from "../../shared/course/if-open.tsx";
+import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
+import { lazyPart } from "../../shared/lazy-part.ts";
+import { EmptyState } from "../../ui/elements.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { useMedia } from "../../ui/media.ts";
+import type { MenuAction } from "../../ui/menu.tsx";
+import { ErrorNotice } from "../../ui/notice.tsx";
+import { text } from "../../ui/text.ts";
+import { type Book, type Column, cellIn, type Row } from "./book.ts";
+import { EarlierMaximums } from "./earlier-maximums.tsx";
+import type { Figure } from "./figures.ts";
+import { GradebookGrid } from "./grid/gradebook-grid.tsx";
+import { OneStudent } from "./one-student.tsx";
+import { type OpenCell, SetGradeCellDialog } from "./set-grade-cells.tsx";
+import { TotalDialog } from "./total-dialog.tsx";
+import { UnsavedNotice } from "./unsaved-notice.tsx";
+import { GradeColumnDialog } from "./update-grade-column.tsx";
+import { placeOf, useCellSaver } from "./use-cells.ts";
+import { useRows } from "./use-rows.ts";
+import { filters, useView } from "./use-view.ts";
+
+const FigureDialog = lazyPart(async () => (await import("./figure-dialog.tsx")).FigureDialog);
+
+/** On a phone, the table would only have room for two columns. */
+const narrow = "(width < 40rem)";
+const noRows: readonly Row[] = [];
+
+type Open =
+  | { readonly column: Column }
+  | { readonly cell: OpenCell }
+  | { readonly figure: Figure }
+  | { readonly studentId: string };
+
+export function GradebookTable({ book }: { readonly book: Book }) {
+  const { courseId } = book.course;
+  const [group, setGroup] = useState(everyGroup);
+  const [typed, setTyped] = useState("");
+  const search = useDeferredValue(typed);
+  const section = useSectionFilter(courseId);
+  const loaded = useRows({
+    courseId,
+    search,
+    ...section,
+    ...(group === everyGroup ? {} : { groupId: group }),
+  });
+  const all = loaded.data ?? noRows;
+  const { rows, layout, sorting, sortBy, state, show } = useView(book, all);
+  const saver = useCellSaver(courseId);
+  const isNarrow = useMedia(narrow);
+  const isOpenCourse = useIsOpen();
+  const mayEdit = !useIsLimited() && isOpenCourse;
+  const { mayManage } = useCourse();
+  const { history } = useRouter();
+  const [open, setOpen] = useState<Open | null>(null);
+  const close = () => setOpen(null);
+  const isFiltered =
+    search.trim() !== "" || group !== everyGroup || section.sectionId !== undefined || state !== "all";
+
+  function onDetails(row: Row, column: Column) {
+    const cell = cellIn(row, column.columnId);
+    if (cell !== undefined) setOpen({ cell: { cell, column, student: row.student } });
+  }
+  const onTotal = useCallback((studentId: string) => setOpen({ studentId }), []);
+  const actionsOf = useCallback(
+    (figure: Figure | null): MenuAction[] => {
+      const column = book.columns.find(({ columnId }) => columnId === figure?.id);
+      const path = column?.work?.gradingPath;
+      const by = figure === null ? "name" : "number";
+      const actions: (MenuAction | false)[] = [
+        {
+          id: "up",
+          icon: "up",
+          label: text(`grid.sort.${by}.up`),
+          run: () => sortBy({ figure, isDescending: false }),
+        },
+        {
+          id: "down",
+          icon: "down",
+          label: text(`grid.sort.${by}.down`),
+          run: () => sortBy({ figure, isDescending: true }),
+        },
+        figure !== null && {
+          id: "figure",
+          icon: "poll",
+          label: text("statistics.open"),
+          run: () => setOpen({ figure }),
+        },
+        path !== undefined && {
+          id: "work",
+          icon: "task",
+          label: text("cell.open"),
+          run: () => history.push(path),
+        },
+        column !== undefined &&
+          mayEdit && {
+            id: "edit",
+            icon: "edit",
+            label: text("gradebook.changeColumn"),
+            run: () => setOpen({ column }),
+          },
+      ];
+      return actions.filter((action) => action !== false);
+    },
+    [book, mayEdit, sortBy, history],
+  );
+  const opened =
+    open !== null && "studentId" in open
+      ? all.find(({ student }) => student.personId === open.studentId)
+      : undefined;
+
+  return (
+    <>
+      {mayManage && isOpenCourse && <EarlierMaximums book={book} rows={all} />}
+      <div className="progress-filters">
+        <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
+        <Select
+          label={text("show")}
+          options={filters.map((value) => ({ value, label: text(`grid.filter.${value}`) }))}
+          value={state}
+          onChange={show}
+        />
+        <SectionFilter courseId={courseId} />
+        <GroupFilter courseId={courseId} value={group} onChange={setGroup} />
+      </div>
+      {saver.unsaved.map((unsaved) => (
+        <UnsavedNotice
+          key={unsaved.cellChanges.map(placeOf).join()}
+          unsaved={unsaved}
+          saver={saver}
+          rows={all}
+        />
+      ))}
+      <Loaded of={loaded}>
+        {() => (
+          <>
+            {rows.length > 0 && isNarrow && (
+              <OneStudent
+                {...{ book, rows, onDetails, onTotal }}
+                columns={layout.columns}
+                onFigure={(figure) => setOpen({ figure })}
+              />
+            )}
+            {rows.length > 0 && !isNarrow && (
+              <GradebookGrid
+                {...{ book, layout, rows, sorting, saver, actionsOf, onDetails, onTotal }}
+                isWhole={loaded.isWhole}
+                isReadOnly={!isOpenCourse}
+              />
+            )}
+            {rows.length === 0 && loaded.isWhole ? (
+              <EmptyState
+                icon="people"
+                title={text(isFiltered ? "progress.noneFound" : "noStudents")}
+                hint={text(isFiltered ? "progress.noneFoundText" : "noStudentsHint")}
+              />
+            ) : (
+              <p className="faint">
+                <span role="status">
+                  {text(loaded.isWhole ? "grid.count" : "grid.loading", { count: rows.length })}
+                </span>{" "}
+                {!isNarrow && text(isOpenCourse ? "grid.hint" : "grid.hintArchived")}
+              </p>
+            )}
+            {!loaded.isWhole && <ErrorNotice error={loaded.error} onRetry={() => void loaded.refetch()} />}
+          </>
+        )}
+      </Loaded>
+      {open !== null && "column" in open && (
+        <GradeColumnDialog courseId={courseId} column={open.column} onClose={close} />
+      )}
+      {open !== null && "cell" in open && (
+        <SetGradeCellDialog courseId={courseId} open={open.cell} onClose={close} />
+      )}
+      {open !== null && "figure" in open && (
+        <FigureDialog courseId={courseId} figure={open.figure} rows={rows} onClose={close} />
+      )}
+      {opened !== undefined && <TotalDialog book={book} row={opened} onClose={close} />}
+    </>
+  );
+}

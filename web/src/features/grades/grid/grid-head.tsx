@@ -1,0 +1,105 @@
+/** The first and the last lines of the grid: titles with their menus, and the mean and median of the students shown. */
+import { memo } from "react";
+import { Button as AriaButton } from "react-aria-components/Button";
+import { percentText } from "../../../shared/numbers.ts";
+import { Icon } from "../../../ui/icon.tsx";
+import { inOneLine } from "../../../ui/list-text.ts";
+import { Menu, type MenuAction } from "../../../ui/menu.tsx";
+import { text } from "../../../ui/text.ts";
+import type { Book, Column, Row } from "../book.ts";
+import { ColumnFacts } from "../column-facts.tsx";
+import { figureText } from "../distribution.tsx";
+import { averagesOf, type Figure, type Sorting, valuesOf } from "../figures.ts";
+import type { Layout } from "./layout.ts";
+
+interface HeadProps {
+  readonly book: Book;
+  readonly layout: Layout;
+  readonly sorting: Sorting;
+  /** Of all columns, only this one's menu is a stop for Tab. */
+  readonly currentColumnId: string | undefined;
+  /** Null for the students' names. */
+  readonly actionsOf: (figure: Figure | null) => readonly MenuAction[];
+}
+
+export const GridHead = memo(({ book, layout, sorting, currentColumnId, actionsOf }: HeadProps) => (
+  <thead>
+    <tr aria-rowindex={1}>
+      {[null, ...layout.figures].map((figure) => {
+        const column = layout.columns.find(({ columnId }) => columnId === figure?.id);
+        const category = book.scheme.categories.find(({ categoryId }) => categoryId === figure?.id);
+        return (
+          <Head
+            key={figure?.id ?? "student"}
+            book={book}
+            figure={figure}
+            direction={
+              sorting.figure?.id !== figure?.id
+                ? undefined
+                : sorting.isDescending
+                  ? "descending"
+                  : "ascending"
+            }
+            isTabStop={column === undefined || column.columnId === currentColumnId}
+            actionsOf={actionsOf}
+            {...{ column, category }}
+          />
+        );
+      })}
+    </tr>
+  </thead>
+));
+
+interface OneHeadProps extends Pick<HeadProps, "book" | "actionsOf"> {
+  readonly figure: Figure | null;
+  readonly column: Column | undefined;
+  readonly category: Book["scheme"]["categories"][number] | undefined;
+  readonly direction: "ascending" | "descending" | undefined;
+  readonly isTabStop: boolean;
+}
+
+const Head = memo(({ book, figure, column, category, direction, isTabStop, actionsOf }: OneHeadProps) => {
+  const title = figure?.title ?? text("gradebook.student");
+  const weight =
+    book.scheme.method === "weighted" &&
+    text("myGrades.weight", { percent: percentText(category?.weight ?? 0) });
+  const trigger = (
+    <AriaButton className="gradebook-head" excludeFromTabOrder={!isTabStop}>
+      <span>
+        {title}
+        {direction !== undefined && <Icon name={direction === "ascending" ? "up" : "down"} />}
+      </span>
+      {column && <ColumnFacts book={book} column={column} />}
+      {category && <span className="faint">{inOneLine(text("gradebook.subtotal"), weight)}</span>}
+    </AriaButton>
+  );
+  return (
+    <th
+      scope="col"
+      aria-sort={direction}
+      className={figure !== null && column === undefined ? "gradebook-total" : undefined}
+    >
+      <Menu label={title} actions={actionsOf(figure)} trigger={trigger} />
+    </th>
+  );
+});
+
+export const GridFoot = memo(
+  ({ layout, rows }: { readonly layout: Layout; readonly rows: readonly Row[] }) => {
+    const averages = layout.figures.map((figure) => averagesOf(valuesOf(figure, rows)));
+    return (
+      <tfoot>
+        {(["mean", "median"] as const).map((average, line) => (
+          <tr key={average} aria-rowindex={rows.length + 2 + line}>
+            <th scope="row">{text(`statistics.${average}`)}</th>
+            {layout.figures.map((figure, at) => (
+              <td key={figure.id} className="number">
+                {figureText(figure, averages[at]?.[average])}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tfoot>
+    );
+  },
+);
