@@ -19,6 +19,7 @@ const ownLimits = {
   "message-list.tsx: announcedLengthMax = 200": "what screen readers announce",
   "update-scorm-package.tsx: min={0.01}": "stricter than the schema",
   "rows.tsx: min={-100}": "a percentage, while the input has a share",
+  "settings-fields.tsx: max={100}": "the largest deduction, while the input has what remains",
   "settings-fields.tsx: min={1}": "megabytes, and a late penalty that is turned on",
   "type-fields.tsx: min={0}": "a percentage, while the input has a share",
 };

@@ -40,6 +40,7 @@ export const uncoveredTables: Excuses = {
       "lti_launches",
       "lti_nonces",
     ],
+  "Rules of grading, which the whole class is meant to know.": ["grade_curves", "attendance_rules"],
   "Only says when peer reviews are next allocated. No read uses it.": ["review_checks"],
   "They need another LMS, and only repeat grades that are covered.": [
     "lti_contexts",

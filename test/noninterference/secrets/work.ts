@@ -39,6 +39,14 @@ export async function submit(student: Person, assignmentId: string | undefined, 
 }
 
 export const workSecrets = [
+  secret("why a final grade was overridden", ["admin", "teacher"], async ({ teacher, student, either }) => {
+    await teacher.does("grades.overrideTotal", {
+      studentId: student.id,
+      letter: "I",
+      reason: either("Ill", "Cheated"),
+    });
+    await teacher.does("grades.finalizeGrades", {});
+  }),
   secret("the key of an exam, and so the score", staff, async ({ teacher, student, either }) => {
     const itemId = await question(teacher, either("xylem", "phloem"));
     const { quizId } = await teacher.does("quizzes.createQuiz", exam(itemId));

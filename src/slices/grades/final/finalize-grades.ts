@@ -1,10 +1,9 @@
 /** Finalizing makes a record of all grades. It locks nothing: what changes later shows as a difference from the record. */
 
-import { setImmediate } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
-import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { changedBy, courseIdField, managesCourse, studentIdsOf } from "#slices/courses/api.ts";
@@ -18,57 +17,72 @@ import { recordsOf } from "./records.ts";
 const recordsMax = 50;
 const studentsPerStep = 50;
 
-/** Reads the whole class on one snapshot, so that the record is the gradebook as it was at one moment. It starts over if it's interrupted. */
+type Db = Kysely<GradesTables>;
+
+/** Starts over if it's interrupted, or if the rules or columns change on the way, so that all students have the same. */
 export const recordFinalGrades = jobFor<GradesTables>()({
   name: "grades.recordFinalGrades",
   title: "Record final grades",
   inputSchema: z.object({ courseId: z.string(), recordId: z.string() }),
-  async run({ input: { courseId, recordId }, read, write, progress, now, services }) {
-    const isOpen = async (db: Kysely<GradesTables>) =>
+  async run({ input: { courseId, recordId }, read, write, progress, signal, now, services: { slices } }) {
+    const isOpen = async (db: Db) =>
       (await recordsOf(db, courseId).where("id", "=", recordId).executeTakeFirst())?.student_count === null;
-    const found = await read(async (db) =>
-      (await isOpen(db)) ? readClass(db, await loadBook(db, courseId, services.slices), now) : null,
-    );
-    if (found === null) return {};
-    const { book, grades } = found;
-    const inRecord = (work: (tx: Kysely<GradesTables>) => Promise<unknown>) =>
+    const inRecord = (work: (tx: Db) => Promise<unknown>) =>
       write(async ({ tx }) => void ((await isOpen(tx)) && (await work(tx))));
-    await inRecord((tx) => tx.deleteFrom("final_grades").where("record_id", "=", recordId).execute());
-    for (const [at, some] of [...batchesOf(grades, studentsPerStep)].entries()) {
+    const termsOf = ({ scheme, columns }: Book) => ({ scheme, grade_columns: [...columns] });
+
+    async function record(): Promise<void> {
+      await inRecord((tx) => tx.deleteFrom("final_grades").where("record_id", "=", recordId).execute());
+      const terms = termsOf(await read((db) => loadBook(db, courseId, slices)));
+      const everyone = [...(await read((db) => studentIdsOf(db, courseId)))];
+      for (const [at, studentIds] of [...batchesOf(everyone, studentsPerStep)].entries()) {
+        const grades = await read(async (db) => {
+          const book = await loadBook(db, courseId, slices);
+          return isDeepStrictEqual(termsOf(book), terms)
+            ? gradesToRecord(db, book, { recordId, studentIds, now })
+            : null;
+        });
+        if (grades === null) return;
+        await inRecord((tx) => tx.insertInto("final_grades").values(grades).execute());
+        progress(
+          (at * studentsPerStep) / everyone.length,
+          `${at * studentsPerStep} of ${everyone.length} grades`,
+        );
+      }
+      const complete = { ...terms, student_count: everyone.length };
       await inRecord((tx) =>
-        tx
-          .insertInto("final_grades")
-          .values(some.map((grade) => ({ ...grade, record_id: recordId })))
-          .execute(),
+        tx.updateTable("final_grade_records").set(complete).where("id", "=", recordId).execute(),
       );
-      progress((at * studentsPerStep) / grades.length, `${at * studentsPerStep} of ${grades.length} grades`);
     }
-    const complete = { scheme: book.scheme, grade_columns: [...book.columns], student_count: grades.length };
-    await inRecord((tx) =>
-      tx.updateTable("final_grade_records").set(complete).where("id", "=", recordId).execute(),
-    );
+
+    while (await read(isOpen)) {
+      signal.throwIfAborted();
+      await record();
+    }
     return {};
   },
 });
 
-async function readClass(db: Kysely<GradesTables>, book: Book, now: number) {
-  const { courseId } = book;
-  const everyone = [...(await studentIdsOf(db, courseId))];
-  const overrides = await overridesOf(db, courseId, everyone);
-  const grades = await gather([...batchesOf(everyone, studentsPerStep)], async (studentIds) => {
-    // Lets the node answer others between two parts of a large class.
-    await setImmediate();
-    const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
-    return [...lines].map(([student_id, { cells, total }]) => ({
-      student_id,
-      course_id: courseId,
-      percent: total.percent === null ? null : Math.round(total.percent * 100),
-      letter: total.letter,
-      override_reason: overrides.get(student_id)?.reason ?? "",
-      calculation: { cells: [...cells], total },
-    }));
-  });
-  return { book, grades };
+async function gradesToRecord(
+  db: Db,
+  book: Book,
+  {
+    recordId,
+    studentIds,
+    now,
+  }: { readonly recordId: string; readonly studentIds: readonly string[]; readonly now: number },
+) {
+  const overrides = await overridesOf(db, book.courseId, studentIds);
+  const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
+  return [...lines].map(([student_id, { cells, total }]) => ({
+    record_id: recordId,
+    student_id,
+    course_id: book.courseId,
+    percent: total.percent === null ? null : Math.round(total.percent * 100),
+    letter: total.letter,
+    override_reason: overrides.get(student_id)?.reason ?? "",
+    calculation: { cells: [...cells], total },
+  }));
 }
 
 /** The record is made in the background. `getFinalGrades` shows its progress. Earlier records are kept. */

@@ -45,12 +45,18 @@ const exported = async (built: BuiltCourse, input: object = {}) =>
       ...input,
     })
   ).text;
-async function preview(built: BuiltCourse, text: string, who: Persona = "instructor"): Promise<GradeImport> {
+async function preview(
+  built: BuiltCourse,
+  text: string,
+  who: Persona = "instructor",
+  rest: object = {},
+): Promise<GradeImport> {
   const uploadId = await sendFile(built, built.people[who], "grades.csv", Buffer.from(text));
   const { courseId } = built.course;
   const { importId } = await must<GradeImport>(built, who, "grades.uploadGradeImport", {
     courseId,
     uploadId,
+    ...rest,
   });
   await built.test.kernel.settle();
   return must<GradeImport>(built, who, "grades.getGradeImport", { importId });
@@ -334,5 +340,23 @@ eachCourse("grades as CSV", slices, (built) => {
       courseId: built().course.courseId,
     });
     assert.deepEqual(items, []);
+  });
+
+  test("the columns of a file from Gradescope can be matched by hand", async () => {
+    const { columnId } = await column(built(), "Midterm on paper");
+    const file = `Name,Login,Total Score,Max Points\nAda,${built().people.student.email},8.3333333,10\n`;
+    const failed = await preview(built(), file);
+    assert.deepEqual(
+      failed.fileColumns.map(({ title }) => title),
+      ["Login", "Total Score", "Max Points"],
+    );
+    const fileColumns = [
+      { title: "Login", target: "email" },
+      { title: "Total Score", target: columnId },
+    ];
+    const matched = await preview(built(), file, "instructor", { fileColumns });
+    assert.deepEqual(matched.ignoredColumns, ["Max Points"]);
+    await apply(built(), matched.importId);
+    assert.equal((await gradeOf(built(), columnId)).points, 8.33);
   });
 });

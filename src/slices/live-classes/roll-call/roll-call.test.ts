@@ -97,6 +97,16 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
       const { value: column } = await kernel.store.read((db) => attendanceIn(db, courseId));
       assert.equal((await standingIn(built(), column?.id ?? "", who)).hundredths, hundredths);
     }
+    await call(
+      "live-classes.setAttendanceGrading",
+      inCourse({ title: "Attendance", points: 6, freeAbsences: 2 }),
+    );
+    const { value: column } = await kernel.store.read((db) => attendanceIn(db, courseId));
+    assert.equal(
+      (await standingIn(built(), column?.id ?? "", "student")).hundredths,
+      600,
+      "a free absence gives no extra credit",
+    );
 
     const { enrollmentId } = await call<{ enrollmentId: string }>(
       "courses.enrollPerson",

@@ -8,8 +8,10 @@ import {
   inactiveDays,
   medianFall,
   medianShare,
+  nameFew,
   type StudentFacts,
   warningsOf,
+  withEvidence,
   withWarnings,
 } from "./assessment.ts";
 import { featuresAsOf, type StudentRecord } from "./features.ts";
@@ -82,6 +84,22 @@ test("reasons are facts that a student can change, at most three", () => {
     { kind: "missing", count: 2, of: 3 },
     { kind: "late", count: 1, of: null },
   ]);
+});
+
+test("no one is named after one essay, and later only a few, unless they're failing", () => {
+  const known = (day: number) =>
+    withEvidence(featuresAsOf(classWith(student("x", [null, null, null])), day * dayMs).get("x"));
+  assert.deepEqual([known(15), known(35)?.missing], [undefined, 3]);
+  const named = (kind: "inactive" | "low_grade") => {
+    const all = Array.from({ length: 60 }, (_, score) => ({
+      band: "medium" as const,
+      score,
+      reasons: [{ kind, count: 20, of: null }],
+    }));
+    return nameFew(all).flatMap(({ score, reasons }) => (reasons.length > 0 ? score : []));
+  };
+  assert.deepEqual(named("inactive"), [51, 52, 53, 54, 55, 56, 57, 58, 59]);
+  assert.equal(named("low_grade").length, 60);
 });
 
 test("earlier attempts alone never put a student on the list", () => {

@@ -62,7 +62,7 @@ function BarTable({ caption, series, lines, footer = [] }: Bars) {
 }
 
 const seriesTitles = (count: number) =>
-  count === 1 ? [text("statistics.students")] : [text("statistics.now"), text("statistics.after")];
+  count === 1 ? [text("gradeStats.students")] : [text("gradeStats.now"), text("gradeStats.after")];
 
 /** A histogram with the mean and median. With two lists of sorted values, it compares before and after. */
 export function Histogram({
@@ -77,7 +77,7 @@ export function Histogram({
   const averages = series.map(averagesOf);
   return (
     <BarTable
-      caption={text("statistics.from")}
+      caption={text("gradeStats.from")}
       series={seriesTitles(series.length)}
       lines={(bins[0] ?? [])
         .map(({ from }, at) => ({
@@ -86,7 +86,7 @@ export function Histogram({
         }))
         .toReversed()}
       footer={(["mean", "median"] as const).map((average) => ({
-        label: text(`statistics.${average}`),
+        label: text(`gradeStats.${average}`),
         values: averages.map((each) => figureText(figure, each?.[average])),
       }))}
     />

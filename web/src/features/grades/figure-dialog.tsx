@@ -36,21 +36,20 @@ export function FigureDialog({ courseId, figure, rows, onClose }: FigureDialogPr
   }
   const write = (to: keyof typeof recipients) => (
     <Button icon="send" isDisabled={recipients[to].length === 0} onPress={() => setWritingTo(to)}>
-      {text(`statistics.message.${to}`, { count: recipients[to].length })}
+      {text(`gradeStats.message.${to}`, { count: recipients[to].length })}
     </Button>
   );
   return (
     <Dialog title={figure.title} isOpen={true} isLive onClose={onClose}>
-      <p className="soft">{text("statistics.graded", { count: values.length, of: rows.length })}</p>
+      <p className="soft">{text("gradeStats.graded", { count: values.length, of: rows.length })}</p>
       {values.length > 0 && <Histogram figure={figure} series={[values]} />}
       <IfOpen>
         {recipients.missing.length > 0 && <div>{write("missing")}</div>}
         <div className="scheme-line">
           <NumberField
-            label={text(`statistics.below.${figure.unit}`)}
+            label={text(`gradeStats.below.${figure.unit}`)}
             value={limit}
             onChange={setLimit}
-            min={0}
             step={0.01}
           />
           {write("below")}

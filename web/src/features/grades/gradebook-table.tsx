@@ -90,7 +90,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
         figure !== null && {
           id: "figure",
           icon: "poll",
-          label: text("statistics.open"),
+          label: text("gradeStats.open"),
           run: () => setOpen({ figure }),
         },
         path !== undefined && {

@@ -130,7 +130,7 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
             {latePolicy === "per_day" && (
               <NumberField
                 {...form.field("latePercentMax")}
-                min={0}
+                min={1}
                 max={100}
                 label={text("assignments.latePercentMax")}
                 defaultValue={String(100 - (assignment?.lateFloorPercent ?? 0))}

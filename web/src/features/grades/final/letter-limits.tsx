@@ -50,7 +50,6 @@ export function LetterLimitsDialog({
             label={text("final.letterFrom", { letter })}
             value={value}
             onChange={(next) => setTyped({ ...typed, [letter]: next })}
-            min={0}
             step={0.01}
           />
         ))}

@@ -102,7 +102,7 @@ export function GradeTable({ book, rows, overrides }: Props & { readonly overrid
               }
             : recorded,
           {
-            title: text(overrides ? "final.grade" : "statistics.now"),
+            title: text(overrides ? "final.grade" : "gradeStats.now"),
             cell: (row) => (
               <Button
                 look="link"

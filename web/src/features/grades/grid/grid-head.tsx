@@ -91,7 +91,7 @@ export const GridFoot = memo(
       <tfoot>
         {(["mean", "median"] as const).map((average, line) => (
           <tr key={average} aria-rowindex={rows.length + 2 + line}>
-            <th scope="row">{text(`statistics.${average}`)}</th>
+            <th scope="row">{text(`gradeStats.${average}`)}</th>
             {layout.figures.map((figure, at) => (
               <td key={figure.id} className="number">
                 {figureText(figure, averages[at]?.[average])}

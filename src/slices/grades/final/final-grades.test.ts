@@ -1,0 +1,127 @@
+/** From a gradebook to the registrar's file: curves, overrides, the record, and what changes afterward. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
+import { assignmentsSlice } from "#slices/assignments/slice.ts";
+import { setting } from "#slices/assignments/testing.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { materialsSlice } from "#slices/materials/slice.ts";
+import { observersSlice } from "#slices/observers/slice.ts";
+import type { CourseGrade, GradeCell, GradeColumn, GradeTotal } from "../schema.ts";
+import { gradesSlice } from "../slice.ts";
+
+interface Grades {
+  readonly cells: readonly GradeCell[];
+  readonly total: GradeTotal;
+}
+
+eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gradesSlice], (built) => {
+  const call = <Output>(name: string, input: object = {}, who: Persona = "instructor") =>
+    built().test.must<Output>(built().people[who].token, `grades.${name}`, {
+      courseId: built().course.courseId,
+      ...input,
+    });
+  const own = () => call<Grades>("getStudentGrades", {}, "student");
+  async function row() {
+    type Row = Grades & { student: { personId: string }; finalized: CourseGrade | null };
+    const { items } = await call<{ items: Row[] }>("listGradebookRows");
+    return items.find(({ student }) => student.personId === built().people.student.id) ?? assert.fail();
+  }
+  const cellIn = ({ cells }: Grades, id: string) =>
+    cells.find(({ columnId }) => columnId === id) ?? assert.fail();
+  async function enter(columnId: string, points: number) {
+    const { version } = cellIn(await row(), columnId);
+    await call("setGradeCells", {
+      cells: [{ columnId, studentId: built().people.student.id, version, points, excused: false }],
+    });
+  }
+  const column = async (title: string) =>
+    (await call<GradeColumn>("addGradeColumn", { title, pointsMax: 10 })).columnId;
+  const leaveOut = (columnId: string) => call("updateGradeColumn", { columnId, counts: false });
+
+  test("the registrar's file has the finalized grades, and a later change shows as a difference", async () => {
+    const studentId = built().people.student.id;
+    const letters = [
+      { letter: "A", from: 90 },
+      { letter: "B", from: 80 },
+      { letter: "F", from: 0 },
+    ];
+    await call("updateGradingScheme", {
+      version: 1,
+      method: "points",
+      missing: "zero",
+      showsTotal: true,
+      letters,
+      categories: [],
+    });
+    const exam = await column("Exam");
+    await enter(exam, 7.5);
+    await call("curveGradeColumn", { columnId: exam, curve: { method: "add", amount: 1, isCapped: true } });
+    assert.deepEqual([cellIn(await own(), exam).points, (await own()).total.percent], [7.5, 85]);
+    assert.match((await call<{ text: string }>("exportGradebook")).text, /,7\.5,8\.5,85,B,/);
+
+    await assert.rejects(call("overrideTotal", { studentId, letter: "A" }), /Say why/);
+    await assert.rejects(call("overrideTotal", { studentId, letter: "A", reason: "Kind" }, "assistant"));
+    await call("overrideTotal", { studentId, letter: "A", reason: "Oral make-up" });
+    const { total } = await own();
+    assert.deepEqual([total.letter, total.calculated], ["A", { percent: 85, letter: "B" }]);
+    assert.doesNotMatch(JSON.stringify(await own()), /make-up/);
+
+    await assert.rejects(call("exportFinalGrades"), /Finalize the grades first/);
+    const { recordId } = await call<{ recordId: string }>("finalizeGrades");
+    await built().test.kernel.settle();
+    await call("overrideTotal", { studentId });
+    await enter(exam, 2);
+    const changed = await row();
+    assert.deepEqual([changed.finalized, changed.total.letter], [{ percent: 85, letter: "A" }, "F"]);
+    const recorded = await call<Grades & { overrideReason: string }>("getFinalCalculation", { studentId });
+    assert.deepEqual([cellIn(recorded, exam).curvedPoints, recorded.overrideReason], [8.5, "Oral make-up"]);
+
+    await call("finalizeGrades");
+    await built().test.kernel.settle();
+    assert.match((await call<{ text: string }>("exportFinalGrades")).text, /,30,F\r\n/);
+    assert.match((await call<{ text: string }>("exportFinalGrades", { recordId })).text, /,85,A\r\n/);
+    await leaveOut(exam);
+  });
+
+  test("cells say what waits for a grade, and students can't tell that from a grade that isn't released", async () => {
+    const [done, open] = [await column("Done"), await column("Open")];
+    await enter(done, 8);
+    const essay = await setting(built(), {});
+    const submission = await buildSubmission(built(), essay);
+    const waiting = await own();
+    assert.equal(cellIn(await row(), essay.assignmentId).isToGrade, true);
+    assert.deepEqual([waiting.total.percent, waiting.total.ifNothingMore.percent], [80, 40]);
+    await buildGrade(built(), submission);
+    assert.deepEqual(await own(), waiting);
+    assert.equal(cellIn(await row(), essay.assignmentId).isToGrade, undefined);
+    for (const columnId of [done, open, essay.assignmentId]) await leaveOut(columnId);
+  });
+
+  test("a new maximum scales the grades if the instructor says so, and marks them until someone decides", async () => {
+    const columnId = await column("Oral");
+    const cell = async (id = columnId) => cellIn(await row(), id);
+    await enter(columnId, 8);
+    await call("updateGradeColumn", { columnId, pointsMax: 5, scalesGrades: true });
+    assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);
+    await call("updateGradeColumn", { columnId, pointsMax: 100 });
+    assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, 5]);
+    for (const _ of ["once", "again"]) await call("updateGradeColumn", { columnId, scalesGrades: true });
+    assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [80, undefined]);
+
+    const essay = await setting(built(), {});
+    const { assignmentId, version } = essay;
+    await buildGrade(built(), await buildSubmission(built(), essay), { points: 8 });
+    const change = { assignmentId, version, pointsMax: 5, scalesGrades: true };
+    await built().test.must(built().people.instructor.token, "assignments.updateAssignment", change);
+    assert.equal((await cell(assignmentId)).points, 4);
+  });
+
+  test("grades can't be finalized while work that counts is anonymous", async () => {
+    const { assignmentId } = await setting(built(), { isAnonymous: true });
+    await assert.rejects(call("finalizeGrades"), /still anonymous/);
+    await leaveOut(assignmentId);
+    await call("finalizeGrades");
+  });
+});
