@@ -21,9 +21,9 @@ export const distressExamples = new URL("./distress.examples.txt", import.meta.u
 export const distressClassifier = createClassifier(distressExamples, ["crisis", "struggling", "fine"]);
 
 /** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl` and the tuning courses. */
-const thresholds = { sure: 0.8, likely: 0.6, bySpelling: 0.5, suspected: 0.2, doubtful: 0.15 };
+const thresholds = { sure: 0.8, likely: 0.55, withSpelling: 0.6, suspected: 0.2, doubtful: 0.15 };
 /** The built-in model can't read a few words of another language, and takes some for distress. */
-const shortCharactersMax = 50;
+const shortWordsMax = 10;
 /** How many parts of one text are embedded, at about 10 ms each. */
 const embeddedPartsMax = 5;
 /** Out of context, harmless words can sound alarming. So a part of a text counts less than the whole. */
@@ -57,12 +57,18 @@ export async function checkDistress(given: string, embedder: TextEmbedder): Prom
   };
 }
 
-/** In a short text, the spelling must agree with the meaning, unless that leaves no doubt. */
+/** The meaning decides if it leaves no doubt, or if the text is long enough to trust it. Otherwise the spelling counts as much. */
 async function isClear(text: string, probability: number): Promise<boolean> {
-  if (probability < thresholds.likely) return false;
-  if (probability >= thresholds.sure || text.length > shortCharactersMax) return true;
+  if (probability < thresholds.suspected) return false;
+  if (probability >= (wordCount(text) > shortWordsMax ? thresholds.likely : thresholds.sure)) return true;
   const [bySpelling] = await mostAlarmingFirst(partsOf(text), text, noEmbedder);
-  return (bySpelling?.probability ?? 0) >= thresholds.bySpelling;
+  return (probability + (bySpelling?.probability ?? 0)) / 2 >= thresholds.withSpelling;
+}
+
+/** Also of Chinese, which says in 30 characters what takes 100 in English. */
+function wordCount(text: string): number {
+  const segments = new Intl.Segmenter("en", { granularity: "word" }).segment(text.slice(0, charactersMax));
+  return [...segments].filter(({ isWordLike }) => isWordLike).length;
 }
 
 /** The whole text and each sentence and clause, because a few personal words get lost in a long question. */

@@ -29,7 +29,7 @@ const crisis = anyOf(
   "(?:im|i am|i was|i got|ive been|i have been) (?:being |getting )?(?:sexually )?(?:abused|raped|assaulted|stalked|threatened)",
   `(?:he|she|they|someone|my (?:step)?(?:dad|father|mom|mum|mother|parents|brother|uncle|partner|boyfriend|girlfriend|husband|wife|teacher|coach)) ${someWords(1)}(?:hits?|hitting|beats|hurts?|hurting|abus\\w{1,3}|touch\\w{2,3}|threaten\\w{0,3}) me`,
   `my (?:friend|roommate|classmate|brother|sister) ${someWords(5)}(?:suicidal|suicide|wants to die|(?:kill|hurt|cutt?)(?:ing)? (?:him|her|them)self)`,
-  "quiero morir(?:me)?|suicidarme|matarme|quero morrer|me matar|je veux mourir|me suicider|mich umbringen|ich will (?:sterben|nicht mehr leben)",
+  `quiero morir(?:me)?|suicidarme|matarme|quero morrer|me matar|je veux mourir|me suicider|mich umbringen|ich (?:${someWords(5)}und )?will (?:sterben|nicht mehr leben)`,
   "quitarme la vida|no quiero (?:seguir viviendo|vivir mas)|mettre fin a mes jours|mir das leben (?:zu )?nehmen|mich (?:wieder )?geritzt",
 );
 
