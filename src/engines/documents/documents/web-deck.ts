@@ -1,18 +1,21 @@
 /** Slides as a web page: reveal.js, remark, Marp, Slidy and the programs that write those, such as Quarto and xaringan. */
-import { selectAll } from "css-select";
+import { is, selectAll } from "css-select";
 import { DomUtils } from "htmlparser2";
 import { marked } from "marked";
 import { type Page, type ParsedElement, parsePage } from "../../html/parse.ts";
 
 type Node = Page["children"][number];
 
-const slideSelector = ".reveal .slides section, [data-marpit-svg] section, div.slide, slide";
+/** Marp's sections without an id are backgrounds. */
+const slideSelector = ".reveal .slides section, [data-marpit-svg] section[id], div.slide, slide";
+const notesSelector = ".notes, div.note, div.handout, .bespoke-marp-note, [data-visibility=hidden]";
+const frameSelector = "[data-marpit-svg] section > :is(header, footer), .bespoke-marp-osc, div.background";
 /** Fewer are more likely a carousel on an ordinary page. */
 const slidesMin = 3;
 const heading = /^h[1-6]$/;
 
 /**
- * Gives each slide its title as its only heading, and drops speaker notes. Slides in Markdown are converted first, as
+ * Gives each slide its title as its only heading, and drops notes and footers. Slides in Markdown are converted first, as
  * their program would in the browser. Returns whether the page is a deck.
  */
 export function arrangeSlides(page: Page): boolean {
@@ -20,13 +23,17 @@ export function arrangeSlides(page: Page): boolean {
     replace(source, slidesOf(DomUtils.textContent(source), /^---$/m, /^\?\?\?$/m));
   for (const section of select("section[data-markdown]", page))
     replace(section, slidesOf(DomUtils.textContent(section), /^\s*---$/m, /^\s*notes?:/im));
+  if (select("script[src*=slidy]", page).length > 0) select("body > h1", page).forEach(wrapAsSlide);
   // reveal.js groups slides in sections too.
   const slides = select(slideSelector, page).filter((slide) => select(slideSelector, slide).length === 0);
   const characters = (nodes: Node[]) => DomUtils.innerText(nodes).replaceAll(/\s/g, "").length;
-  if (slides.length < slidesMin || characters(slides) < characters(page.children) / 2) return false;
+  const isMarp = select("[data-marpit-svg]", page).length > 0;
+  if (slides.length < slidesMin || (!isMarp && characters(slides) < characters(page.children) / 2))
+    return false;
   // Its style sheets hide all slides, until its script shows one.
-  for (const unseen of select("style, .notes, div.note, [data-visibility=hidden]", page))
-    DomUtils.removeElement(unseen);
+  select(`style, ${notesSelector}, ${frameSelector}`, page).forEach(DomUtils.removeElement);
+  // Marp scales each slide by putting it in a drawing.
+  for (const frame of select("[data-marpit-svg], [data-marpit-svg] > *", page)) frame.name = "div";
   for (const [at, slide] of slides.entries()) {
     const [title, ...others] = DomUtils.findAll(({ name }) => heading.test(name), slide.children);
     for (const other of others) other.name = "p";
@@ -43,6 +50,14 @@ const select = (selector: string, within: Page | ParsedElement) =>
 function replace(element: ParsedElement, html: string): void {
   for (const node of [...parsePage(html).children]) DomUtils.prepend(element, node);
   DomUtils.removeElement(element);
+}
+
+/** In Slidy, a heading outside of a slide starts one. */
+function wrapAsSlide(title: ParsedElement): void {
+  const slide = parsePage('<div class="slide"></div>').children[0] as ParsedElement;
+  DomUtils.prepend(title, slide);
+  const isEnd = (node: Node) => node !== title && "attribs" in node && is(node, "h1, div.slide");
+  while (slide.next !== null && !isEnd(slide.next)) DomUtils.appendChild(slide, slide.next);
 }
 
 function slidesOf(markdown: string, separator: RegExp, notes: RegExp): string {

@@ -39,6 +39,22 @@ test("a slide is one passage: its last build step under its title, without axes 
   ]);
 });
 
+test("the bar with a talk's sections is left out, and a small note stays", () => {
+  const bar = ["Wet soils", "Dry soils"].map((text, at) => ({ ...line(text, 100 + 7 * at, 6), left: 2 }));
+  const soils = ["Peat", "Sand", "Clay"];
+  const texts = (soil: string) => [`${soil} covers a large part of the plain.`, `Photo of ${soil}.`] as const;
+  const deck = soils.map((soil) => [
+    line(soil, 25, 14),
+    ...bar,
+    line(texts(soil)[0], 90),
+    line(texts(soil)[1], 200, 6),
+  ]);
+  assert.deepEqual(
+    passagesOfDeck(deck).map(([, , body]) => body),
+    soils.map((soil) => texts(soil).join("\n\n")),
+  );
+});
+
 test("upright pages aren't slides", () => {
   assert.doesNotMatch(String(passagesOfDeck(slides, { width: 595, height: 842 })), /&slide/);
 });
@@ -62,7 +78,16 @@ test("a deck in a web page has one passage for each slide, without speaker notes
     </script></section><section>No title</section></section></div></div>`;
   const remark = `<textarea id="source">class: center\n# Tides\n### Twice a day\n???\nsecret\n---
 ## Neap\n--\n.left[\nThe lowest.\n]\n---\nNo title</textarea>`;
-  for (const page of [reveal, remark])
+  const marpSlide = (id: number, content: string) =>
+    `<svg data-marpit-svg=""><foreignObject><section data-marpit-advanced-background="background"></section></foreignObject>
+    <foreignObject><section id="${id}"><header>Oceans</header>${content}<footer>Week 3</footer></section></foreignObject></svg>`;
+  const [tides, neap] = ["<h1>Tides</h1><h3>Twice a day</h3>", "<h1>Neap</h1><p>The lowest.</p>"];
+  const marp = `<div class="bespoke-marp-osc"><button>Next slide</button></div>
+    ${[tides, neap, "<p>No title</p>"].map((content, at) => marpSlide(at + 1, content)).join("")}
+    <div class="bespoke-marp-note"><p>${"secret ".repeat(30)}</p></div>`;
+  const slidy = `<html><head><script src="slidy.js"></script></head><body><div class="background">Oceans</div>
+    <div class="slide cover">${tides}<div class="handout">secret</div></div>${neap}<div class="slide">No title</div></body></html>`;
+  for (const page of [reveal, remark, marp, slidy])
     assert.deepEqual(await passagesOfPage(page), [
       ["heading=1&slide", "Tides", "Twice a day"],
       ["heading=2&slide", "Neap", "The lowest."],

@@ -1,10 +1,10 @@
 /** A PDF whose pages are slides. Students see each slide as a picture, so its text only has to find it. */
 import { asSlide, pagePlace } from "#base/place-address.ts";
 import { wordsOf } from "../../prose/wording.ts";
-import type { Block } from "../passages/blocks.ts";
+import { asMarkdown, type Block } from "../passages/blocks.ts";
 import { asPicture } from "./formulas.ts";
 import { lineJoiner } from "./hyphens.ts";
-import { blocksOfPages, type Line, layoutOf, type PrintedPage, withoutNavigation } from "./layout.ts";
+import { blocksOfPages, type Line, layoutOf, type PrintedPage, usualSize } from "./layout.ts";
 
 /** Wide pages with more words are tables, or two pages of a book. */
 const wordsPerSlideMax = 200;
@@ -19,6 +19,21 @@ export function blocksOfPdf(pages: readonly PrintedPage[]): Block[] {
     ({ size, lines }) => size && size.width > size.height && wordsIn(lines).length <= wordsPerSlideMax,
   );
   return slides.length > pages.length / 2 ? blocksOfDeck(withoutNavigation(pages)) : blocksOfPages(pages);
+}
+
+/** Without small print that half of the slides have in one column, such as Beamer's bar with the talk's sections. */
+function withoutNavigation(pages: readonly PrintedPage[]): PrintedPage[] {
+  const keyOf = ({ left, text }: Line) => `${Math.round(left)} ${text}`;
+  const uses = Map.groupBy(
+    pages.flatMap(({ lines }) => [...new Set(lines.map(keyOf))]),
+    (key) => key,
+  );
+  const isRepeated = (line: Line) =>
+    hasWord(line.text) &&
+    (uses.get(keyOf(line))?.length ?? 0) >= Math.max(footer.repeatsMin, pages.length / 2);
+  const bodySize = usualSize(pages.flatMap(({ lines }) => lines).filter((line) => !isRepeated(line)));
+  const isContent = (line: Line) => line.size >= bodySize || !isRepeated(line);
+  return pages.map((page) => ({ ...page, lines: page.lines.filter(isContent) }));
 }
 
 function blocksOfDeck(pages: readonly PrintedPage[]): Block[] {
@@ -85,11 +100,11 @@ function titleLines(page: PrintedPage): Line[] {
   return text.length <= title.charactersMax && /^[^•‣·]/.test(text) && !text.endsWith(".") ? own : [];
 }
 
-/** Without the numbers along the axes of a chart, whether they were read as labels, as lines or as a table. */
+/** Without the numbers and titles along the axes of a chart, whether they were read as labels, as lines or as a table. */
 function withoutAxes(line: Line, slide: readonly Line[]): Line | [] {
   if (line.cells) return slide.some(({ cells }) => cells?.flat().some(hasWord)) ? line : [];
-  if (line.picture !== "figure") return line.picture || line.isMonospace || hasWord(line.text) ? line : [];
-  const labels = (text: string) => text.split("; ").filter(hasWord).join("; ");
-  const markdown = line.markdown.replace(/(?<=^!\[).*(?=\]\()/s, labels);
-  return { ...line, text: labels(line.text), markdown };
+  const text = line.withoutAxes;
+  if (text === undefined) return line.picture || line.isMonospace || hasWord(line.text) ? line : [];
+  const markdown = line.markdown.replace(/(?<=^!\[).*(?=\]\()/s, () => asMarkdown(text));
+  return text === "" ? [] : { ...line, text, markdown };
 }

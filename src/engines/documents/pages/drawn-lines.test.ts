@@ -42,24 +42,7 @@ test("a merged cell counts for all that it covers", async () => {
   ]);
   assert.equal(
     await shown(...cells, ...borders, [60, 70, "Before."], [60, 190, "After."]),
-    "Before.\n\n| Bog | Depth 1990 | Depth 2020 |\n|---|---|---|\n| Moor | 4 | 3 |\n| Fen | unknown | unknown |\n\nAfter.",
-  );
-});
-
-test("tall cells stay apart in a table that only has lines across", async () => {
-  const page = [
-    ...grid([["Topic", "Work", "Weight"]]),
-    ...[
-      ...lines(["Peat"], 60, 150),
-      ...lines(["Take a core,", "dry it,", "weigh it and", "report"], 180, 130),
-    ],
-    ...[...lines(["20%"], 300, 150), ...lines(["Sand and", "Wind"], 60, 196)],
-    ...[...lines(["Map a dune", "in spring", "and in fall"], 180, 190), ...lines(["80%"], 300, 203)],
-    ...[116, 176, 222].map((y) => rule(55, y, 350)),
-  ];
-  assert.equal(
-    await shown(...page),
-    "| Topic | Work | Weight |\n|---|---|---|\n| Peat | Take a core, dry it, weigh it and report | 20% |\n| Sand and Wind | Map a dune in spring and in fall | 80% |",
+    "Before.\n\n| Bog | Depth | Depth |\n|---|---|---|\n| Bog | 1990 | 2020 |\n| Moor | 4 | 3 |\n| Fen | unknown | unknown |\n\nAfter.",
   );
 });
 
@@ -148,19 +131,6 @@ test("a root doesn't take the bar of the fraction under it", async () => {
   assert.match(passage?.body ?? "", /√.*a\+b\)\/n/);
 });
 
-test("two rows of heads become one, also next to an open corner", async () => {
-  const borders = [
-    ...[...[98, 114].map((y) => rule(295, y, 535)), ...[130, 146].map((y) => rule(55, y, 535))],
-    ...[...[295, 535].map((x) => rule(x, 98, x, 146)), rule(415, 114, 415, 146), rule(175, 130, 175, 146)],
-  ];
-  const cells = grid([
-    ["", "", "Depth"],
-    ["", "", "1990", "2020"],
-    ["Bog", "North", "4", "3"],
-  ]);
-  assert.match(await shown(...cells, ...borders), /\| Depth 1990 \| Depth 2020 \|/);
-});
-
 test("the bullet of LaTeX's slides, a star and a transpose sign aren't read as the characters in their places", () => {
   const glyph = { left: 0, right: 8, baseline: 9, size: 10, angle: 0, order: 0, isAfterSpace: false };
   const read = (name: string, text: string) =>
@@ -169,12 +139,4 @@ test("the bullet of LaTeX's slides, a star and a transpose sign aren't read as t
     [read("MSAM10", "I"), read("CMMI10", "?"), read("LMMathSymbols8-Regular", ">"), read("CMMI10", ">")],
     ["▶", "⋆", "⊤", ">"],
   );
-});
-
-test("a small fraction is found close under the line above it", async () => {
-  const fraction: Printed[] = [[102, 95.5, "n", 7], rule(102, 97, 105.5), [102, 103, "2", 7]];
-  const [passage] = await passagesOf([
-    [[60, 87.5, "To save some time,"], [60, 100, "count to"], ...fraction, [109, 100, "only."]],
-  ]);
-  assert.equal(passage?.body, "To save some time, count to n/2 only.");
 });

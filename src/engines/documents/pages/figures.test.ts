@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Printed } from "../sample-pdfs.ts";
-import { grid, lines, rule, shown } from "./sample-pages.ts";
+import { grid, lines, passagesOf, rule, shown } from "./sample-pages.ts";
 
 const above = "A bog grows slowly at first, and then faster and faster.";
 const below = "After a thousand years, it is about one metre deep.";
@@ -27,6 +27,12 @@ test("a graph is one picture between its paragraphs, and is found by its labels"
     );
 });
 
+test("on a slide, a graph is found by the labels of its curves, but not by its axes", async () => {
+  const slide: Printed[] = [...graph, [240, 170, "Fen"], "100 642 m 200 642 250 680 300 742 c S"];
+  const [passage] = await passagesOf([slide], "", { width: 900, height: 842 });
+  assert.equal(passage?.body, `${above}\n\nFen\n\n${below}`);
+});
+
 test("text in a rounded frame, or in a table with a slanted line, is no figure", async () => {
   const frame = "55 752 m 300 752 l 305 752 305 752 305 747 c 305 650 l 55 650 l h S";
   assert.doesNotMatch(await shown(...lines(["Peat", "Sand", "Clay"], 60, 110), frame), /image:/);
@@ -40,19 +46,6 @@ test("text in a rounded frame, or in a table with a slanted line, is no figure",
     ["2020", "3"],
   ]);
   assert.match(await shown(...cells, ...borders, rule(175, 114, 300, 130)), /\| 2020 \| 3 \|/);
-});
-
-test("a table whose head we can't tell is a picture", async () => {
-  const cells = grid([
-    ["Peat", "wet"],
-    ["Sand", "dry"],
-    ["Clay", "heavy"],
-  ]);
-  assert.match(await shown(...cells), /^!\[Peat wet; Sand dry; Clay heavy\]\(image:page-1-[\d-]+\)$/);
-});
-
-test("a line whose font names the wrong characters is a picture", async () => {
-  assert.match(await shown([60, 100, "चलते हɇ"]), /^!\[चलते हɇ\]\(image:/);
 });
 
 test("a table across two columns doesn't come between them", async () => {

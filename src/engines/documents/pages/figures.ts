@@ -15,6 +15,8 @@ export interface Figure {
   readonly area: Box;
   /** In the order of drawing, which keeps the lines of one label together. */
   readonly labels: readonly Fragment[];
+  /** The labels that are numbers, or stand along the axes of a chart. */
+  readonly axes: readonly Fragment[];
 }
 
 /** `box` is on the upright page, at whatever angle the text is. */
@@ -67,10 +69,20 @@ export function figuresIn(
     const upright = labels.flatMap((label) => label.glyphs).filter(({ angle }) => angle === 0);
     const isTable = ruledTablesIn(upright, layout).rest.length < upright.length / 2;
     if (isTable || !fitsPicture(labels)) continue;
-    figures.push({ area, labels });
+    figures.push({ area, labels, axes: axesAmong(labels) });
     free = free.filter((text) => !labels.includes(text));
   }
   return figures;
+}
+
+/** The title of an axis is turned on its side, or is further left or down than all numbers. */
+function axesAmong(labels: readonly Label[]): Label[] {
+  const numbers = labels.filter((label) => !/\p{L}/u.test(lettersOf(label)));
+  if (numbers.length < labelsMin) return numbers;
+  const [left, , , bottom] = areaOf(numbers.map(({ box }) => box));
+  const isTitle = ({ box, glyphs }: Label) =>
+    glyphs[0]?.angle !== 0 || box[2] < left || centerOf(box)[1] > bottom;
+  return labels.filter((label) => numbers.includes(label) || isTitle(label));
 }
 
 function uprightBox({ glyphs }: Fragment, angle: number): Box {

@@ -75,18 +75,14 @@ export function withFractions(
         (glyph) => Math.abs(glyph.baseline - y) < glyph.size && glyph.right > left && glyph.left < right,
       )
       .map(({ size }) => size);
-    const widest = aroundBar(
-      bar,
-      rest,
-      sizes.reduce((a, b) => Math.max(a, b), 0),
-    );
-    // The line above can come close to a small fraction.
-    const narrow = aroundBar(
-      bar,
-      widest.near,
-      sizes.reduce((a, b) => Math.min(a, b), Infinity),
-    );
-    const { near, above, below, isDivided } = !widest.isDivided && narrow.isDivided ? narrow : widest;
+    const em = sizes.reduce((a, b) => Math.max(a, b), 0);
+    const near = rest.filter(({ baseline }) => baseline > y - 1.1 * em && baseline < y + 1.4 * em);
+    const within = near.filter((glyph) => middleOf(glyph) > left && middleOf(glyph) < right);
+    const above = within.filter(({ baseline }) => baseline <= y);
+    const below = within.filter(({ baseline }) => baseline > y);
+    // The bar of a fraction under a root starts at the root sign too.
+    const beside = near.filter(({ text }) => text !== "√");
+    const isDivided = isFraction(bar, above, below, beside);
     const root = near.find(
       (glyph) => !isDivided && glyph.text === "√" && Math.abs(glyph.right - left) < 0.2 * glyph.size,
     );
@@ -116,18 +112,6 @@ export function withFractions(
     rest = rest.flatMap((glyph) => (glyph === first ? [joined] : used.has(glyph) ? [] : [glyph]));
   }
   return rest;
-}
-
-/** The glyphs over and under a bar, if their font has the size `em`. */
-function aroundBar(bar: Box, glyphs: readonly PlacedText[], em: number) {
-  const [left, y, right] = bar;
-  const near = glyphs.filter(({ baseline }) => baseline > y - 1.1 * em && baseline < y + 1.4 * em);
-  const within = near.filter((glyph) => middleOf(glyph) > left && middleOf(glyph) < right);
-  const above = within.filter(({ baseline }) => baseline <= y);
-  const below = within.filter(({ baseline }) => baseline > y);
-  // The bar of a fraction under a root starts at the root sign too.
-  const beside = near.filter(({ text }) => text !== "√");
-  return { near, above, below, isDivided: isFraction(bar, above, below, beside) };
 }
 
 /** As for a mean, a complement or a repeating decimal. It fits the few characters under it, and underlines none. */

@@ -1,6 +1,5 @@
 /** Finds the grids that the lines of a page make. Whether one is a table depends on its text (`ruled-tables.ts`). */
 import type { Box } from "../visible/pdf-paths.ts";
-import { type Fragment, rowsOf } from "./fragments.ts";
 
 /** A line across the page at the height `at`, or down the page at that distance from the left. */
 interface Border {
@@ -13,8 +12,7 @@ export interface Grid {
   /** The edges of its columns and rows, in ascending order. */
   readonly xs: readonly number[];
   readonly ys: readonly number[];
-  /** Its lines. Null if no cells are merged, because it has no lines down the page that would tell. */
-  readonly borders: Readonly<Record<"across" | "down", readonly Border[]>> | null;
+  readonly borders: Readonly<Record<"across" | "down", readonly Border[]>>;
 }
 
 /** In points. Lines this close are one. */
@@ -25,8 +23,8 @@ const bordersMax = 400;
 export const hasBorder = (borders: readonly Border[], at: number, along: number) =>
   borders.some((each) => Math.abs(each.at - at) <= tolerance && each.from <= along && each.to >= along);
 
-/** The grids with lines in both directions, the smallest first, and then those that only have lines across. */
-export function gridsIn(rules: readonly Box[], fragments: () => readonly Fragment[]): Grid[] {
+/** The grids with lines in both directions, the smallest first. */
+export function gridsIn(rules: readonly Box[]): Grid[] {
   const [across = [], down = []] = [0, 1].map((axis) => bordersOf(rules, axis));
   if (across.length < 2 || across.length + down.length > bordersMax) return [];
   const cross = (one: Border, other: Border) =>
@@ -40,20 +38,15 @@ export function gridsIn(rules: readonly Box[], fragments: () => readonly Fragmen
     };
     if (met.length > 0) groups = [...groups.filter((group) => !met.includes(group)), joined];
   }
-  const closed = groups
+  return groups
     .filter((group) => group.down.length > 0 && hasRows(group.across))
     .map((borders) => ({
       xs: edgesOf(borders.down, borders.across),
       ys: edgesOf(borders.across, borders.down),
       borders,
     }))
-    .sort((a, b) => lengthOf(a.xs) * lengthOf(a.ys) - lengthOf(b.xs) * lengthOf(b.ys));
-  const loose = groups.filter((group) => group.down.length === 0).flatMap((group) => group.across);
-  const alike = Map.groupBy(loose, ({ from, to }) => `${Math.round(from)} ${Math.round(to)}`);
-  const open = [...alike.values()].flatMap((lines) =>
-    lines.length < 3 ? [] : openGrids(lines, fragments()),
-  );
-  return [...closed, ...open].filter(({ xs, ys }) => xs.length > 2 && ys.length > 2);
+    .sort((a, b) => lengthOf(a.xs) * lengthOf(a.ys) - lengthOf(b.xs) * lengthOf(b.ys))
+    .filter(({ xs, ys }) => xs.length > 2 && ys.length > 2);
 }
 
 /** The axes of a graph have only one long line across. */
@@ -89,54 +82,4 @@ function edgesOf(lines: readonly Border[], crossing: readonly Border[]): number[
   const ends = [Math.min(...crossing.map(({ from }) => from)), Math.max(...crossing.map(({ to }) => to))];
   const all = [...lines.map(({ at }) => at), ...ends].sort((a, b) => a - b);
   return all.filter((edge, at) => edge - (all[at - 1] ?? -Infinity) > tolerance);
-}
-
-/** Between lines of one length, the gaps in the text make the columns. Text without a gap lies between two tables. */
-function openGrids(lines: readonly Border[], fragments: readonly Fragment[]): Grid[] {
-  const { from = 0, to = 0 } = lines[0] ?? {};
-  const inside = fragments.filter(({ left, right }) => right > from && left < to);
-  const between = (top = 0, bottom = 0) =>
-    inside.filter(({ baseline }) => baseline > top && baseline < bottom);
-  const runs: number[][] = [];
-  for (const { at } of lines) {
-    const run = runs.at(-1);
-    if (run !== undefined && gapsIn(between(run.at(-1), at)).length > 0) run.push(at);
-    else runs.push([at]);
-  }
-  return runs
-    .filter(({ length }) => length > 2)
-    .map((ys) => {
-      const gaps = gapsIn(between(ys[0], ys.at(-1)));
-      return { xs: [from, ...gaps, to], ys: withHead(ys, gaps, between(-Infinity, ys[0])), borders: null };
-    });
-}
-
-/** The middle of each strip that has text on both sides. */
-function gapsIn(fragments: readonly Fragment[]): number[] {
-  let reached = Infinity;
-  return fragments
-    .toSorted((a, b) => a.left - b.left)
-    .flatMap(({ left, right, size }, at) => {
-      const gap = left - reached > size ? [left - size / 2] : [];
-      reached = at === 0 ? right : Math.max(reached, right);
-      return gap;
-    });
-}
-
-/** The head can stand above the first line. */
-function withHead(
-  ys: readonly number[],
-  gaps: readonly number[],
-  above: readonly Fragment[],
-): readonly number[] {
-  let top = ys[0] ?? 0;
-  const head: Fragment[] = [];
-  for (const row of rowsOf(above).reverse()) {
-    const [{ baseline, size }] = row;
-    const crosses = row.some(({ left, right }) => gaps.some((x) => left < x - size && right > x + size));
-    if (crosses || top - baseline > size) break;
-    head.push(...row);
-    top = baseline - size;
-  }
-  return gapsIn(head).length >= gaps.length - 1 && gapsIn(head).length > 0 ? [top, ...ys] : ys;
 }

@@ -2,7 +2,6 @@
  * A hyphen at the end of a line may split a word ("photo-synthesis") or belong to it ("x-ray"). We have no dictionary for
  * every language, so the rest of the document decides.
  */
-import type { Line } from "./layout.ts";
 
 /** Joins the lines of a paragraph. */
 export type JoinLines = (lines: readonly string[]) => string;
@@ -22,21 +21,6 @@ const conjunctions = new Set(
     ),
   ),
 );
-
-/**
- * Korean breaks lines inside words too, without a hyphen. Only a file that keeps the spaces at its other line breaks tells
- * us where. Returns the lines that end inside a word.
- */
-export function splitKoreanLines(lines: readonly Line[]): Set<Line> {
-  const breaks = lines.flatMap((line, at) => {
-    const next = lines[at + 1];
-    const isFull = next && line.right > next.right - line.size && line.right - line.left > 15 * line.size;
-    const isKorean = isFull && /[가-힣]$/.test(line.text) && /^[가-힣]/.test(next.text);
-    return isKorean ? [{ line, isSplit: !next.isAfterSpace }] : [];
-  });
-  const split = breaks.filter(({ isSplit }) => isSplit).map(({ line }) => line);
-  return new Set(split.length <= 0.85 * breaks.length ? split : []);
-}
 
 /** `document` has all the lines of a file. */
 export function lineJoiner(document: readonly string[]): JoinLines {

@@ -1,9 +1,7 @@
 /** Finds headings, paragraphs and code in printed pages, which only say where each line is. */
 import { pagePlace } from "#base/place-address.ts";
 import { type Block, rowBlocks } from "../passages/blocks.ts";
-import { withCodeMarked } from "./code-lines.ts";
-import { type JoinLines, lineJoiner, splitKoreanLines } from "./hyphens.ts";
-import { navigationLines } from "./navigation.ts";
+import { type JoinLines, lineJoiner } from "./hyphens.ts";
 import { printedNumbers } from "./page-numbers.ts";
 
 /** Positions are in points from the top left corner. */
@@ -16,10 +14,10 @@ export interface Line {
   /** The size of its font. */
   readonly size: number;
   readonly isMonospace: boolean;
-  /** Whether the file draws a space before it, as some do where they break a line between words. */
-  readonly isAfterSpace?: boolean;
   /** What it is, if it's only shown as a picture of the page. */
   readonly picture?: "formula" | "figure";
+  /** For a figure, its labels without the numbers and titles along its axes. */
+  readonly withoutAxes?: string;
   /** For a row of a table, the lines of each cell in Markdown. */
   readonly cells?: readonly (readonly string[])[];
   /** Whether it's the first row of its table. */
@@ -60,48 +58,33 @@ export function usualSize(texts: readonly Pick<Line, "text" | "size">[]): number
   return [...characters].sort(([, a], [, b]) => b - a)[0]?.[0] ?? 0;
 }
 
-/** The blocks of all pages of a file, without navigation bars, running headers and page numbers. */
-export function blocksOfPages(whole: readonly PrintedPage[]): Block[] {
-  const pages = withoutNavigation(whole);
-  const { labels, join, blocksOf } = layoutOf(pages);
-  const blocks: Block[] = [];
-  for (const page of pages) {
-    const place = pagePlace(page.number, labels.get(page.number));
-    const [first, ...rest] = blocksOf(page, { place, hasHeadings: true, before: blocks.at(-1) });
-    if (first !== undefined) blocks.push(...acrossPages(blocks.pop(), first, join), ...rest);
-  }
-  return blocks;
-}
-
-/** The pages without a talk's navigation bar, and without taking typewritten prose for code. */
-export function withoutNavigation(whole: readonly PrintedPage[]): PrintedPage[] {
-  const bars = navigationLines(
-    whole.map(({ lines }) => lines),
-    usualSize,
+/** The blocks of all pages of a file, without running headers and page numbers. */
+export function blocksOfPages(pages: readonly PrintedPage[]): Block[] {
+  const { labels, blocksOf } = layoutOf(pages);
+  return pages.flatMap((page) =>
+    blocksOf(page, { place: pagePlace(page.number, labels.get(page.number)), hasHeadings: true }),
   );
-  const printed = whole.map((page) => ({ ...page, lines: page.lines.filter((line) => !bars.has(line)) }));
-  return isTypewritten(printed.flatMap(({ lines }) => lines))
-    ? printed.map((page) => ({ ...page, lines: page.lines.map((line) => ({ ...line, isMonospace: false })) }))
-    : printed;
 }
 
 /** What all pages of a file show together: their printed numbers, and how the lines of one page make blocks. */
 export function layoutOf(pages: readonly PrintedPage[]) {
-  const prose = pages.flatMap(({ lines }) => lines).filter(({ isMonospace }) => !isMonospace);
+  const all = pages.flatMap(({ lines }) => lines);
+  const hasCodeFont = !isTypewritten(all);
+  const prose = all.filter(({ isMonospace }) => !(isMonospace && hasCodeFont));
   const bodySize = usualSize(prose);
   const margins = marginLines(pages, bodySize);
   const running = runningLines(margins, pages.length);
   const join = lineJoiner(prose.map(({ text }) => text));
-  const split = splitKoreanLines(prose);
   const spacing = usualSpacing(prose);
   return {
-    labels: printedNumbers(pages, new Set([...margins, ...aboveStamps(pages, bodySize)])),
-    join,
+    labels: printedNumbers(pages, margins),
     blocksOf(page: PrintedPage, where: Where): Block[] {
-      const lines = withCodeMarked(page.lines.filter((line) => !running.has(line)));
-      const setting = { ...where, page, bodySize, join, split };
-      return paragraphsOf(lines, spacing, page).flatMap((each, at) =>
-        each[0].cells ? tableOf(each, setting, at === 0 ? where.before : undefined) : blockOf(each, setting),
+      const lines = page.lines
+        .filter((line) => !running.has(line))
+        .map((line) => (hasCodeFont ? line : { ...line, isMonospace: false }));
+      const setting = { ...where, page, bodySize, join };
+      return paragraphsOf(lines, spacing, page).flatMap((each) =>
+        each[0].cells ? tableOf(each, setting) : blockOf(each, setting),
       );
     },
   };
@@ -135,20 +118,6 @@ function marginLines(pages: readonly PrintedPage[], bodySize: number): Set<Line>
       .filter(({ text }) => !sentenceEnd.test(text) || /©|copyright/i.test(text));
   });
   return new Set(outer);
-}
-
-/** A library stamps its downloads at the very bottom, below the footer that has the page number. */
-function aboveStamps(pages: readonly PrintedPage[], bodySize: number): Line[] {
-  const upward = pages.map(({ lines }) => lines.toSorted((a, b) => b.baseline - a.baseline));
-  if (pages.length < 2 || new Set(upward.map(([stamp]) => stamp?.text)).size > 1) return [];
-  return upward
-    .flatMap(([stamp, ...lines]) =>
-      lines.slice(0, 2).filter(({ baseline, size }) => (stamp?.baseline ?? 0) - baseline < 7 * size),
-    )
-    .filter(
-      ({ size, text, cells, picture }) =>
-        size <= bodySize && !cells && !picture && /^\d+ |(?:^| )\d+$/.test(text),
-    );
 }
 
 /** Those that other pages have at the same height. Numbers may differ. */
@@ -195,9 +164,7 @@ function continues(paragraph: Paragraph, line: Line, spacing: number): boolean {
   if (first.picture || line.picture) return false;
   const above = paragraph.at(-1) ?? first;
   const step = (line.baseline - above.baseline) / first.size;
-  // An empty line of a listing has only its number.
-  const isNextNumber = line.text === String(Number.parseInt(above.text, 10) + 1) && step < 2;
-  if (first.isMonospace) return (line.isMonospace || isNextNumber) && step > 0 && step < 4;
+  if (first.isMonospace) return line.isMonospace && step > 0 && step < 4;
   const isOpen = !sentenceEnd.test(above.text);
   const isClose = step > 0 && step < spacing * 1.2;
   // The last line of a paragraph can be nothing but a name from the code.
@@ -213,32 +180,19 @@ function continues(paragraph: Paragraph, line: Line, spacing: number): boolean {
 interface Where {
   readonly place: string;
   readonly hasHeadings: boolean;
-  /** The last block of the page before, if a table can go on from there. */
-  readonly before?: Block | undefined;
 }
 
 interface Setting extends Where {
   readonly page: PrintedPage;
   readonly bodySize: number;
   readonly join: JoinLines;
-  /** The lines that end in the middle of a word, without a hyphen. */
-  readonly split: ReadonlySet<Line>;
 }
 
-/** A table that goes on from the page before keeps its head, whether or not that is repeated. */
-function tableOf(lines: Paragraph, { place, join }: Setting, before: Block | undefined): Block[] {
-  const rows = lines.map(({ cells = [] }) => ({ place, cells: cells.map(join) }));
-  const cells = rows[0]?.cells ?? [];
-  const isNewHead = cells.every((cell) => !/\d/.test(cell)) || cells.some((cell) => cell.startsWith("**"));
-  const goesOn = before?.kind === "row" && before.head.length === cells.length && !isNewHead;
-  return [
-    ...rowBlocks(
-      goesOn && String(before.head) !== String(cells) ? [{ place, cells: before.head }, ...rows] : rows,
-    ),
-  ];
+function tableOf(lines: Paragraph, { place, join }: Setting): Block[] {
+  return [...rowBlocks(lines.map(({ cells = [] }) => ({ place, cells: cells.map(join) })))];
 }
 
-function blockOf(lines: Paragraph, { page, place, hasHeadings, bodySize, join, split }: Setting): Block {
+function blockOf(lines: Paragraph, { page, place, hasHeadings, bodySize, join }: Setting): Block {
   const [{ size, isMonospace, picture }] = lines;
   if (picture) return { kind: "text", place, markdown: lines[0].markdown };
   const title = join(lines.map(({ text }) => text));
@@ -249,8 +203,7 @@ function blockOf(lines: Paragraph, { page, place, hasHeadings, bodySize, join, s
   if (hasHeadings && isTitle && (isLarge || (listed !== undefined && !title.endsWith("."))))
     return { kind: "heading", place, level: (listed ?? 9) / 100 - size, title };
   if (isMonospace) return { kind: "code", place, language: "", code: codeOf(lines) };
-  const isSplit = (line: Line) => split.has(line) && line !== lines.at(-1);
-  const markdown = join(lines.map((line) => line.markdown + (isSplit(line) ? "\u00ad" : "")));
+  const markdown = join(lines.map((line) => line.markdown));
   return {
     kind: "text",
     place,
@@ -270,16 +223,4 @@ function codeOf(lines: Paragraph): string {
       return (isApart ? "\n" : "") + " ".repeat(Math.min(indent, 80)) + text;
     })
     .join("\n");
-}
-
-/** A sentence that runs over to the next page belongs to the page where it starts. */
-function acrossPages(last: Block | undefined, next: Block, join: JoinLines): Block[] {
-  if (last === undefined) return [next];
-  if (last.kind !== "text" || next.kind !== "text" || sentenceEnd.test(last.markdown)) return [last, next];
-  const rest = /^\p{Ll}.{0,300}?[.!?](?= |$)/u.exec(next.markdown)?.[0];
-  if (rest === undefined) return [last, next];
-  return [
-    { ...last, markdown: join([last.markdown, rest]) },
-    { ...next, markdown: next.markdown.slice(rest.length).trim() },
-  ];
 }

@@ -5,7 +5,7 @@ import { asCodeSpan, asMarkdown, between } from "../passages/blocks.ts";
 import { asScript, asStruck } from "../passages/formatting.ts";
 import type { Box } from "../visible/pdf-paths.ts";
 import { areaOf, asPicture, isMath } from "./formulas.ts";
-import { boxOf, type PlacedText } from "./glyphs.ts";
+import type { PlacedText } from "./glyphs.ts";
 import { type Line, usualSize } from "./layout.ts";
 import { inLogicalOrder } from "./right-to-left.ts";
 
@@ -26,12 +26,8 @@ interface Run {
 /** Scripts without spaces between words. Justified lines have gaps between their characters. */
 const unspaced = /[\u2e80-\u9fff\uff00-\uffef]/;
 
-/** Some files name the joined letters of Indic scripts after unrelated Latin and Greek ones. No real word mixes them. */
-const misnamed = /[\u0900-\u0dff][\u0100-\u03ff]|[\u0100-\u03ff][\u0900-\u0dff]/;
-
-/** `drawn` go from left to right. */
-export function lineOf(drawn: readonly PlacedText[], page: PageFacts): Line {
-  const glyphs = withLineNumber(drawn);
+/** `glyphs` go from left to right. */
+export function lineOf(glyphs: readonly PlacedText[], page: PageFacts): Line {
   const size = bodySizeOf(glyphs);
   const scripts = segmentsOf(glyphs).flatMap(scriptsOf);
   const visual = glyphs.flatMap((glyph, at): Run[] => {
@@ -47,10 +43,7 @@ export function lineOf(drawn: readonly PlacedText[], page: PageFacts): Line {
     run.script === null && !run.isStruck ? run.text : plainInlineText(markdownOf(run, null)),
   );
   const text = texts.join("").trim();
-  const parts =
-    page.number !== null && misnamed.test(text)
-      ? [asPicture(text, page.number, areaOf(glyphs.map(boxOf), 0.25 * size))]
-      : runs.map((run) => markdownOf(isMonospace ? { ...run, look: "plain" } : run, page.number));
+  const parts = runs.map((run) => markdownOf(isMonospace ? { ...run, look: "plain" } : run, page.number));
   return {
     text,
     markdown: parts.join("").trim(),
@@ -60,18 +53,7 @@ export function lineOf(drawn: readonly PlacedText[], page: PageFacts): Line {
       (glyphs.find((glyph, at) => glyph.size === size && scripts[at] === null) ?? glyphs[0])?.baseline ?? 0,
     size: isMonospace ? size : usualSize(prose.filter((glyph) => glyph.size > 0.8 * size)) || size,
     isMonospace,
-    isAfterSpace: glyphs[0]?.isAfterSpace === true,
   };
-}
-
-/** A listing numbers its lines in the font of the prose. They are code all the same. */
-function withLineNumber(glyphs: readonly PlacedText[]): readonly PlacedText[] {
-  const at = glyphs.findIndex(({ text, font }) => font.isMonospace || !/^\d$/.test(text));
-  const [digit, code] = [glyphs[at - 1], glyphs[at]];
-  if (!digit || !code || code.left - digit.right < 0.4 * code.size) return glyphs;
-  if (glyphs.slice(at).some((glyph) => lookOf(glyph) !== "monospace")) return glyphs;
-  const { font, size, baseline } = code;
-  return glyphs.map((glyph, index) => (index < at ? { ...glyph, font, size, baseline } : glyph));
 }
 
 /** The largest size that isn't just one large sign. Indexes can outnumber the letters that they belong to. */

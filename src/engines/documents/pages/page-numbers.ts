@@ -22,9 +22,6 @@ export function printedNumbers(
         })),
       ),
   );
-  // A single page has no others to count with, so its number must stand alone.
-  const bare = [...margins].flatMap(({ text }) => /^[-– ]*([1-9]\d{0,2})[-– ]*$/.exec(text)?.[1] ?? []);
-  if (pages.length === 1 && bare.length === 1) return new Map([[1, String(bare[0])]]);
   const numbers = new Map<number, string>();
   for (const [at, { number, label = "" }] of pages.entries()) {
     const nearby = candidates.slice(Math.max(0, at - 3), at + 4);

@@ -3,8 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readPagePicture, readPlace } from "#base/place-address.ts";
 import type { Printed } from "../sample-pdfs.ts";
-import { blocksOfPages } from "./layout.ts";
-import { linesOf } from "./pdf-text.ts";
 import { grid, lines, passagesOf, rule, shown } from "./sample-pages.ts";
 
 const backwards = (text: string) => [...text].reverse().join("");
@@ -222,60 +220,4 @@ test("a page is cited by the number that is printed on it", async () => {
       [2, undefined],
     ],
   );
-});
-
-test("the number of a page is found on a single page, and above a library's stamp", async () => {
-  const placesOf = async (...pages: Printed[][]) => [
-    ...new Set((await passagesOf(pages)).map(({ place }) => readPlace(place)?.label)),
-  ];
-  assert.deepEqual(await placesOf([...lines(peat), [290, 800, "- 17 -"]]), ["17"]);
-  assert.deepEqual(await placesOf([...lines(peat), [290, 800, "2024"]]), [undefined]);
-  const stamped = ["912", "913", "914"].map((number): Printed[] => [
-    ...lines(peat),
-    [290, 770, `Soil Science ${number}`],
-    [290, 795, "All rights reserved"],
-    [20, 820, "Downloaded from the library", 11],
-  ]);
-  assert.deepEqual(await placesOf(...stamped), ["912", "913", "914"]);
-});
-
-test("Korean lines are joined without a space if the file has spaces at its other line breaks", async () => {
-  const start = "가나다라 ".repeat(7);
-  const [first, second] = [`${start}제1급 감염`, `병은 ${start}높은`];
-  assert.equal(await shown(...lines([first, `${second} `, "수준"])), `${first}${second} 수준`);
-  assert.equal(await shown(...lines([first, second, "수준"])), `${first} ${second} 수준`);
-});
-
-test("code keeps its lines and indentation in the font of the prose", async () => {
-  assert.equal(
-    await shown([60, 100, "for core in cores:"], [80, 113, "weigh(core)"], [60, 126, "print(total)"]),
-    "```\nfor core in cores:\n    weigh(core)\nprint(total)\n```",
-  );
-  assert.doesNotMatch(
-    await shown([60, 100, "so we get:"], [80, 113, "f(x) = 2"], [80, 126, "g(x) = 3"]),
-    /```/,
-  );
-});
-
-test("a listing with line numbers is code", () => {
-  const glyphsOf = (text: string, x: number, baseline: number, isMonospace: boolean) =>
-    [...text].map((character, at) => ({
-      text: character,
-      left: x + 6 * at,
-      right: x + 6 * at + 6,
-      baseline,
-      size: isMonospace ? 10 : 6,
-      angle: 0,
-      font: { name: "", isMonospace, isType3: false },
-      order: 10 * baseline + x + at,
-      isAfterSpace: false,
-    }));
-  const listing = linesOf([
-    ...[1, 2, 3].flatMap((number) => glyphsOf(String(number), 0, 12 * number, false)),
-    ...glyphsOf("loop:", 12, 12, true),
-    ...glyphsOf("dig", 24, 36, true),
-  ]);
-  assert.deepEqual(blocksOfPages([{ number: 1, lines: listing, outline: new Map() }]), [
-    { kind: "code", place: "page=1", language: "", code: "1 loop:\n2\n3   dig" },
-  ]);
 });

@@ -84,15 +84,15 @@ function linesOfGroup(group: readonly Stretch[], page: PageFacts): Line[] {
   ];
 }
 
-function linesOfFigure({ area, labels }: Figure, page: PageFacts): Line[] {
+function linesOfFigure({ area, labels, axes }: Figure, page: PageFacts): Line[] {
   const lines = labels.map(({ glyphs }) => lineOf(glyphs, page));
   if (page.number === null) return lines;
   const [left, , right, baseline] = area;
   const text = lines.map((line) => line.text).join("; ");
+  const inside = labels.flatMap((label, at) => (axes.includes(label) ? [] : (lines[at]?.text ?? [])));
+  const line = { text, left, right, baseline, size: usualSize(lines), isMonospace: false };
   const markdown = asPicture(text, page.number, area);
-  return [
-    { text, markdown, left, right, baseline, size: usualSize(lines), isMonospace: false, picture: "figure" },
-  ];
+  return [{ ...line, markdown, picture: "figure", withoutAxes: inside.join("; ") }];
 }
 
 function linesOfTable(table: readonly (readonly Cell[])[], page: PageFacts): Line[] {

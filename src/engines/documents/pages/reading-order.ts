@@ -48,25 +48,12 @@ export function inReadingOrder(fragments: readonly Fragment[], layout: PageLayou
   ];
 }
 
-/** Puts a table or a figure that covers `area` next to the nearer of the texts above and below it. */
-export function withInset(stretches: readonly Stretch[], inset: Stretch, area: Box): Stretch[] {
-  const [from, top, to, bottom] = area;
+/** Puts a table or a figure that covers `area` after the last text above it in its column. */
+export function withInset(stretches: readonly Stretch[], inset: Stretch, [from, top, to]: Box): Stretch[] {
   const all = stretches.map(fragmentsIn);
   const heightOf = (at: number) => all[at]?.at(-1)?.baseline ?? Number.NaN;
-  const inColumn = [...all.keys()].filter((at) =>
-    all[at]?.some(({ left, right }) => left < to && right > from),
-  );
-  let above = inColumn.findLast((at) => heightOf(at) < top) ?? -1;
-  let below = inColumn.find((at) => heightOf(at) > top) ?? stretches.length;
-  // Short lines may not reach its column.
-  while (heightOf(above + 1) > heightOf(above) && heightOf(above + 1) < top) above++;
-  while (heightOf(below - 1) < heightOf(below) && heightOf(below - 1) > bottom) below--;
-  const isNearerBelow = above < 0 || heightOf(below) - bottom < top - heightOf(above);
-  // If it spans two columns, the nearest text can be a header or footer that is read between them.
-  const misplaced = (place: number) => inColumn.filter((at) => at < place !== heightOf(at) < top).length;
-  let [place = 0] = (isNearerBelow ? [below, above + 1] : [above + 1, below]).sort(
-    (a, b) => misplaced(a) - misplaced(b),
-  );
+  const isInColumn = ({ left, right }: Fragment) => left < to && right > from;
+  let place = all.findLastIndex((texts, at) => heightOf(at) < top && texts.some(isInColumn)) + 1;
   // A paragraph can run past it.
   const stepTo = (at: number) => (heightOf(at) - heightOf(at - 1)) / (all[at]?.[0]?.size ?? 0);
   while (stepTo(place) > 0 && stepTo(place) < 1.5) place++;
@@ -125,22 +112,10 @@ function longestGutter(rows: readonly Row[], layout: PageLayout): Gutter | null 
       onRight += Number(row.some(({ left }) => left >= x));
       const lines = Math.min(onLeft, onRight);
       const isSame = best.x === x && best.from === from;
-      const isAside = lines === 1 && best.lines <= 1 && isTextBox(rows.slice(from, at + 1), x);
-      if ((lines >= 2 || isAside) && (isSame || lines > best.lines)) best = { x, from, to: at + 1, lines };
+      if (lines >= 2 && (isSame || lines > best.lines)) best = { x, from, to: at + 1, lines };
     }
   }
   return best.lines > 0 ? best : null;
-}
-
-/** A single line next to others, at a height of its own, that was drawn before or after all of them. */
-function isTextBox(rows: readonly Row[], x: number): boolean {
-  if (rows.length < 3 || rows.length > 12 || rows.some(({ length }) => length > 1)) return false;
-  const drawn = inDrawingOrder(rows.flat());
-  const aside = drawn.filter(({ left }) => left >= x);
-  return (
-    aside.length === 1 &&
-    aside.every((each) => (each === drawn[0] || each === drawn.at(-1)) && !isWordless(each.glyphs))
-  );
 }
 
 function areColumns(rows: readonly Row[], x: number, layout: PageLayout): boolean {
@@ -158,7 +133,6 @@ function areColumns(rows: readonly Row[], x: number, layout: PageLayout): boolea
   const pairs = lefts.length + rights.length - rows.length;
   const isShort = (side: readonly Fragment[]) => side.every((each) => each.right - each.left < 8 * each.size);
   const isGrid = pairs >= 3 && pairs >= 0.75 * rows.length && (isShort(lefts) || isShort(rights));
-  if (Math.min(lefts.length, rights.length) === 1) return true;
   if (turns <= 1 + rows.length / 12)
     return !isGrid || tablesIn(rows, layout).every((each) => !("table" in each));
   const [top = 0, bottom = 0] = [rows[0]?.[0].baseline, rows.at(-1)?.[0].baseline];

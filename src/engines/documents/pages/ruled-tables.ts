@@ -1,6 +1,6 @@
 /** Tables whose lines show where each cell is, so that cells can be tall or merged. `tables.ts` finds the others. */
 import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";
-import { type Fragment, fragmentsOf, rowsOf } from "./fragments.ts";
+import { fragmentsOf, rowsOf } from "./fragments.ts";
 import { middleOf, type PlacedText } from "./glyphs.ts";
 import { type Grid, gridsIn, hasBorder } from "./grids.ts";
 import type { PageLayout } from "./reading-order.ts";
@@ -26,12 +26,7 @@ const centerOf = (glyph: PlacedText) => [middleOf(glyph), glyph.baseline - 0.3 *
 export function ruledTablesIn(glyphs: readonly PlacedText[], layout: PageLayout) {
   const tables: RuledTable[] = [];
   let rest = glyphs;
-  let fragments: Fragment[] | undefined;
-  const allFragments = () => {
-    fragments ??= fragmentsOf(glyphs, layout.isRightToLeft);
-    return fragments;
-  };
-  for (const grid of gridsIn(layout.rules, allFragments)) {
+  for (const grid of gridsIn(layout.rules)) {
     const { xs, ys } = grid;
     const area: Box = [xs[0] ?? 0, ys[0] ?? 0, xs.at(-1) ?? 0, ys.at(-1) ?? 0];
     if (xs.length * ys.length > cellsMax || tables.some((other) => overlaps(other.area, area))) continue;
@@ -66,23 +61,15 @@ function contentsOf({ xs, ys, borders }: Grid, glyphs: readonly PlacedText[]): C
     const line: Content[] = [];
     for (const [column, right] of xs.slice(1).entries()) {
       const [top = 0, left = 0] = [ys[row], xs[column]];
-      const [own = [], before = []] = [column, column - 1].map((each) => byPlace.get(`${row} ${each}`));
-      const joinsLeft =
-        borders && !hasBorder(borders.down, left, (top + bottom) / 2) && !standApart(before, own);
-      const joinsAbove = borders && !hasBorder(borders.across, top, (left + right) / 2);
+      const joinsLeft = !hasBorder(borders.down, left, (top + bottom) / 2);
+      const joinsAbove = !hasBorder(borders.across, top, (left + right) / 2);
       const content = (joinsLeft && line.at(-1)) || (joinsAbove && contents.at(-1)?.[column]) || [];
-      for (const glyph of own) content.push(glyph);
+      for (const glyph of byPlace.get(`${row} ${column}`) ?? []) content.push(glyph);
       line.push(content);
     }
     contents.push(line);
   }
   return contents;
-}
-
-/** A head often has no lines between its cells. */
-function standApart(before: Content, after: Content): boolean {
-  const end = before.reduce((most, { right }) => Math.max(most, right), -Infinity);
-  return before.length > 0 && after.length > 0 && after.every(({ left, size }) => left - end > size);
 }
 
 /** Charts and forms have grids too, and some tables have several rows between two lines. */
@@ -125,7 +112,7 @@ function cellsOf(contents: readonly Content[][], { isRightToLeft }: PageLayout):
     .filter((_, row) => columns.some((column) => startsAt(row, column)))
     .map((row) => (isRightToLeft ? columns.toReversed() : columns).map((column) => row[column] ?? []));
   const written = new Set<Content>();
-  return withOneHead(rows).map((row) =>
+  return rows.map((row) =>
     row.map((content) => {
       // A cell across the whole table is a title or a note.
       const isOnce = content.length > repeatedGlyphsMax || new Set(row).size === 1;
@@ -133,22 +120,5 @@ function cellsOf(contents: readonly Content[][], { isRightToLeft }: PageLayout):
       written.add(content);
       return rowsOf(fragmentsOf(content, isRightToLeft)).map((line) => [...line]);
     }),
-  );
-}
-
-/** A head over several columns joins the heads below it. */
-function withOneHead(rows: readonly Content[][]): readonly Content[][] {
-  const at = rows.findIndex((row) => new Set(row).size > 1);
-  const [head = [], next = []] = rows.slice(at);
-  const spans = (column: number) => head.filter((cell) => cell === head[column]).length > 1;
-  const isBelowHead = (cell: Content, column: number) =>
-    spans(column) && head[column]?.length
-      ? cell !== head[column]
-      : cell === head[column] || !cell.length || !head[column]?.length;
-  if (new Set(head).size === head.length || rows.length <= at + 2 || !next.every(isBelowHead)) return rows;
-  return rows.toSpliced(
-    at,
-    2,
-    head.map((cell, column) => [...new Set([...cell, ...(next[column] ?? [])])]),
   );
 }

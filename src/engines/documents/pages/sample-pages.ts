@@ -2,10 +2,15 @@
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { passagesOfBlocks } from "../passages/passages.ts";
 import { type Printed, printedPdf } from "../sample-pdfs.ts";
-import { blocksOfPages, type PrintedPage } from "./layout.ts";
+import { blocksOfPdf } from "./deck.ts";
+import type { PrintedPage } from "./layout.ts";
 import { pageReader } from "./page-reader.ts";
 
-export async function passagesOf(pages: readonly (readonly Printed[])[], catalog = "") {
+export async function passagesOf(
+  pages: readonly (readonly Printed[])[],
+  catalog = "",
+  size?: PrintedPage["size"],
+) {
   const loading = getDocument({ data: new Uint8Array(printedPdf(pages, catalog)), verbosity: 0 });
   const document = await loading.promise;
   const pdf = { withoutPictures: document, withPictures: async () => document };
@@ -15,12 +20,13 @@ export async function passagesOf(pages: readonly (readonly Printed[])[], catalog
   for (let number = 1; number <= pages.length; number++)
     printed.push({
       number,
+      size,
       label: labels?.[number - 1],
       lines: (await read(number)).lines,
       outline: new Map(),
     });
   await loading.destroy();
-  return [...passagesOfBlocks(blocksOfPages(printed))];
+  return [...passagesOfBlocks(blocksOfPdf(printed))];
 }
 
 export const shown = async (...page: Printed[]) =>

@@ -1,8 +1,7 @@
 /** Finds the cells of tables on a printed page, by how their texts line up and by the lines between them. */
 import type { Figure } from "./figures.ts";
-import { areaOf, fitsPicture, isMath, isWordless } from "./formulas.ts";
+import { isMath, isWordless } from "./formulas.ts";
 import { type Fragment, lettersOf, listMark, type Row } from "./fragments.ts";
-import { boxOf } from "./glyphs.ts";
 import { lookOf } from "./line-text.ts";
 import type { PageLayout } from "./reading-order.ts";
 
@@ -16,9 +15,6 @@ export type Stretch =
   | { readonly figure: Figure };
 
 type Column = Pick<Fragment, "left" | "right">;
-
-/** In font sizes. Wider cells hold sentences, which are quoted better as text. */
-const cellWidthMax = 25;
 
 /** Splits rows that share a gutter into tables and the lines between them. */
 export function tablesIn(rows: readonly Row[], layout: PageLayout): Stretch[] {
@@ -38,29 +34,8 @@ export function tablesIn(rows: readonly Row[], layout: PageLayout): Stretch[] {
   }
   return groups.flatMap((group): Stretch[] => {
     const table = tableOf(group, layout);
-    if (table !== null) return [{ table }];
-    return isUnresolved(group) ? [{ figure: figureOf(group) }] : group.map((row) => ({ row }));
+    return table === null ? group.map((row) => ({ row })) : [{ table }];
   });
-}
-
-/** Short texts in columns whose head we can't tell. As lines, they would run together. */
-function isUnresolved(rows: readonly Row[]): boolean {
-  const full = rows.filter(({ length }) => length > 1).length;
-  const isShort = rows.flat().every(({ left, right, size }) => right - left < cellWidthMax * size);
-  const [first = 0, ...sizes] = rows.map(([{ size }]) => size);
-  const hasHeading = sizes.every((size) => first > 1.15 * size);
-  return full >= 3 && !hasHeading && isShort && !readsAsLines(rows) && fitsPicture(rows.flat());
-}
-
-function figureOf(rows: readonly Row[]): Figure {
-  const labels = rows.map((row) => ({ ...row[0], glyphs: row.flatMap(({ glyphs }) => glyphs) }));
-  return {
-    area: areaOf(
-      labels.flatMap(({ glyphs }) => glyphs.map(boxOf)),
-      3,
-    ),
-    labels,
-  };
 }
 
 /** Code, formulas, lists and tables of contents have wide gaps too. */
@@ -131,15 +106,7 @@ function columnsOf(rows: readonly Row[]): Column[] {
       join(first, { left, right });
     }
   }
-  // Numbers at the right edge of a column can miss its head at the left edge.
-  const hasHead = (column: Column) => rows[0]?.some((cell) => overlaps(column, cell));
-  const joined: Column[] = [];
-  for (const column of columns.sort((a, b) => a.left - b.left)) {
-    const before = joined.at(-1);
-    if (before && hasHead(before) && !hasHead(column) && !isShared(before, column)) join(before, column);
-    else joined.push(column);
-  }
-  return joined;
+  return columns.sort((a, b) => a.left - b.left);
 }
 
 /** The first row of a table names every cell below it, so in doubt, lines stay lines. */
