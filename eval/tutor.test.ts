@@ -129,18 +129,11 @@ test("follow-ups keep the topic and don't repeat the quotation", async () => {
   assert.equal((await ask("Tell me more")).verdict?.outcome, "asked_back");
 });
 
-test("short follow-ups are completed from the questions before them", async () => {
+test("short follow-ups are searched with the question before them", async () => {
   const verdict = { outcome: "quoted", offersInstructor: false } as const;
   const next = (followUp: string, ...earlier: string[]) =>
     ask(followUp, {}, { history: earlier.map((question) => ({ question, answer: "", verdict })) });
-  assert.equal(
-    (await next("and a queue?", "How big is a stack?")).verdict?.searchedFor,
-    "How big is a queue",
-  );
-  assert.match(
-    (await next("whats the difference", "What is a stack?", "What is a queue?")).text,
-    /^(?=.*a pile)(?=.*a line)/s,
-  );
+  assert.match((await next("and a queue?", "What is a stack?")).text, /a line/);
   assert.equal((await next("example pls", "What is a stack?")).citations[0]?.sourceId, "Stacks");
 });
 

@@ -175,14 +175,13 @@ function definitionAt({ term, start, emphasis }: Span, sentence: string): Define
     otherName !== undefined && alias === null ? rest : rest.slice(skipped.length),
   );
   const isMarked = emphasis === "bold" || around.naming.test(before) || term.startsWith("`");
-  const isInstance = /^(?:the one|the \w+est,|an example) /.test(meaning ?? "");
   return {
     term,
     isMarked,
     form,
     emphasis,
     alias,
-    meaning: isInstance ? null : (meaning?.replace(/[.:!]$|(?<=\p{L}{2})\.\p{L}$/u, "") ?? null),
+    meaning: meaning?.replace(/[.:!]$|(?<=\p{L}{2})\.\p{L}$/u, "") ?? null,
   };
 }
 

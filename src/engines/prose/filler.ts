@@ -1,4 +1,4 @@
-/** What isn't content. Objectives, exercises, captions and teasers sound just like students' questions, and explain nothing. */
+/** What isn't content. Objectives, exercises and captions sound just like students' questions, and explain nothing. */
 import { cellsOf } from "#base/markdown-blocks.ts";
 import { inAnyLanguage, wholly } from "./languages.ts";
 import { blocksOf, ownHeading, type Part } from "./parts.ts";
@@ -14,13 +14,10 @@ const navigation =
 const announcesGoals = /\b(?:you|students) (?:should|will) be able to\b/i;
 const setsTask =
   /^(?:(?:given|using|then|next|in) ?[^.]{0,120}, )?(?:(?:write|implement|complete|improve|modify|update|rewrite|edit|fix|run) (?:an?|the|this|two) (?:\S{1,20} ){0,2}(?:program|functions?|class|code|script|essay)\b|(?:create|define) an? (?:\S{1,20} ){0,2}(?:program|function|class)(?:,| that| called| named))|^given [^.]{1,120}, (?:print|write|find|create|calculate) |\b(?:your task|(?:the|your) (?:program|output|answer) should)\b/i;
-const asksToExplain = /^\d{1,2}[.)] \W{0,2}(?:describe|explain) (?:an?|how|wh\w{1,3}) /i;
 const pointsElsewhere =
   /\b(?:the following questions?|questions? below)\b|^(?:in )?this (?:chapter|section|lecture|unit)\b|^(?:consider|given) the (?:following|code|example)|^(?:for each|which) of the following|^(?:please )?refer to\b/i;
 const credit =
   /(?:^|\()(?:(?:photo|image) )?(?:credits?|sources?)(?: \S{1,12})?: |©|\bCC(?:[ -]BY|0)\b|\ball rights reserved\b/i;
-const teaser =
-  /\b(?:view|visit|watch|read|see|explore|check out|listen to) this (?:\S{1,20} ){0,3}(?:website|site|video|clip|link|animation|article|page)\b|\bclick here\b/i;
 /** "Figure 3.2 A cell" names a figure. "Figure 3.2 shows a cell" is a sentence about it. Only captions have a credit. */
 const caption =
   /^(?:Figure|Fig\.|Figura|Abbildung|Abb\.|Table|Tabla|Tabelle|Tableau) ?(?:\d[\d.-]{0,8}:?|:) \P{Ll}|\([Cc]redit\b/u;
@@ -65,7 +62,7 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
       kind !== "code" &&
       (pointsElsewhere.test(text) ||
         (kind === "sentence" && navigation.test(text)) ||
-        (kind !== "figure" && (credit.test(text) || teaser.test(text))) ||
+        (kind !== "figure" && credit.test(text)) ||
         // A question in the middle of a paragraph is answered right away.
         (text.endsWith("?") && (kind === "item" || parts[at + 1]?.block !== block)) ||
         // Code from a table cell has lost its line breaks.
@@ -75,7 +72,6 @@ export function fillerIn(parts: readonly Part[], heading: string): Set<Part> {
     ...announcedGoals(parts),
     ...captionsIn(parts),
     ...trueOrFalseClaims(parts),
-    ...reviewQuestions(parts),
     ...exampleDataIn(parts),
   );
   const task = parts.findIndex(({ kind, text }) => kind !== "code" && setsTask.test(text));
@@ -109,12 +105,6 @@ function trueOrFalseClaims(parts: readonly Part[]): Part[] {
     const isAlone = block.length === 1 && /[:?؟]$/.test(block[0]?.text ?? "");
     return blocks.slice(at, at + (isAlone ? 2 : 1)).flat();
   });
-}
-
-/** Numbered tasks such as "Explain why…". A single one is more likely a step in instructions. */
-function reviewQuestions(parts: readonly Part[]): Part[] {
-  const tasks = parts.filter(({ markdown }) => asksToExplain.test(markdown));
-  return tasks.length > 1 ? tasks : [];
 }
 
 /** The paragraph that announces objectives, and the list after it. */

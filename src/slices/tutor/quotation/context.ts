@@ -8,7 +8,6 @@ import { gate } from "./gate.ts";
 import {
   askedNames,
   comparedWith,
-  completed,
   errorLine,
   goesOn,
   isCompleteQuestion,
@@ -72,14 +71,14 @@ export async function searchInContext(
   const turns = /\bthis (?:page|chapter|material|document)\b/i.test(message.text)
     ? []
     : subjectTurns(options);
-  const earlier = turns.map(({ question, verdict }) => verdict?.searchedFor ?? question);
-  const follows = earlier.at(-1);
+  const last = turns.at(-1);
+  const follows = last?.verdict?.searchedFor ?? last?.question;
   const context = follows ?? (await openTitle(tools, options));
   if (context === undefined) return search(asked);
   // After another follow-up, the topic is still what that one referred to.
   const named = / \(([^()]{1,200})\)$/.exec(context)?.[1] ?? askedNames(context).join(", ");
-  const heading = turns.at(-1)?.citations?.[0]?.heading.split(" › ").at(-1);
-  const whole = comparedWith(asked, named || heading || context) ?? completed(asked, earlier);
+  const heading = last?.citations?.[0]?.heading.split(" › ").at(-1);
+  const whole = comparedWith(asked, named || heading || context);
   if (whole !== undefined) return { ...(await search(whole)), follows };
   if (isSameTopic) return { ...(await search(context)), follows, isSameTopic };
 

@@ -14,7 +14,7 @@ import { askedNames, namedErrors, subjectTerms } from "./question.ts";
 
 export interface Excerpt {
   readonly passage: Passage;
-  /** What is shown: a whole slide, or the passage without its credits, teasers and exercises. */
+  /** What is shown: a whole slide, or the passage without its credits and exercises. */
   readonly parts: readonly Part[];
   /** The part that is highlighted. */
   readonly key: Part;

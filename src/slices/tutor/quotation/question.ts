@@ -19,7 +19,6 @@ const asksDifference = [
 const asksMeaning = [
   ...asksDifference,
   /\bwhat (?:does|do) (.{1,40}?) (?:mean|do)$/,
-  /\b(?:meant by|(?:meaning|definition|point|purpose) of) (.{1,40})$/,
   /\b(?:what (?:exactly )?(?:is|are)|what['’]?s) (.{1,40})$/,
   /(?:^define|\bexplain|\btell me about|\bunderstand) (?!how|why)(.{1,40})$/,
   /^(\S{1,30}(?: \S{1,30})?)$/,
@@ -63,8 +62,7 @@ const pronoun =
 
 /** Whether it may refer to something that was said before. */
 export function refersBack(question: string): boolean {
-  // In "a loop that never ends", the word refers to its own sentence.
-  return pronoun.test(question.replaceAll(/\b(?:an?|the) \S{1,30} that\b/gi, ""));
+  return pronoun.test(question);
 }
 
 /** Whether it first says what its pronoun refers to, as in "My sample has 10 people, is that enough?". */
@@ -82,11 +80,7 @@ const completeTermsMin = 3;
 
 /** Whether it only opens like a follow-up, as in "So is Mars colder than Earth?". */
 export function isCompleteQuestion(question: string): boolean {
-  return (
-    !refersBack(question) &&
-    !/\b(?:what|how) (?:if|about)\b/i.test(question) &&
-    subjectTerms(question).length >= completeTermsMin
-  );
+  return !refersBack(question) && subjectTerms(question).length >= completeTermsMin;
 }
 
 const errorWithMessage = /\b[A-Z]\w{1,40}(?:Error|Exception|Warning)\b:.{1,200}/g;
@@ -110,30 +104,6 @@ export function comparedWith(question: string, topic: string): string | undefine
   if (other === undefined || rest.length > 0) return undefined;
   const name = searchTerms(other).length > 0 ? other : `${other} ${topic.split(" ").at(-1)}`;
   return `What is the difference between ${topic} and ${name}`;
-}
-
-/** "And the Moon?" after "How far is the Sun?" means "How far is the Moon". `earlier` has the latest question last. */
-export function completed(question: string, earlier: readonly string[]): string | undefined {
-  const bare = (text = "") => text.replace(/[?.! ]{1,9}$/, "");
-  if (
-    /^(?:so |and )?(?:what(?: is|['’]?s) the diff(?:erence)?|how (?:are they different|do they differ)|which (?:one )?(?:is better|should i use))$/i.test(
-      bare(question),
-    )
-  ) {
-    const names = [...new Set(earlier.slice(-2).flatMap(askedNames))].slice(-2);
-    return names.length === 2 ? `What is the difference between ${names.join(" and ")}` : earlier.at(-1);
-  }
-  const other =
-    /^(?:(?:and )?(?:what|how) about|and) (?!wh[aeoy]|how|then)((?:an? |the )?\S{1,30}(?: \S{1,30})?)$/i.exec(
-      bare(question),
-    )?.[1];
-  if (other === undefined || refersBack(other) || subjectTerms(other).length === 0) return undefined;
-  const start =
-    /^(.{0,80}\b(?:is|are|was|were|of|what['’]?s)) (?:(?:an?|the) \S{1,30} )?(?:an? |the )?\S{1,30}$/i.exec(
-      bare(earlier.at(-1)),
-    )?.[1];
-  if (start && !/^why/i.test(start)) return `${start} ${other}`;
-  return askedNames(bare(earlier.at(-1))).length === 1 ? `What is ${other}` : undefined;
 }
 
 const partsMax = 3;
