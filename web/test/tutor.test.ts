@@ -98,6 +98,18 @@ test("a PDF's passage is a picture with highlights, which can be enlarged and ha
   await soon(async () => assert((await large.getAttribute("src")) !== first));
 });
 
+test("while the tutor is closed, it shows the line of help and the school's contact", async (t) => {
+  async function setRules(rules: { enabled: boolean; supportContact: string }) {
+    const { version } = await demo.call<{ version: number }>("rowan", "tutor.getSchoolRules", {});
+    await demo.call("rowan", "tutor.updateSchoolRules", { version, ...rules });
+  }
+  await setRules({ enabled: false, supportContact: "Room 4" });
+  t.after(() => setRules({ enabled: true, supportContact: "" }));
+  const page = await demo.openAs("mira", `/courses/${courseId}/tutor`);
+  await page.getByRole("link", { name: say("chat.findHelpline") }).waitFor();
+  await page.getByText("Room 4").waitFor();
+});
+
 test("LlmService.AskLlm streams stages, text, citations and a verdict", async (t) => {
   const client = connect(protoFolder, demo.grpcAddress, credentials.createInsecure(), [
     "lyceum/v1/llm_service.proto",

@@ -81,7 +81,8 @@ export const tutorSlice = {
   ],
   staysOpen: [
     {
-      reason: "The tutor's page, which says why it's paused. It only answers a student in distress.",
+      reason:
+        "The tutor's page, which says why it's paused and where to get help. It only answers a student in distress.",
       only: [askLlm, stopAnswer, getTutorStatus, listWorkModes],
     },
   ],

@@ -168,6 +168,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
       dueAt: inHours(3),
     });
     await teach("tutor.setWorkMode", { workId: assignmentId, mode: "closed_book" });
+    await setSchool({ supportContact: "Room 4" });
     const ways = Object.entries({
       "search.search": { courseId, text: "sea" },
       "search.findSimilar": { courseId, text: "the moon and the sea" },
@@ -190,6 +191,10 @@ eachCourse("teaching with the tutor", slices, (school) => {
       await must("student", "tutor.askLlm", { courseId, question: mayBeDistress }),
     );
     assert.match(suspected, /findahelpline.*closed book.*"outcome":"declined"/);
+    assert.partialDeepStrictEqual(await must("student", "tutor.getTutorStatus", { courseId }), {
+      closed: { code: "closed_book" },
+      supportContact: "Room 4",
+    });
     assert.partialDeepStrictEqual(await rulesOf("classmate"), { closed: null, openWork: [{ mode: "off" }] });
     assert.equal((await rulesOf("instructor")).closed, null);
     clock.advance(hourMs);

@@ -19,12 +19,16 @@ export const getTutorStatus = operation({
       .nullable()
       .meta({ description: "Why you can't use it now. Null if you can." }),
     showsNames: z.boolean(),
+    supportContact: z
+      .string()
+      .meta({ description: "Who students in distress can talk to. Empty if the school hasn't said." }),
   }),
   // Closed-book work starts and ends by the clock.
   recheckMs: () => 60_000,
   policy: belongsToCourse,
   async handle({ input, actor, db, now, slices }) {
-    const { closed, showsNames } = await tutorRules({ database: db, actor, now, slices }, input.courseId);
-    return { closed: closed && { code: closed.code, message: closed.message }, showsNames };
+    const asking = { database: db, actor, now, slices };
+    const { closed, showsNames, supportContact } = await tutorRules(asking, input.courseId);
+    return { closed: closed && { code: closed.code, message: closed.message }, showsNames, supportContact };
   },
 });

@@ -107,6 +107,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
         {closed !== null && (
           <Notice>
             <p>{closed.message}</p>
+            <Support contact={status?.supportContact ?? ""} />
           </Notice>
         )}
         {isOpen && (
@@ -124,6 +125,21 @@ export function Chat({ courseId, about, opening }: ChatProps) {
         )}
       </div>
     </div>
+  );
+}
+
+/** While the tutor is closed, students can't tell it how they are. So everyone gets the line of help. */
+function Support({ contact }: { readonly contact: string }) {
+  return (
+    <>
+      <p>
+        {text("chat.support")}{" "}
+        <a href="https://findahelpline.com" target="_blank" rel="noreferrer">
+          {text("chat.findHelpline")}
+        </a>
+      </p>
+      {contact !== "" && <p>{text("chat.supportContact", { contact })}</p>}
+    </>
   );
 }
 
