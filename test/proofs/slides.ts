@@ -63,7 +63,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
       print(await timedExport(instructor, deckId, "pdf", pdf));
       await assertSoundPackage(await JSZip.loadAsync(readFileSync(pptx)));
       if (schemas === null) continue;
-      const converted = await libreOffice("soffice")(pptx, "pptx", new AbortController().signal);
+      const converted = await libreOffice("soffice")(readFileSync(pptx), new AbortController().signal);
       assert.equal((await PDFDocument.load(converted)).getPageCount(), pages.length, "the tutor's pictures");
       const shown = Object.entries({ libreoffice: openInLibreOffice(pptx, school.folder), pdf });
       if (name !== "large") for (const [by, file] of shown) savePictures(file, join(kept, `${name}-${by}`));

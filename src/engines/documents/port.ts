@@ -44,12 +44,8 @@ export interface DocumentReader {
   readonly convertSlides: SlideConverter | null;
 }
 
-/** Returns a PDF with a page for each slide that isn't hidden. Throws `UnreadableFile` or `Unavailable`. */
-export type SlideConverter = (
-  localPath: string,
-  format: "pptx" | "odp",
-  signal: AbortSignal,
-) => Promise<Buffer>;
+/** Takes a file from `selfContained`. Returns a PDF of the slides that aren't hidden. Throws `UnreadableFile` or `Unavailable`. */
+export type SlideConverter = (presentation: Buffer, signal: AbortSignal) => Promise<Buffer>;
 
 export interface VisibleText {
   readonly text: string;

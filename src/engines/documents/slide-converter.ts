@@ -1,18 +1,18 @@
 /** Makes a PDF of a presentation with the school's LibreOffice, so that its slides can be shown as they look. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFile, mkdir, mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { minuteMs } from "#base/time-units.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { type SlideConverter, UnreadableFile } from "./port.ts";
+import { type DocumentReader, type SlideConverter, UnreadableFile } from "./port.ts";
 
 const durationMsMax = 5 * minuteMs;
 const pdfBytesMax = 200 * 1024 ** 2;
 
-/** A file can link to pictures on the server's disk or in its network, and can have macros. */
+/** A second line of defense: these alone don't block every link. */
 const settings = `<oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Office.Common/Security/Scripting">
 <prop oor:name="BlockUntrustedRefererLinks" oor:op="fuse"><value>true</value></prop>
@@ -20,15 +20,24 @@ const settings = `<oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <prop oor:name="DisableActiveContent" oor:op="fuse"><value>true</value></prop>
 </item></oor:items>`;
 
+/** A PowerPoint file without anything that could make a converter read the server's disk or call its network. */
+export async function selfContained(documents: DocumentReader, path: string, signal: AbortSignal) {
+  const program = new URL("./slide-parts-process.ts", import.meta.url);
+  const chunks: Uint8Array[] = [];
+  const onChunk = async (chunk: Uint8Array) => void chunks.push(chunk);
+  await documents.readWith(path, { program, args: [], onChunk }, signal);
+  return Buffer.concat(chunks);
+}
+
 /** `program` is LibreOffice's `soffice`. Each file gets a new profile, and none of the server's secrets. */
 export function libreOffice(program: string): SlideConverter {
-  return async (localPath, format, signal) => {
+  return async (presentation, signal) => {
     const folder = await mkdtemp(join(tmpdir(), "lyceum-slides-"));
     try {
-      const [profile, input] = [join(folder, "profile"), join(folder, `slides.${format}`)];
+      const [profile, input] = [join(folder, "profile"), join(folder, "slides.pptx")];
       await mkdir(join(profile, "user"), { recursive: true });
       await writeFile(join(profile, "user/registrymodifications.xcu"), settings);
-      await copyFile(localPath, input);
+      await writeFile(input, presentation);
       const args = [`-env:UserInstallation=${pathToFileURL(profile)}`, "--headless", "--convert-to", "pdf"];
       await run(program, [...args, "--outdir", folder, input], folder, signal);
       const output = join(folder, "slides.pdf");

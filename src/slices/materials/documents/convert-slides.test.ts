@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import JSZip from "jszip";
 import { minuteMs } from "#base/time-units.ts";
+import { openParts } from "#engines/documents/documents/parts.ts";
 import { presentation } from "#engines/documents/sample-documents.ts";
 import { pdfWith } from "#engines/documents/sample-pdfs.ts";
 import { openTestKernel } from "#kernel/testing.ts";
@@ -41,4 +43,37 @@ test("a presentation gets a PDF if its pages match its slides, and only its read
   const mismatched = await converted("<p:sp/>");
   assert.partialDeepStrictEqual(await mismatched("instructor"), { output: { state: "ready", slides: null } });
   assert.equal(pdfs.length, 0);
+});
+
+test("the converter gets no links, drawings with links or embedded files, whatever they are named", async (t) => {
+  const given: Buffer[] = [];
+  const school = await openTestKernel({
+    slices: [identitySlice({ coursesTaughtBy }), coursesSlice, activitiesSlice, materialsSlice],
+    async convertSlides(file) {
+      given.push(file);
+      return pdfWith("Tides");
+    },
+  });
+  t.after(school.close);
+  const svg = '<svg xmlns="http://www.w3.org/2000/svg"><image href="file:///secret.png"/></svg>';
+  const office = (inner: string) =>
+    `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">${inner}</Relationships>`;
+  const zip = await JSZip.loadAsync(await presentation(""));
+  for (const [name, content] of Object.entries({
+    "ppt/media/photo.png": Buffer.from("89504e470d0a1a0a", "hex"),
+    "ppt/media/drawing.png": svg,
+    "ppt/media/drawing.xml": office(svg),
+    "ppt/_rels/linked.xml.rels": office('<Relationship Target="file:///secret.png" TargetMode="External"/>'),
+    "content.xml": '<document xmlns="urn:oasis:names:tc:opendocument:xmlns:office:1.0" href="secret"/>',
+  }))
+    zip.file(name, content);
+  const bytes = await zip.generateAsync({ type: "nodebuffer" });
+  await buildMaterial(await buildCourse(school), { fileName: "tides.pptx", bytes });
+  await school.kernel.settle();
+  school.clock.advance(minuteMs);
+  await school.kernel.settle();
+  await school.kernel.settle();
+  const parts = await openParts(given[0] ?? assert.fail("it's converted"));
+  assert(parts.has("ppt/media/photo.png"));
+  for (const name of parts.names()) assert.doesNotMatch((await parts.text(name)) ?? "", /secret/, name);
 });

@@ -1,8 +1,9 @@
-/** If the school has a converter, each presentation gets a PDF. The tutor and search show its pages. */
+/** If the school has a converter, each PowerPoint file gets a PDF. The tutor and search show its pages. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
+import { selfContained } from "#engines/documents/slide-converter.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { job, type MaterialsTables, schedule } from "../tables.ts";
@@ -10,7 +11,7 @@ import { job, type MaterialsTables, schedule } from "../tables.ts";
 type Db = Kysely<MaterialsTables>;
 type Converted = Omit<MaterialsTables["material_slides"], "sha256">;
 
-const Input = z.object({ sha256: z.string(), format: z.enum(["pptx", "odp"]) });
+const Input = z.object({ sha256: z.string() });
 const atOnceMax = 50;
 const holderOf = (sha256: string) => `materials:slides:${sha256}`;
 
@@ -30,7 +31,7 @@ export const keepSlides = schedule({
           .onConflict((conflict) => conflict.doNothing())
           .returning("sha256")
           .execute();
-        if (added.length > 0) await enqueue(convertSlides, Input.parse(file));
+        if (added.length > 0) await enqueue(convertSlides, file);
       }
       for (const { sha256, pdf_sha256: pdf } of unwanted) {
         await tx.deleteFrom("material_slides").where("sha256", "=", sha256).execute();
@@ -48,18 +49,18 @@ export const convertSlides = job<z.output<typeof Input>, Partial<Converted>>({
   lane: lanes.documents,
   where: "anyNode",
   inputSchema: Input,
-  async run({ input: { sha256, format }, services, signal }) {
+  async run({ input: { sha256 }, services, signal }) {
     const { documents, blobs } = services;
     if (documents.convertSlides === null) return {};
     try {
       const path = await blobs.localPath(sha256);
       // Hidden slides are in neither the HTML nor the PDF.
-      const { html } = await documents.readDocument(path, format, signal);
+      const { html } = await documents.readDocument(path, "pptx", signal);
       const numbers = Array.from(html.matchAll(/<h2>(\d+)\./g), ([, number]) => Number(number));
       const pdf = await storeBytes(
         services,
         "system:materials",
-        await documents.convertSlides(path, format, signal),
+        await documents.convertSlides(await selfContained(documents, path, signal), signal),
       );
       const { pages } = await documents.inspectPdf(await blobs.localPath(pdf.sha256), "system:materials");
       return pages === numbers.length ? { pdf_sha256: pdf.sha256, pdf_bytes: pdf.bytes, numbers } : {};
@@ -102,8 +103,8 @@ function withoutPdf(db: Db) {
   return db
     .selectFrom("material_documents")
     .leftJoin("material_slides", "material_slides.sha256", "material_documents.sha256")
-    .select(["material_documents.sha256 as sha256", "format"])
-    .where("format", "in", Input.shape.format.options)
+    .select("material_documents.sha256 as sha256")
+    .where("format", "=", "pptx")
     .where("state", "=", "ready")
     .where("material_slides.sha256", "is", null)
     .limit(atOnceMax)
