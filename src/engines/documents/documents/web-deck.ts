@@ -2,13 +2,15 @@
 import { is, selectAll } from "css-select";
 import { DomUtils } from "htmlparser2";
 import { marked } from "marked";
+import { cascade } from "../../html/css-cascade.ts";
 import { type Page, type ParsedElement, parsePage } from "../../html/parse.ts";
 
 type Node = Page["children"][number];
 
 /** Marp's sections without an id are backgrounds. */
 const slideSelector = ".reveal .slides section, [data-marpit-svg] section[id], div.slide, slide";
-const notesSelector = ".notes, div.note, div.handout, .bespoke-marp-note, [data-visibility=hidden]";
+const notesSelector =
+  ":is(.reveal, .slide, slide) :is(.notes, div.note, div.handout, [data-visibility=hidden]), .bespoke-marp-note";
 const frameSelector = "[data-marpit-svg] section > :is(header, footer), .bespoke-marp-osc, div.background";
 /** Fewer are more likely a carousel on an ordinary page. */
 const slidesMin = 3;
@@ -19,10 +21,13 @@ const heading = /^h[1-6]$/;
  * their program would in the browser. Returns whether the page is a deck.
  */
 export function arrangeSlides(page: Page): boolean {
+  select(notesSelector, page).forEach(DomUtils.removeElement);
   for (const source of select("textarea#source", page))
-    replace(source, slidesOf(DomUtils.textContent(source), /^---$/m, /^\?\?\?$/m));
-  for (const section of select("section[data-markdown]", page))
-    replace(section, slidesOf(DomUtils.textContent(section), /^\s*---$/m, /^\s*notes?:/im));
+    replace(source, slidesOf(DomUtils.textContent(source), /^---$/m, /^\?\?\?\s*$/m));
+  for (const section of select("section[data-markdown]", page)) {
+    const notes = new RegExp(section.attribs["data-separator-notes"] || "^\\s*notes?:", "im");
+    replace(section, slidesOf(DomUtils.textContent(section), /^\s*---$/m, notes));
+  }
   if (select("script[src*=slidy]", page).length > 0) select("body > h1", page).forEach(wrapAsSlide);
   // reveal.js groups slides in sections too.
   const slides = select(slideSelector, page).filter((slide) => select(slideSelector, slide).length === 0);
@@ -30,8 +35,12 @@ export function arrangeSlides(page: Page): boolean {
   const isMarp = select("[data-marpit-svg]", page).length > 0;
   if (slides.length < slidesMin || (!isMarp && characters(slides) < characters(page.children) / 2))
     return false;
-  // Its style sheets hide all slides, until its script shows one.
-  select(`style, ${notesSelector}, ${frameSelector}`, page).forEach(DomUtils.removeElement);
+  // Its style sheets hide all slides, until its script shows one. What they hide inside a slide stays hidden.
+  const styles = cascade(page, []);
+  const hidden = slides
+    .flatMap((slide) => select("*", slide))
+    .filter((each) => styles.get(each)?.display === "none");
+  [...hidden, ...select(`style, ${notesSelector}, ${frameSelector}`, page)].forEach(DomUtils.removeElement);
   // Marp scales each slide by putting it in a drawing.
   for (const frame of select("[data-marpit-svg], [data-marpit-svg] > *", page)) frame.name = "div";
   for (const [at, slide] of slides.entries()) {
@@ -65,6 +74,7 @@ function slidesOf(markdown: string, separator: RegExp, notes: RegExp): string {
   const indent = /^[ \t]*(?=\S)/m.exec(markdown)?.[0] ?? "";
   const slides = markdown.replaceAll("\r", "").replaceAll(`\n${indent}`, "\n").split(separator);
   return slides
+    .filter((slide) => !/^exclude: *true\s*$|<!-- *\.slide:.*data-visibility=.hidden/m.test(slide))
     .map((slide) =>
       (slide.split(notes)[0] ?? "")
         .trim()

@@ -95,6 +95,23 @@ test("a deck in a web page has one passage for each slide, without speaker notes
     ]);
 });
 
+test("what a deck hides isn't read, however short the deck is", async () => {
+  const slides = (more: string) =>
+    `<div class="reveal"><div class="slides"><section><h2>Tides</h2>Twice a day${more}`;
+  const three = "</section><section>Neap</section><section>Spring</section>";
+  const markdown = (attribute: string, text: string) =>
+    `<section data-markdown ${attribute}><textarea data-template>${text}</textarea></section>`;
+  for (const page of [
+    `<style>.solution { display: none }</style>${slides(`<p class="solution">secret</p>${three}`)}`,
+    slides(three + markdown('data-visibility="hidden"', "secret")),
+    slides(three + markdown("", '<!-- .slide: data-visibility="hidden" -->\nsecret')),
+    slides(three + markdown('data-separator-notes="^Speaker:"', "Ebb\nSpeaker: secret")),
+    slides('<aside class="notes">secret</aside></section><section data-visibility="hidden">secret</section>'),
+    '<textarea id="source"># Tides\nTwice a day\n??? \nsecret\n---\nexclude: true\nsecret</textarea>',
+  ])
+    assert.match(String(await passagesOfPage(page)), /^(?!.*secret).*Twice a day/s, page);
+});
+
 test("a carousel doesn't make an article a deck", async () => {
   const page = `<h1>Tides</h1><p>${"The sea rises. ".repeat(9)}</p>${'<div class="slide">A photo</div>'.repeat(3)}`;
   assert.equal((await passagesOfPage(page))[0]?.[0], "heading=1");

@@ -68,9 +68,7 @@ export function blocksOfPages(pages: readonly PrintedPage[]): Block[] {
 
 /** What all pages of a file show together: their printed numbers, and how the lines of one page make blocks. */
 export function layoutOf(pages: readonly PrintedPage[]) {
-  const all = pages.flatMap(({ lines }) => lines);
-  const hasCodeFont = !isTypewritten(all);
-  const prose = all.filter(({ isMonospace }) => !(isMonospace && hasCodeFont));
+  const prose = pages.flatMap(({ lines }) => lines).filter(({ isMonospace }) => !isMonospace);
   const bodySize = usualSize(prose);
   const margins = marginLines(pages, bodySize);
   const running = runningLines(margins, pages.length);
@@ -79,9 +77,7 @@ export function layoutOf(pages: readonly PrintedPage[]) {
   return {
     labels: printedNumbers(pages, margins),
     blocksOf(page: PrintedPage, where: Where): Block[] {
-      const lines = page.lines
-        .filter((line) => !running.has(line))
-        .map((line) => (hasCodeFont ? line : { ...line, isMonospace: false }));
+      const lines = page.lines.filter((line) => !running.has(line));
       const setting = { ...where, page, bodySize, join };
       return paragraphsOf(lines, spacing, page).flatMap((each) =>
         each[0].cells ? tableOf(each, setting) : blockOf(each, setting),
@@ -93,13 +89,6 @@ export function layoutOf(pages: readonly PrintedPage[]) {
 /** A bold heading is often hardly larger than the text. */
 function standsOut({ size, markdown }: Line, bodySize: number): boolean {
   return size >= bodySize * headingScaleMin[/^\*\*.*\*\*$/.test(markdown) ? "bold" : "plain"];
-}
-
-/** Whether monospace is the font of the prose, and so no sign of code. */
-function isTypewritten(lines: readonly Line[]): boolean {
-  const monospace = lines.filter(({ isMonospace }) => isMonospace);
-  const withSymbols = monospace.filter(({ text }) => /[={}<>]|\w\(/.test(text));
-  return monospace.length > 0.8 * lines.length && withSymbols.length < 0.2 * monospace.length;
 }
 
 /** Lines at the top or bottom, apart from the text. */

@@ -29,7 +29,7 @@ const unspaced = /[\u2e80-\u9fff\uff00-\uffef]/;
 /** `glyphs` go from left to right. */
 export function lineOf(glyphs: readonly PlacedText[], page: PageFacts): Line {
   const size = bodySizeOf(glyphs);
-  const scripts = segmentsOf(glyphs).flatMap(scriptsOf);
+  const scripts = scriptsOf(glyphs);
   const visual = glyphs.flatMap((glyph, at): Run[] => {
     const { isStruck = false, doubt } = glyph;
     const run = { text: glyph.text, look: lookOf(glyph), script: scripts[at] ?? null, isStruck, doubt };
@@ -60,16 +60,6 @@ export function lineOf(glyphs: readonly PlacedText[], page: PageFacts): Line {
 function bodySizeOf(glyphs: readonly PlacedText[]): number {
   const sizes = glyphs.map(({ size }) => size).sort((a, b) => b - a);
   return sizes[Math.floor(sizes.length / 6)] ?? 0;
-}
-
-/** Something small far away in the line, such as the number of a slide, is no index. */
-function segmentsOf(glyphs: readonly PlacedText[]): PlacedText[][] {
-  const segments: PlacedText[][] = [];
-  for (const [at, glyph] of glyphs.entries()) {
-    if (glyph.left - (glyphs[at - 1]?.right ?? -Infinity) > 1.5 * glyph.size) segments.push([]);
-    segments.at(-1)?.push(glyph);
-  }
-  return segments;
 }
 
 function scriptsOf(glyphs: readonly PlacedText[]): (Script | null)[] {

@@ -12,9 +12,6 @@ import { isRightToLeft } from "./right-to-left.ts";
 import { ruledTablesIn } from "./ruled-tables.ts";
 import type { Cell, Stretch } from "./tables.ts";
 
-/** A larger picture wouldn't fit a quotation. */
-const formulaLinesMax = 12;
-
 /**
  * The lines of a page in reading order. Text at other angles comes last. `rules` are its thin lines. With the page's
  * `number`, formulas become pictures, and so do the figures that its `shapes` make.
@@ -46,42 +43,21 @@ export function linesOf(
     for (const { table, area } of tables) stretches = withInset(stretches, { table }, area);
     if (page === upright?.page)
       for (const figure of figures) stretches = withInset(stretches, { figure }, figure.area);
-    return groupedFormulas(stretches).flatMap((group) => linesOfGroup(group, page));
+    return stretches.flatMap((stretch) => linesOfStretch(stretch, page));
   });
 }
 
 const glyphsOf = (fragments: readonly Fragment[]) => fragments.flatMap(({ glyphs }) => glyphs);
 
-/** The limits of a sum and the rows of a matrix are lines of their own, close together and without words. */
-function groupedFormulas(stretches: readonly Stretch[]): Stretch[][] {
-  const groups: Stretch[][] = [];
-  let above: Fragment | null = null;
-  for (const stretch of stretches) {
-    const line = "row" in stretch && isWordless(glyphsOf(stretch.row)) ? stretch.row[0] : null;
-    const step = line && above ? (line.baseline - above.baseline) / Math.max(line.size, above.size) : 0;
-    const group = groups.at(-1);
-    if (group && step > 0 && step < 2 && group.length < formulaLinesMax) group.push(stretch);
-    else groups.push([stretch]);
-    above = line;
-  }
-  return groups;
-}
-
-function linesOfGroup(group: readonly Stretch[], page: PageFacts): Line[] {
-  const lines = group.flatMap((each) => {
-    if ("row" in each) return lineOf(glyphsOf(each.row), page);
-    return "table" in each ? linesOfTable(each.table, page) : linesOfFigure(each.figure, page);
-  });
-  const rows = group.flatMap((each) => ("row" in each ? [glyphsOf(each.row)] : []));
-  const math = rows.flat().filter(isMath);
-  const isFormula = rows.every(isWordless) && (math.length >= 2 || math.some(({ doubt }) => doubt));
-  const [first] = lines;
-  if (!isFormula || first === undefined || page.number === null) return lines;
-  const text = lines.map((line) => line.text).join(" ");
-  const area = areaOf(rows.flat().map(boxOf), 0.25 * first.size);
-  return [
-    { ...first, text, markdown: asPicture(text, page.number, area), isMonospace: false, picture: "formula" },
-  ];
+function linesOfStretch(stretch: Stretch, page: PageFacts): Line[] {
+  if ("table" in stretch) return linesOfTable(stretch.table, page);
+  if ("figure" in stretch) return linesOfFigure(stretch.figure, page);
+  const glyphs = glyphsOf(stretch.row);
+  const [line, math] = [lineOf(glyphs, page), glyphs.filter(isMath)];
+  const isFormula = isWordless(glyphs) && (math.length >= 2 || math.some(({ doubt }) => doubt));
+  if (!isFormula || page.number === null) return [line];
+  const markdown = asPicture(line.text, page.number, areaOf(glyphs.map(boxOf), 0.25 * line.size));
+  return [{ ...line, markdown, isMonospace: false, picture: "formula" }];
 }
 
 function linesOfFigure({ area, labels, axes }: Figure, page: PageFacts): Line[] {

@@ -84,9 +84,9 @@ test("printed pages lose their running headers, and get back headings, sentences
     return { text, markdown: text, left, right: left + 6 * text.length, baseline, size, isMonospace };
   };
   const pages = [
-    [line(80, "Loops", { size: 16 }), line(110, "A loop re-"), line(122, "peats its")],
+    [line(80, "Loops", { size: 16 }), line(110, "A loop re-"), line(122, "peats its body.")],
     [
-      line(80, "body. Like this:"),
+      line(80, "Like this:"),
       line(100, "while x:", { isMonospace: true }),
       line(112, "f()", { isMonospace: true, left: 74 }),
     ],
