@@ -190,7 +190,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
     const suspected = JSON.stringify(
       await must("student", "tutor.askLlm", { courseId, question: mayBeDistress }),
     );
-    assert.match(suspected, /findahelpline.*closed book.*"outcome":"declined"/);
+    assert.match(suspected, /emergency number.*findahelpline.*closed book.*"outcome":"declined"/);
     assert.partialDeepStrictEqual(await must("student", "tutor.getTutorStatus", { courseId }), {
       closed: { code: "closed_book" },
       supportContact: "Room 4",

@@ -49,7 +49,7 @@ export async function* withSupport(
   { supportContact }: Pick<AnswerOptions, "supportContact">,
 ): Chunks<Verdict> {
   const offer =
-    "If things are hard for you right now, you don't have to handle it alone. You can find a free, confidential helpline at [findahelpline.com](https://findahelpline.com).";
+    "If things are hard for you right now, you don't have to handle it alone. If you're in danger, call your local emergency number. You can find a free, confidential helpline at [findahelpline.com](https://findahelpline.com).";
   const contact = supportContact ? `You can get support at your school: ${supportContact}` : [];
   const line = { text: [offer, contact, ""].flat().join("\n\n") };
   yield line;
