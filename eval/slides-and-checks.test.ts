@@ -71,6 +71,15 @@ test("in German, the tutor is sure of a topic that the course has, and not of an
   assert.equal(await outcomeOf("wann braucht man ein geoid"), "not_in_materials");
 });
 
+test("a German course stays German if half of its files quote English", async () => {
+  const quoted = `## Zitat\n${"The map is not the territory, said Korzybski in 1931. ".repeat(20)}`;
+  const files = Object.entries({ notes, quoted });
+  const documents = files.map(([id, text]) => ({ id, title: id, entries: passagesOf(text) }));
+  await using mixed = await openCourse("Karten", documents, noEmbedder, "de");
+  assert.equal((await mixed.ask("wie geht die gittermethode")).citations[0]?.heading, "Gitter");
+  assert.equal((await mixed.ask("wann braucht man ein geoid")).verdict?.outcome, "not_in_materials");
+});
+
 test("a compound finds its parts, and a stop word can still be the topic", async () => {
   const headingOf = async (question: string) => (await german.ask(question)).citations[0]?.heading;
   assert.equal(await headingOf("wie geht die gittermethode"), "Gitter");

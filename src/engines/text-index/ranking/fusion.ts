@@ -4,6 +4,7 @@
  */
 
 import { present } from "#base/assert.ts";
+import type { Language } from "#base/languages.ts";
 import type { Ranking, RankQuestion, Scores } from "../port.ts";
 import { stopTermsIn, withCompoundsSplit } from "./question-terms.ts";
 import { scanFor } from "./scan.ts";
@@ -45,8 +46,8 @@ interface Rows {
 export function fuse(segments: readonly Segment[], question: RankQuestion): Fused {
   const rows = rowsOf(segments, question);
   const { entryIds } = rows;
-  const isInEnglish = isEnglish(segments);
   const language = segments.find((each) => each.language !== "en")?.language ?? "en";
+  const isInEnglish = isEnglish(segments, language);
   const words = isInEnglish
     ? scoreWords(rows, question, new Set())
     : scoreWords(
@@ -215,11 +216,13 @@ function scoreMeaning({ segments, starts, weights }: Rows, vector: Float32Array 
 }
 
 /** Sources vote, and long ones have no more say, so that one large table of numbers doesn't decide. */
-function isEnglish(segments: readonly Segment[]): boolean {
+function isEnglish(segments: readonly Segment[], language: Language): boolean {
   const votes = (some: readonly Segment[]) =>
     sumOf(some.map(({ length }) => (length < 60 ? 0 : Math.min(length, 500))));
   // English prose has ten times this share, and even slides and code have more.
-  return votes(segments.filter(({ english, length }) => english > 0.015 * length)) >= votes(segments) / 4;
+  const inEnglish = segments.filter(({ english, length }) => english > 0.015 * length);
+  // A course in another language quotes some English too, so it takes much more to overrule its setting.
+  return votes(inEnglish) >= votes(segments) * (language === "en" ? 1 / 4 : 3 / 4);
 }
 
 /** Where the `count` largest values above 0 are, the largest first. */

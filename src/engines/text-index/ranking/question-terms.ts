@@ -47,7 +47,8 @@ export function matchingWords(text: string, question: string, language: Language
 
 /**
  * Splits a long word that the course doesn't have into two that it has: "Gittermethode" into "Gitter Methode". The
- * course is the dictionary, so its own terms are known too (Koehn and Knight, EACL 2003).
+ * course is the dictionary, so its own terms are known too (Koehn and Knight, EACL 2003). We found no maintained library:
+ * nnsplit's last release was in 2021 and hunspell-asm's in 2020, and the German dictionaries are under the GPL or LGPL.
  */
 export function withCompoundsSplit(question: string, segments: readonly Segment[]): string {
   const entriesWith = (word: string) => termCodesFor(word, segments)(searchTerms(word)[0] ?? "").entries;
