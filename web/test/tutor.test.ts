@@ -89,7 +89,14 @@ test("a PDF's passage is a picture with highlights, which can be enlarged and ha
   await picture.locator("rect[data-match]").first().waitFor();
   await picture.click();
   const large = page.getByRole("dialog").locator("img");
-  assert(((await large.boundingBox())?.width ?? 0) > 390);
+  const size = async () => (await large.boundingBox()) ?? assert.fail("it's shown");
+  assert((await size()).width <= 390);
+  await page.setViewportSize({ width: 844, height: 390 });
+  const { y, height } = await size();
+  assert(y >= 0 && y + height <= 390);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole("button", { name: say("chat.zoomIn") }).click();
+  await soon(async () => assert((await size()).width > 700));
   const first = await large.getAttribute("src");
   await page
     .getByRole("dialog")

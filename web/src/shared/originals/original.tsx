@@ -1,6 +1,6 @@
 /** A slide, or the part of a PDF's page with a passage, as its author made it. The matching words are highlighted. */
 import { useQuery } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useState } from "react";
+import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
 import { isSlide, readPlace } from "../../../../src/base/place-address.ts";
 import { useRead } from "../../client/data.ts";
 import { wordsOf } from "../places/find-quote.ts";
@@ -71,7 +71,7 @@ function Drawn(props: OriginalProps & { readonly file: PdfFile | undefined; read
   const inSentence = new Set(wordsOfText(words, isSlide(place) && wanted.size > 0 ? "" : sentence));
   const marked = words.filter((word) => wanted.has(word.key) || inSentence.has(word));
   return children(
-    <span className="original">
+    <span className="original" style={{ "--aspect-ratio": area.width / area.height } as CSSProperties}>
       <img src={url} alt={alt} />
       <svg viewBox={`${area.left} ${area.top} ${area.width} ${area.height}`} aria-hidden>
         {marked.map(({ key, left, top, width, height }) => (

@@ -23,6 +23,7 @@ export function Slide(props: PassageProps) {
   const { shown, error, steps } = useSteps(props);
   const { kind, sourceId, place, heading, title, quote, matches = [], markdown } = shown;
   const [isLarge, setLarge] = useState(false);
+  const [isZoomed, setZoomed] = useState(false);
   const name = [heading.split(" › ").at(-1) || title, placeLabel(place)].filter(Boolean).join(" · ");
   const original = { materialId: sourceId, place, passage: markdown, matches, sentence: quote, alt: name };
   const asText = (
@@ -55,13 +56,21 @@ export function Slide(props: PassageProps) {
         {steps}
       </div>
       <Dialog title={name} isOpen={isLarge} onClose={() => setLarge(false)} isLive>
-        <section className="chat-slide-large" tabIndex={0} aria-label={name}>
+        <section
+          className="chat-slide-large"
+          data-zoomed={isZoomed || undefined}
+          tabIndex={0}
+          aria-label={name}
+        >
           <Original {...original} pixels={pixels.large}>
             {(picture) => picture ?? asText}
           </Original>
         </section>
         <div className="dialog-actions">
           {steps}
+          <Button onPress={() => setZoomed(!isZoomed)}>
+            {text(isZoomed ? "chat.zoomOut" : "chat.zoomIn")}
+          </Button>
           <Button onPress={() => setLarge(false)}>{text("close")}</Button>
         </div>
       </Dialog>
