@@ -14,7 +14,6 @@ const notesSelector =
 const frameSelector = "[data-marpit-svg] section > :is(header, footer), .bespoke-marp-osc, div.background";
 /** Fewer are more likely a carousel on an ordinary page. */
 const slidesMin = 3;
-const heading = /^h[1-6]$/;
 
 /**
  * Gives each slide its title as its only heading, and drops notes and footers. Slides in Markdown are converted first, as
@@ -32,19 +31,17 @@ export function arrangeSlides(page: Page): boolean {
   // reveal.js groups slides in sections too.
   const slides = select(slideSelector, page).filter((slide) => select(slideSelector, slide).length === 0);
   const characters = (nodes: Node[]) => DomUtils.innerText(nodes).replaceAll(/\s/g, "").length;
-  const isMarp = select("[data-marpit-svg]", page).length > 0;
-  if (slides.length < slidesMin || (!isMarp && characters(slides) < characters(page.children) / 2))
-    return false;
+  const isMostOfPage = slides.length >= slidesMin && characters(slides) >= characters(page.children) / 2;
+  if (!isMostOfPage && select("[data-marpit-svg]", page).length === 0) return false;
   // Its style sheets hide all slides, until its script shows one. What they hide inside a slide stays hidden.
   const styles = cascade(page, []);
-  const hidden = slides
-    .flatMap((slide) => select("*", slide))
-    .filter((each) => styles.get(each)?.display === "none");
+  const inSlides = slides.flatMap((slide) => select("*", slide));
+  const hidden = inSlides.filter((each) => styles.get(each)?.display === "none");
   [...hidden, ...select(`style, ${notesSelector}, ${frameSelector}`, page)].forEach(DomUtils.removeElement);
   // Marp scales each slide by putting it in a drawing.
   for (const frame of select("[data-marpit-svg], [data-marpit-svg] > *", page)) frame.name = "div";
   for (const [at, slide] of slides.entries()) {
-    const [title, ...others] = DomUtils.findAll(({ name }) => heading.test(name), slide.children);
+    const [title, ...others] = select("h1, h2, h3, h4, h5, h6", slide);
     for (const other of others) other.name = "p";
     if (title !== undefined) title.name = "h2";
     const [numbered] = parsePage(`<h2>${at + 1}.</h2>`).children;

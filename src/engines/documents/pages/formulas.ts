@@ -70,12 +70,9 @@ export function withFractions(
   let rest = glyphs;
   for (const bar of bars.sort((a, b) => widthOf(a) - widthOf(b))) {
     const [left, y, right] = bar;
-    const sizes = rest
-      .filter(
-        (glyph) => Math.abs(glyph.baseline - y) < glyph.size && glyph.right > left && glyph.left < right,
-      )
-      .map(({ size }) => size);
-    const em = sizes.reduce((a, b) => Math.max(a, b), 0);
+    const isAtBar = (glyph: PlacedText) =>
+      Math.abs(glyph.baseline - y) < glyph.size && glyph.right > left && glyph.left < right;
+    const em = rest.filter(isAtBar).reduce((most, { size }) => Math.max(most, size), 0);
     const near = rest.filter(({ baseline }) => baseline > y - 1.1 * em && baseline < y + 1.4 * em);
     const within = near.filter((glyph) => middleOf(glyph) > left && middleOf(glyph) < right);
     const above = within.filter(({ baseline }) => baseline <= y);
