@@ -22,7 +22,7 @@ const settings = `<oor:items xmlns:oor="http://openoffice.org/2001/registry">
 
 /** A PowerPoint file without anything that could make a converter read the server's disk or call its network. */
 export async function selfContained(documents: DocumentReader, path: string, signal: AbortSignal) {
-  const program = new URL("./slide-parts-process.ts", import.meta.url);
+  const program = new URL("./metadata/slide-parts-process.ts", import.meta.url);
   const chunks: Uint8Array[] = [];
   const onChunk = async (chunk: Uint8Array) => void chunks.push(chunk);
   await documents.readWith(path, { program, args: [], onChunk }, signal);

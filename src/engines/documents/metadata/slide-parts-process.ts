@@ -2,8 +2,8 @@
 import { DOMParser, onErrorStopParsing, XMLSerializer } from "@xmldom/xmldom";
 import JSZip from "jszip";
 import { decodeText } from "#base/text-kinds.ts";
-import { openParts } from "./documents/parts.ts";
-import { serveReader } from "./far-side.ts";
+import { openParts } from "../documents/parts.ts";
+import { serveReader } from "../far-side.ts";
 
 /** How PNG, JPEG, GIF, WMF and EMF files begin. Unlike SVG, they can't link to anything. */
 const picture = /^(?:89504e47|ffd8ff|47494638|d7cdc69a|01000000.{72}20454d46)/;
