@@ -89,13 +89,32 @@ test("a PDF's passage is a picture with highlights, which can be enlarged and ha
   await picture.locator("rect[data-match]").first().waitFor();
   await picture.click();
   const large = page.getByRole("dialog").locator("img");
-  assert(((await large.boundingBox())?.width ?? 0) > 390);
+  const size = async () => (await large.boundingBox()) ?? assert.fail("it's shown");
+  assert((await size()).width <= 390);
+  await page.setViewportSize({ width: 844, height: 390 });
+  const { y, height } = await size();
+  assert(y >= 0 && y + height <= 390);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole("button", { name: say("chat.zoomIn") }).click();
+  await soon(async () => assert((await size()).width > 700));
   const first = await large.getAttribute("src");
   await page
     .getByRole("dialog")
     .getByRole("button", { name: say("chat.passage.after") })
     .click();
   await soon(async () => assert((await large.getAttribute("src")) !== first));
+});
+
+test("while the tutor is closed, it shows the line of help and the school's contact", async (t) => {
+  async function setRules(rules: { enabled: boolean; supportContact: string }) {
+    const { version } = await demo.call<{ version: number }>("rowan", "tutor.getSchoolRules", {});
+    await demo.call("rowan", "tutor.updateSchoolRules", { version, ...rules });
+  }
+  await setRules({ enabled: false, supportContact: "Room 4" });
+  t.after(() => setRules({ enabled: true, supportContact: "" }));
+  const page = await demo.openAs("mira", `/courses/${courseId}/tutor`);
+  await page.getByRole("link", { name: say("chat.findHelpline") }).waitFor();
+  await page.getByText("Room 4").waitFor();
 });
 
 test("LlmService.AskLlm streams stages, text, citations and a verdict", async (t) => {

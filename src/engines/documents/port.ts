@@ -44,12 +44,8 @@ export interface DocumentReader {
   readonly convertSlides: SlideConverter | null;
 }
 
-/** Returns a PDF with a page for each slide that isn't hidden. Throws `UnreadableFile` or `Unavailable`. */
-export type SlideConverter = (
-  localPath: string,
-  format: "pptx" | "odp",
-  signal: AbortSignal,
-) => Promise<Buffer>;
+/** Takes a file from `selfContained`. Returns a PDF of the slides that aren't hidden. Throws `UnreadableFile` or `Unavailable`. */
+export type SlideConverter = (presentation: Buffer, signal: AbortSignal) => Promise<Buffer>;
 
 export interface VisibleText {
   readonly text: string;
@@ -101,7 +97,7 @@ export interface ReadOutcome {
 }
 
 /** Increase this after improving a reader. All materials are then converted and indexed again in the background. */
-export const readerVersion = 7;
+export const readerVersion = 8;
 
 /** The rest of a longer text isn't read. */
 export const textBytesMax = 8 * 1024 ** 2;
