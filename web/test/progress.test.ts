@@ -240,3 +240,31 @@ test("an edit stays with its student and its version when the table changes unde
   await failure.waitFor({ state: "detached" });
   await cell(page, /^Jonas Weber, Oral exam: 12/).waitFor();
 });
+
+test("an instructor sees what is open, curves, overrides and finalizes, and a later change shows", async () => {
+  const page = await demo.openAs("ines", `${at}/grades/final`);
+  const dialog = page.getByRole("dialog");
+  const save = () => dialog.getByRole("button", { name: say("save"), exact: true }).click();
+  await page.getByText(say("final.effect.unreleased")).waitFor();
+  await page.getByRole("button", { name: say("override.title", { student: "Lena Fischer" }) }).click();
+  await page.keyboard.type("I");
+  await dialog.getByLabel(say("reason")).fill("Finishes in spring");
+  await save();
+  await page.getByRole("button", { name: say("final.finalize") }).click();
+  await page
+    .getByRole("alertdialog")
+    .getByRole("button", { name: say("final.finalize") })
+    .click();
+  await page.getByText(say("final.same")).waitFor();
+
+  await page.getByRole("button", { name: say("curve.title") }).click();
+  await dialog.getByLabel(say("curve.amount.add")).fill("1");
+  await save();
+  await page
+    .getByRole("region", { name: say("final.differences") })
+    .getByText("Jonas Weber")
+    .waitFor();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: say("final.export") }).click();
+  assert.match(await readFile(await (await download).path(), "utf8"), /Lena.*,I\r\n/);
+});

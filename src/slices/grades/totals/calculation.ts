@@ -70,6 +70,8 @@ export function calculator({ scheme, columns }: Terms) {
     });
     const total = totalOf(rules, counting);
     const calculated = gradeOf(total.percent);
+    // Someone whose only work waits for a grade must not read that they have 0.
+    const isWaiting = total.percent === null && given.some(({ isToGrade }) => isToGrade);
     const earned = override?.percent == null ? calculated : gradeFor(override.percent, scheme.letters);
     return {
       cells: cells.map((cell) => ({ ...cell, fate: total.fates.get(cell.columnId) ?? "left_out" })),
@@ -84,7 +86,7 @@ export function calculator({ scheme, columns }: Terms) {
           share: share / 100,
         })),
         calculated: override === null ? null : calculated,
-        ifNothingMore: gradeOf(percentIfNothingMore(rules, counting)),
+        ifNothingMore: gradeOf(isWaiting ? null : percentIfNothingMore(rules, counting)),
       },
     };
   };

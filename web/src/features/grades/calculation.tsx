@@ -71,7 +71,9 @@ function TotalCard({ grades: { total, scheme, lateDaysLeft = null } }: { readonl
           <TotalFigure label={text("gradebook.ifNothingMore")} grade={total.ifNothingMore} />
         )}
       </div>
-      {calculated.percent !== null && <p className="number">{sumText(scheme, total, calculated.percent)}</p>}
+      {calculated.percent !== null && (
+        <p className="number">{text("myGrades.sum", { sum: sumText(scheme, total, calculated.percent) })}</p>
+      )}
       <p className="soft prose">{text(`myGrades.explain.${scheme.missing}`)}</p>
       {lateDays}
     </div>

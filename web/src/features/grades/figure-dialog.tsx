@@ -50,6 +50,7 @@ export function FigureDialog({ courseId, figure, rows, onClose }: FigureDialogPr
             label={text(`gradeStats.below.${figure.unit}`)}
             value={limit}
             onChange={setLimit}
+            isRequired
             step={0.01}
           />
           {write("below")}

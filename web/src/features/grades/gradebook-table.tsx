@@ -119,7 +119,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
   return (
     <>
       {mayManage && isOpenCourse && <EarlierMaximums book={book} rows={all} />}
-      <div className="progress-filters">
+      <div className="progress-filters gradebook-filters">
         <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
         <Select
           label={text("show")}

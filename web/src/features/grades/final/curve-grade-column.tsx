@@ -81,7 +81,13 @@ function Curve({ book, rows, column, onClose }: Props & { readonly column: Colum
           onChange={setMethod}
         />
         {method !== "none" && (
-          <NumberField label={text(`curve.amount.${method}`)} value={typed} onChange={setTyped} step={0.01} />
+          <NumberField
+            label={text(`curve.amount.${method}`)}
+            value={typed}
+            onChange={setTyped}
+            isRequired
+            step={0.01}
+          />
         )}
       </div>
       {method !== "none" && column.pointsMax > 0 && (

@@ -51,6 +51,7 @@ export function LetterLimitsDialog({
             value={value}
             onChange={(next) => setTyped({ ...typed, [letter]: next })}
             step={0.01}
+            isRequired
           />
         ))}
       </div>

@@ -72,8 +72,9 @@ export function GradeTable({ book, rows, overrides }: Props & { readonly overrid
   };
   const override = {
     title: text("override.column"),
+    align: "end" as const,
     cell: (row: Row) => (
-      <div className="row row-apart">
+      <div className="row override-cell">
         <span className="soft">{overrideOf(row)?.reason}</span>
         {isOpenCourse && (
           <Button
