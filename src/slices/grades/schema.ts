@@ -139,7 +139,7 @@ const CellFate = z.enum(cellFates).meta({
 });
 
 /** Left out if it's false, because a large gradebook has 100,000 cells. */
-const mark = (description: string) => z.boolean().optional().meta({ description });
+const mark = z.boolean().optional();
 
 export const GradeCell = z
   .object({
@@ -155,9 +155,13 @@ export const GradeCell = z
       .boolean()
       .optional()
       .meta({ description: "True if the work is for other students, and has no grade." }),
-    isToGrade: mark("True if submitted work waits for a grade. For a student, also for its release."),
-    isLate: mark("True if the work was submitted late."),
-    isOwed: mark("True if there is neither work nor a grade yet, although there should be in the end."),
+    isToGrade: mark.meta({
+      description: "True if submitted work waits for a grade. For a student, also for its release.",
+    }),
+    isLate: mark.meta({ description: "True if the work was submitted late." }),
+    isOwed: mark.meta({
+      description: "True if there is neither work nor a grade yet, although there should be in the end.",
+    }),
     lateDays: z.int().optional().meta({ description: "The late days spent on it, if any." }),
     curvedPoints: z
       .number()

@@ -147,15 +147,21 @@ export const cacheReader: Reader = {
   pages: (name, input) => queryClient.fetchInfiniteQuery(pagesQuery(name, input)),
 };
 
+interface CommandOptions {
+  /** For a page that is too large to check after each command. It must show the output itself, and the rest follows live. */
+  readonly showsOutput?: boolean;
+}
+
 /** Runs a command, and resolves when the page shows its effect. */
 export async function runCommand<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
   key: string,
+  { showsOutput = false }: CommandOptions = {},
 ): Promise<CommandOutput<Name>> {
   try {
     const output = await command(name, input, key);
-    await refresh();
+    await (showsOutput ? queryClient.invalidateQueries({ type: "inactive" }) : refresh());
     return output;
   } catch (failure) {
     askIfSignedOut(failure);
@@ -171,7 +177,10 @@ export interface CommandRunner<Name extends CommandName> {
 }
 
 /** If people press again with the same input after an unknown outcome, the command still runs only once. */
-export function useCommand<Name extends CommandName>(name: Name): CommandRunner<Name> {
+export function useCommand<Name extends CommandName>(
+  name: Name,
+  options?: CommandOptions,
+): CommandRunner<Name> {
   const [isPending, setPending] = useState(false);
   const [error, setError] = useState<unknown>(null);
   const unknown = useRef<{ readonly input: string; readonly key: string } | null>(null);
@@ -183,7 +192,7 @@ export function useCommand<Name extends CommandName>(name: Name): CommandRunner<
     setPending(true);
     setError(null);
     try {
-      const output = await runCommand(name, input, used);
+      const output = await runCommand(name, input, used, options);
       unknown.current = null;
       return output;
     } catch (failure) {

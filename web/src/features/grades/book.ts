@@ -1,4 +1,5 @@
 /** The gradebook's data, as all its pages use it. Pure functions. */
+import { calculator, type Terms } from "../../../../src/slices/grades/totals/calculation.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 
 export type Book = ReadOutput<"grades.getGradebook">;
@@ -42,4 +43,13 @@ export const hasState = (cell: Cell | undefined, state: CellState) =>
 /** Whether the student's grade is no longer the one that was finalized. */
 export function differsFromRecord({ total, finalized }: Row): boolean {
   return finalized !== null && (finalized.percent !== total.percent || finalized.letter !== total.letter);
+}
+
+/** The rows by the server's own calculation, after a change to their cells or to the terms. An overridden grade stays. */
+export function recalculated(rows: readonly Row[], terms: Terms): Row[] {
+  const calculate = calculator(terms);
+  return rows.map((row) => {
+    const next = calculate(row.cells);
+    return { ...row, cells: next.cells, total: row.total.calculated === null ? next.total : row.total };
+  });
 }

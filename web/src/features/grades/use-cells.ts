@@ -2,14 +2,14 @@
  * Saves grades in the gradebook. Each is sent with the version that people saw, so they never overwrite someone else's
  * grade without knowing. New values appear immediately, can be undone, and wait for a decision if they can't be saved.
  */
-import { useQueryClient } from "@tanstack/react-query";
+import { type InfiniteData, useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import { batchesOf } from "../../../../src/base/batches.ts";
 import { CallError } from "../../client/client.ts";
 import { useCommand } from "../../client/data.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import type { Cell, Column, Row } from "./book.ts";
+import { type Book, type Cell, type Column, type Row, recalculated } from "./book.ts";
 import { ownPoints, type Table } from "./paste.ts";
 
 export interface CellChange {
@@ -46,9 +46,10 @@ export interface CellSaver {
 /** The most cells that fit into one call. */
 const cellsPerCallMax = 100;
 
-export function useCellSaver(courseId: string): CellSaver {
+export function useCellSaver(book: Book): CellSaver {
+  const { courseId } = book.course;
   const client = useQueryClient();
-  const { run } = useCommand("grades.setGradeCells");
+  const { run } = useCommand("grades.setGradeCells", { showsOutput: true });
   const [pending, setPending] = useState<readonly CellChange[]>([]);
   const [unsaved, setUnsaved] = useState<readonly Unsaved[]>([]);
   /** The last cell that was saved in each place, and the version that it replaced. */
@@ -57,6 +58,26 @@ export function useCellSaver(courseId: string): CellSaver {
   function withOwnChange(cell: Cell, { personId }: Row["student"]): Cell {
     const own = saved.current.get(keyOf(cell.columnId, personId));
     return own?.replaced === cell.version ? own.cell : cell;
+  }
+
+  /** Puts saved cells into the rows that are loaded, with their new totals. */
+  function show(cells: readonly (Cell & { readonly studentId: string })[]): void {
+    const byStudent = Map.groupBy(cells, ({ studentId }) => studentId);
+    const withSaved = (row: Row): Row[] => {
+      const own = byStudent.get(row.student.personId);
+      if (own === undefined) return [row];
+      const newest = (cell: Cell) =>
+        own.find(({ columnId, version }) => columnId === cell.columnId && version > cell.version) ?? cell;
+      return recalculated([{ ...row, cells: row.cells.map(newest) }], book);
+    };
+    client.setQueriesData<InfiniteData<{ readonly items: readonly Row[] }>>(
+      { queryKey: ["grades.listGradebookRows", { courseId }], type: "active" },
+      (data) =>
+        data && {
+          ...data,
+          pages: data.pages.map((page) => ({ ...page, items: page.items.flatMap(withSaved) })),
+        },
+    );
   }
 
   async function save(cellChanges: readonly CellChange[], left = ""): Promise<void> {
@@ -78,6 +99,7 @@ export function useCellSaver(courseId: string): CellSaver {
             excused,
           })),
         });
+        show(cells);
         for (const [at, cellChange] of some.entries()) {
           const now = cells[at];
           if (now === undefined) continue;

@@ -46,22 +46,27 @@ export function useChecks(book: Book, rows: readonly Row[]): readonly Check[] | 
       each.countsInTotal &&
       !book.columns.some(({ columnId }) => columnId === each.activityId),
   );
-  const ofAssignments = assignments.flatMap(({ title, work }, at) =>
-    Object.entries({
-      regrade: requests[at]?.data?.items.length ?? 0,
-      deduction: deductions[at]?.data?.changes ?? 0,
-    }).flatMap(([kind, count]) =>
-      count === 0 ? [] : check(kind as "regrade" | "deduction", { title, count }, work.gradingPath),
-    ),
-  );
+  const ofAssignments = assignments.flatMap(({ title, work }, at) => {
+    const [asked, outdated] = [requests[at]?.data?.items.length ?? 0, deductions[at]?.data?.changes ?? 0];
+    return [
+      ...(asked === 0
+        ? []
+        : [check("regrade", text("final.check.regrade", { title, count: asked }), work.gradingPath)]),
+      ...(outdated === 0 ? [] : [check("deduction", withCount(title, outdated), work.path)]),
+    ];
+  });
   return [
     ...ofColumns.map((problem) =>
-      check(problem.kind, { title: problem.column.title, count: problem.count }, pathOf(courseId, problem)),
+      check(problem.kind, withCount(problem.column.title, problem.count), pathOf(courseId, problem)),
     ),
     ...ofAssignments,
-    ...drafts.map(({ title, path }) => check("draft", { title }, path)),
+    ...drafts.map(({ title, path }) => check("draft", title, path)),
     ...schemeProblems(book).map(({ kind, title = "", percent = 0 }) =>
-      check(kind, { title, percent: percentText(percent) }, `/courses/${courseId}/grades/scheme`),
+      check(
+        kind,
+        kind === "empty_category" ? title : text(`final.check.${kind}`, { percent: percentText(percent) }),
+        `/courses/${courseId}/grades/scheme`,
+      ),
     ),
   ];
 }
@@ -73,17 +78,12 @@ type Kind =
   | "deduction"
   | "draft";
 
-function check(
-  kind: Kind,
-  values: { readonly title: string; readonly count?: number; readonly percent?: string },
-  path: string,
-): Check {
-  return {
-    title: text(`final.check.${kind}`, { count: 1, percent: "", ...values }),
-    effect: text(`final.effect.${kind}`),
-    path,
-  };
-}
+const check = (kind: Kind, title: string, path: string): Check => ({
+  title,
+  effect: text(`final.effect.${kind}`),
+  path,
+});
+const withCount = (title: string, count: number) => text("final.check.students", { title, count });
 
 function pathOf(courseId: string, { kind, column: { columnId, work, posted } }: ColumnProblem): string {
   if (work !== null && (kind === "anonymous" || kind === "to_grade" || (kind === "unreleased" && posted)))

@@ -9,10 +9,10 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import type { Book, Column, Row } from "../book.ts";
+import { type Book, type Column, type Row, recalculated } from "../book.ts";
 import { Histogram } from "../distribution.tsx";
 import { columnFigure, valuesOf } from "../figures.ts";
-import { CourseGrades, recalculated } from "./preview.tsx";
+import { CourseGrades } from "./preview.tsx";
 
 interface Props {
   readonly book: Book;

@@ -160,6 +160,11 @@ function Record({ book, rows, final: { records, formerStudents } }: Props) {
   }));
   const recordId = chosenId ?? options[0]?.value ?? "";
   const changed = rows.filter((row) => row.finalized === null || differsFromRecord(row));
+  // The first record arrives a moment before the rows that have its grades.
+  const isLoading =
+    (records[0]?.studentCount ?? 0) > formerStudents.length &&
+    rows.every(({ finalized }) => finalized === null);
+  if (isLoading) return <Skeleton lines={1} />;
   const former = formerStudents.map(({ student, finalized }) => `${student.name} (${gradeText(finalized)})`);
   return (
     <section className="card stack" aria-labelledby="final-record">

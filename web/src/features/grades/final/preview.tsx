@@ -1,18 +1,8 @@
-/** What a change would do to the class's grades, by the same calculation as the server's. */
-import { calculator, type Terms } from "../../../../../src/slices/grades/totals/calculation.ts";
+/** The grades of a class, before and after a change. */
 import { text } from "../../../ui/text.ts";
 import type { Book, Row } from "../book.ts";
 import { Histogram, LetterCounts } from "../distribution.tsx";
 import { percentFigure, valuesOf } from "../figures.ts";
-
-/** The rows under other terms. An overridden grade stays as it is. */
-export function recalculated(rows: readonly Row[], terms: Terms): Row[] {
-  const calculate = calculator(terms);
-  return rows.map((row) => {
-    const next = calculate(row.cells);
-    return { ...row, cells: next.cells, total: row.total.calculated === null ? next.total : row.total };
-  });
-}
 
 /** The letters of a class, or its percentages in a course without letters. With two lists of rows, before and after. */
 export function CourseGrades({

@@ -1,7 +1,7 @@
 /**
  * The gradebook as a grid for the keyboard: arrows move, typing replaces, Enter saves and moves down, Escape cancels.
  * People can paste a column from a spreadsheet. Only one cell can have the focus at a time, and screen readers hear
- * whose grade it is. Only the rows in sight are drawn.
+ * whose grade it is. Only the cells in sight are drawn.
  */
 
 import { defaultRangeExtractor, useVirtualizer } from "@tanstack/react-virtual";
@@ -30,8 +30,9 @@ import { spotOf, useSpot } from "./use-spot.ts";
 /** Tells screen readers that the arrow keys move between cells. The rows and cells need no role of their own. */
 const asGrid = { role: "grid" } as const;
 
-/** In pixels, until a row has been measured. */
+/** In pixels, until a row or column has been measured. */
 const rowHeight = 45;
+const columnWidth = 136;
 const nothingPending: readonly CellChange[] = [];
 
 export interface GridProps {
@@ -65,6 +66,17 @@ export function GradebookGrid(props: GridProps) {
     rangeExtractor: (range) =>
       [...new Set([...defaultRangeExtractor(range), spot.row])].sort((one, other) => one - other),
   });
+  // The titles are always there and set the widths. The first is for the names, and the others for `layout.figures`.
+  const across = useVirtualizer({
+    horizontal: true,
+    isRtl: document.documentElement.dir === "rtl",
+    count: 1 + layout.figures.length,
+    getScrollElement: () => frame.current,
+    estimateSize: () => columnWidth,
+    overscan: 2,
+  });
+  const inSight = across.getVirtualItems().map(({ index }) => index - 1);
+  const [from = 0, to = 0] = [inSight[0], inSight.at(-1)];
   const moved = useRef(false);
   /** False after a key has saved the edit, so that leaving the field doesn't save it again. */
   const isUnsaved = useRef(false);
@@ -207,6 +219,7 @@ export function GradebookGrid(props: GridProps) {
           sorting={sorting}
           currentColumnId={columns[spot.column]?.columnId}
           actionsOf={actionsOf}
+          measure={across.measureElement}
         />
         <tbody
           onKeyDown={inCell(onKey)}
@@ -224,6 +237,8 @@ export function GradebookGrid(props: GridProps) {
                     row={row}
                     at={index}
                     layout={layout}
+                    from={from}
+                    to={to}
                     current={index === spot.row ? spot.column : null}
                     editor={index === spot.row && editor}
                     pending={pending.get(row.student.personId) ?? nothingPending}
@@ -236,7 +251,7 @@ export function GradebookGrid(props: GridProps) {
           })}
           <Gap height={virtualizer.getTotalSize() - (drawn.at(-1)?.end ?? 0)} />
         </tbody>
-        <GridFoot layout={layout} rows={rows} />
+        <GridFoot from={from} to={to} layout={layout} rows={rows} />
       </table>
     </div>
   );

@@ -20,12 +20,13 @@ interface HeadProps {
   readonly currentColumnId: string | undefined;
   /** Null for the students' names. */
   readonly actionsOf: (figure: Figure | null) => readonly MenuAction[];
+  readonly measure: (element: HTMLElement | null) => void;
 }
 
-export const GridHead = memo(({ book, layout, sorting, currentColumnId, actionsOf }: HeadProps) => (
+export const GridHead = memo(({ book, layout, sorting, currentColumnId, actionsOf, measure }: HeadProps) => (
   <thead>
     <tr aria-rowindex={1}>
-      {[null, ...layout.figures].map((figure) => {
+      {[null, ...layout.figures].map((figure, at) => {
         const column = layout.columns.find(({ columnId }) => columnId === figure?.id);
         const category = book.scheme.categories.find(({ categoryId }) => categoryId === figure?.id);
         return (
@@ -42,7 +43,7 @@ export const GridHead = memo(({ book, layout, sorting, currentColumnId, actionsO
             }
             isTabStop={column === undefined || column.columnId === currentColumnId}
             actionsOf={actionsOf}
-            {...{ column, category }}
+            {...{ at, column, category, measure }}
           />
         );
       })}
@@ -50,7 +51,8 @@ export const GridHead = memo(({ book, layout, sorting, currentColumnId, actionsO
   </thead>
 ));
 
-interface OneHeadProps extends Pick<HeadProps, "book" | "actionsOf"> {
+interface OneHeadProps extends Pick<HeadProps, "book" | "actionsOf" | "measure"> {
+  readonly at: number;
   readonly figure: Figure | null;
   readonly column: Column | undefined;
   readonly category: Book["scheme"]["categories"][number] | undefined;
@@ -58,48 +60,60 @@ interface OneHeadProps extends Pick<HeadProps, "book" | "actionsOf"> {
   readonly isTabStop: boolean;
 }
 
-const Head = memo(({ book, figure, column, category, direction, isTabStop, actionsOf }: OneHeadProps) => {
-  const title = figure?.title ?? text("gradebook.student");
-  const weight =
-    book.scheme.method === "weighted" &&
-    text("myGrades.weight", { percent: percentText(category?.weight ?? 0) });
-  const trigger = (
-    <AriaButton className="gradebook-head" excludeFromTabOrder={!isTabStop}>
-      <span>
-        {title}
-        {direction !== undefined && <Icon name={direction === "ascending" ? "up" : "down"} />}
-      </span>
-      {column && <ColumnFacts book={book} column={column} />}
-      {category && <span className="faint">{inOneLine(text("gradebook.subtotal"), weight)}</span>}
-    </AriaButton>
-  );
-  return (
-    <th
-      scope="col"
-      aria-sort={direction}
-      className={figure !== null && column === undefined ? "gradebook-total" : undefined}
-    >
-      <Menu label={title} actions={actionsOf(figure)} trigger={trigger} />
-    </th>
-  );
-});
-
-export const GridFoot = memo(
-  ({ layout, rows }: { readonly layout: Layout; readonly rows: readonly Row[] }) => {
-    const averages = layout.figures.map((figure) => averagesOf(valuesOf(figure, rows)));
+const Head = memo(
+  ({ book, figure, column, category, direction, isTabStop, actionsOf, at, measure }: OneHeadProps) => {
+    const title = figure?.title ?? text("gradebook.student");
+    const weight =
+      book.scheme.method === "weighted" &&
+      text("myGrades.weight", { percent: percentText(category?.weight ?? 0) });
+    const trigger = (
+      <AriaButton className="gradebook-head" excludeFromTabOrder={!isTabStop}>
+        <span>
+          {title}
+          {direction !== undefined && <Icon name={direction === "ascending" ? "up" : "down"} />}
+        </span>
+        {column && <ColumnFacts book={book} column={column} />}
+        {category && <span className="faint">{inOneLine(text("gradebook.subtotal"), weight)}</span>}
+      </AriaButton>
+    );
     return (
-      <tfoot>
-        {(["mean", "median"] as const).map((average, line) => (
-          <tr key={average} aria-rowindex={rows.length + 2 + line}>
-            <th scope="row">{text(`gradeStats.${average}`)}</th>
-            {layout.figures.map((figure, at) => (
-              <td key={figure.id} className="number">
-                {figureText(figure, averages[at]?.[average])}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tfoot>
+      <th
+        ref={measure}
+        data-index={at}
+        scope="col"
+        aria-sort={direction}
+        className={figure !== null && column === undefined ? "gradebook-total" : undefined}
+      >
+        <Menu label={title} actions={actionsOf(figure)} trigger={trigger} />
+      </th>
     );
   },
 );
+
+interface FootProps {
+  readonly layout: Layout;
+  readonly rows: readonly Row[];
+  /** The first and the last of `layout.figures` in sight. Averaging all of them would slow typing down. */
+  readonly from: number;
+  readonly to: number;
+}
+
+export const GridFoot = memo(({ layout, rows, from, to }: FootProps) => {
+  const averages = layout.figures.map((figure, at) =>
+    at < from || at > to ? null : averagesOf(valuesOf(figure, rows)),
+  );
+  return (
+    <tfoot>
+      {(["mean", "median"] as const).map((average, line) => (
+        <tr key={average} aria-rowindex={rows.length + 2 + line}>
+          <th scope="row">{text(`gradeStats.${average}`)}</th>
+          {layout.figures.map((figure, at) => (
+            <td key={figure.id} className="number">
+              {figureText(figure, averages[at]?.[average])}
+            </td>
+          ))}
+        </tr>
+      ))}
+    </tfoot>
+  );
+});

@@ -1,5 +1,5 @@
 /** One student in the grid. It's only drawn again if something in it changes, because a row can have 100 cells. */
-import { memo, type ReactNode } from "react";
+import { Fragment, memo, type ReactNode } from "react";
 import { text } from "../../../ui/text.ts";
 import { cellIn, differsFromRecord, hasState, type Row } from "../book.ts";
 import { figureText } from "../distribution.tsx";
@@ -7,10 +7,16 @@ import { type CellWords, cellLabel, gradeText, wordsOf } from "../grade-text.ts"
 import type { CellChange } from "../use-cells.ts";
 import type { Layout } from "./layout.ts";
 
+/** The figures before the first column of grades. */
+const totals = 2;
+
 interface RowProps {
   readonly row: Row;
   readonly at: number;
   readonly layout: Layout;
+  /** The first and the last of `layout.figures` in sight. */
+  readonly from: number;
+  readonly to: number;
   /** The place of the current cell, if it's in this row. */
   readonly current: number | null;
   /** Replaces the current cell's text while people type. */
@@ -20,56 +26,70 @@ interface RowProps {
   readonly onTotal: (studentId: string) => void;
 }
 
-export const GridRow = memo(({ row, at, layout, current, editor, pending, measure, onTotal }: RowProps) => {
-  const { student, total } = row;
-  return (
-    <tr ref={measure} data-index={at} aria-rowindex={at + 2}>
-      <th scope="row" title={student.name}>
-        {student.name}
-      </th>
-      <td className="gradebook-total number">
-        <button
-          type="button"
-          className="gradebook-link"
-          tabIndex={current === null ? -1 : 0}
-          aria-label={text("calculation.open", { student: student.name, grade: gradeText(total) })}
-          onClick={() => onTotal(student.personId)}
-        >
-          <bdi>{gradeText(total)}</bdi>
-        </button>
-        <Notes notes={totalNotes(row)} />
-      </td>
-      <td className="gradebook-total number soft">
-        <bdi>{gradeText(total.ifNothingMore)}</bdi>
-      </td>
-      {layout.columns.map(({ columnId, title }, columnAt) => {
-        const cell = cellIn(row, columnId);
-        const words = wordsOf(
-          cell,
-          pending.find(({ column }) => column.columnId === columnId),
-        );
-        return (
-          <td
-            key={columnId}
-            className="gradebook-cell number"
-            data-spot={`${at} ${columnAt}`}
-            data-fate={cell?.fate}
-            data-waiting={hasState(cell, "to_grade") || hasState(cell, "unreleased") ? "" : undefined}
-            tabIndex={current === columnAt ? 0 : -1}
-            aria-label={cellLabel(student.name, title, words)}
+export const GridRow = memo(
+  ({ row, at, layout, from, to, current, editor, pending, measure, onTotal }: RowProps) => {
+    const { student, total } = row;
+    const drawn = [...layout.columns.entries()].filter(
+      ([place]) => (place + totals >= from && place + totals <= to) || place === current,
+    );
+    /** Takes the room of the columns that are left out before the nth that is drawn. */
+    const gap = (nth: number) => {
+      const count = (drawn[nth]?.[0] ?? layout.columns.length) - (drawn[nth - 1]?.[0] ?? -1) - 1;
+      return count > 0 && <td colSpan={count} inert />;
+    };
+    return (
+      <tr ref={measure} data-index={at} aria-rowindex={at + 2}>
+        <th scope="row" title={student.name}>
+          {student.name}
+        </th>
+        <td className="gradebook-total number">
+          <button
+            type="button"
+            className="gradebook-link"
+            tabIndex={current === null ? -1 : 0}
+            aria-label={text("calculation.open", { student: student.name, grade: gradeText(total) })}
+            onClick={() => onTotal(student.personId)}
           >
-            {current === columnAt && editor ? editor : <CellText {...words} />}
-          </td>
-        );
-      })}
-      {layout.summaries.map((figure) => (
-        <td key={figure.id} className="gradebook-total number">
-          {figureText(figure, figure.valueFor(row))}
+            <bdi>{gradeText(total)}</bdi>
+          </button>
+          <Notes notes={totalNotes(row)} />
         </td>
-      ))}
-    </tr>
-  );
-});
+        <td className="gradebook-total number soft">
+          <bdi>{gradeText(total.ifNothingMore)}</bdi>
+        </td>
+        {drawn.map(([columnAt, { columnId, title }], nth) => {
+          const cell = cellIn(row, columnId);
+          const words = wordsOf(
+            cell,
+            pending.find(({ column }) => column.columnId === columnId),
+          );
+          return (
+            <Fragment key={columnId}>
+              {gap(nth)}
+              <td
+                className="gradebook-cell number"
+                aria-colindex={columnAt + totals + 2}
+                data-spot={`${at} ${columnAt}`}
+                data-fate={cell?.fate}
+                data-waiting={hasState(cell, "to_grade") || hasState(cell, "unreleased") ? "" : undefined}
+                tabIndex={current === columnAt ? 0 : -1}
+                aria-label={cellLabel(student.name, title, words)}
+              >
+                {current === columnAt && editor ? editor : <CellText {...words} />}{" "}
+              </td>
+            </Fragment>
+          );
+        })}
+        {gap(drawn.length)}
+        {layout.summaries.map((figure) => (
+          <td key={figure.id} className="gradebook-total number">
+            {figureText(figure, figure.valueFor(row))}
+          </td>
+        ))}
+      </tr>
+    );
+  },
+);
 
 /** Whether a total was overridden, or has changed since it was finalized. */
 export function totalNotes(row: Row): string[] {
