@@ -51,6 +51,17 @@ test("instructors see who may need help, with the reasons, and open one student"
     .getByRole("region", { name: say("today.waiting") })
     .getByRole("link", { name: "Measure the Earth" })
     .waitFor();
+  // One missed essay names no one. Two failed labs on top of it do.
+  const { person } = await demo.call<{ person: { id: string } }>("lena", "identity.whoAmI", {});
+  for (const title of ["Lab 1", "Lab 2"]) {
+    const { columnId } = await demo.call<{ columnId: string }>("ines", "grades.addGradeColumn", {
+      courseId,
+      title,
+      pointsMax: 10,
+    });
+    const cells = [{ columnId, studentId: person.id, version: 1, points: 2, excused: false }];
+    await demo.call("ines", "grades.setGradeCells", { courseId, cells });
+  }
   await page.goto(`${at}/progress?view=students`);
   const rows = page.getByRole("row");
   await rows

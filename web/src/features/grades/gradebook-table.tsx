@@ -53,7 +53,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
   });
   const all = loaded.data ?? noRows;
   const { rows, layout, sorting, sortBy, state, show } = useView(book, all);
-  const saver = useCellSaver(book);
+  const saver = useCellSaver(book, all.length);
   const isNarrow = useMedia(narrow);
   const isOpenCourse = useIsOpen();
   const mayEdit = !useIsLimited() && isOpenCourse;

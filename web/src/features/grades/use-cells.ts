@@ -46,10 +46,15 @@ export interface CellSaver {
 /** The most cells that fit into one call. */
 const cellsPerCallMax = 100;
 
-export function useCellSaver(book: Book): CellSaver {
+/** Above this many cells, checking the whole page after each grade would keep people waiting. */
+const checkedCellsMax = 2_000;
+
+export function useCellSaver(book: Book, studentCount: number): CellSaver {
   const { courseId } = book.course;
   const client = useQueryClient();
-  const { run } = useCommand("grades.setGradeCells", { showsOutput: true });
+  const { run } = useCommand("grades.setGradeCells", {
+    showsOutput: studentCount * book.columns.length > checkedCellsMax,
+  });
   const [pending, setPending] = useState<readonly CellChange[]>([]);
   const [unsaved, setUnsaved] = useState<readonly Unsaved[]>([]);
   /** The last cell that was saved in each place, and the version that it replaced. */

@@ -33,6 +33,8 @@ const asGrid = { role: "grid" } as const;
 /** In pixels, until a row or column has been measured. */
 const rowHeight = 45;
 const columnWidth = 136;
+/** A table of up to this size is drawn whole, so that the browser can search and print it. */
+const drawnWhole = { rows: 60, columns: 20 };
 const nothingPending: readonly CellChange[] = [];
 
 export interface GridProps {
@@ -61,7 +63,7 @@ export function GradebookGrid(props: GridProps) {
     count: rows.length,
     getScrollElement: () => frame.current,
     estimateSize: () => rowHeight,
-    overscan: 4,
+    overscan: rows.length <= drawnWhole.rows ? rows.length : 4,
     // The current row stays when it's scrolled away, so that it keeps the focus and what is typed.
     rangeExtractor: (range) =>
       [...new Set([...defaultRangeExtractor(range), spot.row])].sort((one, other) => one - other),
@@ -73,7 +75,7 @@ export function GradebookGrid(props: GridProps) {
     count: 1 + layout.figures.length,
     getScrollElement: () => frame.current,
     estimateSize: () => columnWidth,
-    overscan: 2,
+    overscan: columns.length <= drawnWhole.columns ? 1 + layout.figures.length : 2,
   });
   const inSight = across.getVirtualItems().map(({ index }) => index - 1);
   const [from = 0, to = 0] = [inSight[0], inSight.at(-1)];
