@@ -130,6 +130,14 @@ eachCourse("interventions", others, (built) => {
       const row = items.find(({ student }) => student.personId === people.classmate.id);
       return [row?.band !== "unknown", measures.some(({ measure }) => measure === "needs_help")];
     }
+    // A forecast needs three pieces of work.
+    for (const title of ["Oral 1", "Oral 2"]) {
+      const { courseId } = course;
+      const column = { courseId, title, pointsMax: 10 };
+      const { columnId = "" } = await must("instructor", "grades.addGradeColumn", column);
+      const cells = [{ columnId, studentId: people.classmate.id, version: 1, points: 8, excused: false }];
+      await must("instructor", "grades.setGradeCells", { courseId, cells });
+    }
     await must("classmate", "skills.setPersonalization", { isOn: false });
     assert.deepEqual(await forecasts(), [false, false]);
     await must("classmate", "skills.setPersonalization", { isOn: true });

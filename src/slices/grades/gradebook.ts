@@ -110,7 +110,8 @@ function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff:
   const isToGrade = isStaff
     ? own.toGrade > 0 && !own.isOverride && !own.isExcused
     : isOpen && own.isSubmitted;
-  const isExpected = own.isMissing || (own.isAssigned && !own.isConcealed && own.state !== "closed");
+  const hasNoDeadline = (own.dueAt ?? own.closesAt) === null;
+  const isExpected = own.missingAfter !== null || (hasNoDeadline && own.isAssigned && !own.isConcealed);
   return {
     columnId,
     points: own.hundredths === null ? null : own.hundredths / 100,

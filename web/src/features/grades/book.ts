@@ -26,7 +26,7 @@ const isInState = {
   unreleased: (cell) => cell.points !== null && !cell.isReleased && !cell.isExcused,
   late: (cell) => cell.isLate === true,
   missing: (cell) => cell.isMissing,
-  empty: (cell) => cell.isOwed === true && !cell.isMissing,
+  empty: (cell) => cell.fate === "ungraded" && !cell.isToGrade,
   excused: (cell) => cell.isExcused,
   dropped: (cell) => cell.fate === "dropped",
   not_counted: (cell) =>

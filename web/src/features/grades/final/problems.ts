@@ -15,7 +15,7 @@ const aboutCells = {
   anonymous: (_, column) => column.hidesNames,
   to_grade: (cell) => hasState(cell, "to_grade"),
   // An empty cell doesn't count as 0. It's left out, which raises most totals.
-  empty: (cell) => hasState(cell, "empty"),
+  empty: (cell, column) => hasState(cell, "empty") && !column.hidesNames,
   missing: (cell) => cell.fate === "missing_ignored",
   unreleased: (cell) => hasState(cell, "unreleased"),
   not_counted: (cell) => hasState(cell, "not_counted"),
