@@ -26,8 +26,15 @@ interface TaskCriterion extends Described {
 export interface GivenGrade {
   /** Before any late deduction. Ignored when a grade with levels is written. */
   readonly points: number;
-  readonly levels: { readonly criterionId: string; readonly levelId: string; readonly note: string }[];
+  readonly levels: {
+    readonly criterionId: string;
+    readonly levelId: string;
+    readonly note: string;
+    readonly points?: number | undefined;
+  }[];
   readonly feedback: string;
+  /** Only if it has deductions or points between levels. Then only its owner's page can change it, but a group can share it. */
+  readonly details?: { readonly startPoints: number; readonly deductionIds: string[] };
 }
 
 export interface GradableAnswer {

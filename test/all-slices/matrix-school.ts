@@ -223,9 +223,12 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     submissionId: gradedSubmissionId,
     uploadId: await upload(instructor),
   });
+  const addDeduction = { activityId: gradedAssignmentId, title: "No units", points: 2 };
+  const { deductionId = "" } = await make("assignments.addDeduction", instructor, addDeduction);
   await make("assignments.gradeSubmission", instructor, {
     submissionId: gradedSubmissionId,
-    points: 5,
+    points: 7,
+    deductionIds: [deductionId],
     version: 1,
   });
   await make("assignments.releaseGrades", instructor, { assignmentId: gradedAssignmentId });
@@ -467,6 +470,13 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       answerRegradeRequest: { regradeRequestId, version: 1, outcome: "unchanged", answer: "It stays." },
       reopenRegradeRequest: { regradeRequestId, version: 1 },
       listRegradeRequests: { assignmentId: gradedAssignmentId },
+      listDeductions: { activityId: gradedAssignmentId },
+      addDeduction: { ...addDeduction, title: "Sign error" },
+      previewDeduction: { deductionId, points: 1 },
+      updateDeduction: { deductionId, version: 1, uses: 1, title: "No units", points: 1 },
+      deleteDeduction: { deductionId, version: 1, uses: 1 },
+      getGradingReport: { activityId: gradedAssignmentId },
+      submitForStudent: { assignmentId, studentId: student.id, uploadId: "any", reason: "It came by email." },
       addFeedbackFile: { submissionId, uploadId: "any" },
       saveAnnotation: { ...annotation, annotationId: "0198c0de-0000-7000-8000-000000000002" },
       removeAnnotation: { submissionId: gradedSubmissionId, annotationId: annotation.annotationId },

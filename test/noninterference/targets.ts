@@ -61,6 +61,7 @@ export function targetsOf(
     "quizzes.getAnswerToGrade.answerId": cells("id", "quiz_answers"),
     "quizzes.getAnswerToGrade.itemId": cells("item_id", "quiz_answers"),
     "quizzes.previewRegrade.itemId": cells("item_id", "quiz_answers"),
+    "assignments.previewDeduction.points": [0],
     "consent.previewRetention.days": [365],
     "consent.previewRetention.kind": ["chat_messages"],
     "question-bank.tryItem.content": [{ type: "essay", text: "Why?" }],

@@ -156,6 +156,7 @@ export async function pagesOf(
     },
     { name: "ai-grading", who: "ines", path: `${at}/ai-grading/${taskId}` },
     { name: "proposals-answer", who: "ines", path: `${at}/ai-grading/${taskId}/grade/${submissionId}` },
+    { name: "similar-answers", who: "ines", path: `${at}/ai-grading/${taskId}/groups` },
     { name: "proposals-mistakes", who: "ines", path: `${at}/ai-grading/${taskId}/mistakes` },
     { name: "proposals-similarity", who: "ines", path: `${at}/ai-grading/${taskId}/similarity` },
     ...(await quizPagesOf(demo, courseId)),

@@ -136,8 +136,6 @@ test("an assignment with files and a rubric, graded by two, released, and regrad
     await ines.getByText("I wrote it in words.").waitFor();
     await levelOn(ines, 3).check();
     await ines.getByLabel(say("grading.reason")).fill("The words are there.");
-    await ines.getByRole("button", { name: say("grading.agree") }).click();
-    await ines.getByText(say("grading.saved"), { exact: true }).waitFor();
     await ines.getByLabel(say("regradeRequest.answer")).fill("You are right.");
     await ines.getByRole("button", { name: say("regradeRequest.sayChanged") }).click();
     await ines.getByText(say("regradeRequest.answered")).waitFor();

@@ -272,8 +272,12 @@ export async function makeMarkedCourse(
     shape: { kind: "comment", page: 1, coordinates: [], offset: 0, quote: "" },
     comment: mark("grade", "not released", "annotation", staff),
   });
+  const { deductionId = "" } = await must("teacher", "assignments.addDeduction", {
+    ...{ activityId: opened, points: 1, title: mark("grade", "not released", "deduction", staff) },
+  });
   await must("teacher", "assignments.gradeSubmission", {
-    ...{ submissionId, points: 5, version: 1, feedback: mark("grade", "not released", "feedback", staff) },
+    deductionIds: [deductionId],
+    ...{ submissionId, points: 6, version: 1, feedback: mark("grade", "not released", "feedback", staff) },
   });
   await must("teacher", "assignments.saveGradingComment", {
     text: mark("comment library", "private", "text", ["teacher"]),

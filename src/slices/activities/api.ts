@@ -68,9 +68,12 @@ export {
   isTask,
   kindOf,
   kindsOf,
+  type OpenRegradeRequests,
   type OpenWork,
   pathsOf,
 } from "./kind.ts";
+export { managesActivity, teachesActivity } from "./policy.ts";
+export { loadQueues, waitingRegradeRequests } from "./queue/queue.ts";
 export { categoryIdField, WorkCounts, WorkState } from "./schema.ts";
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";
 export {

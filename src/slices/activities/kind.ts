@@ -54,6 +54,21 @@ export interface OpenWork {
   loadText?(): Promise<string>;
 }
 
+/** Reads the unanswered regrade requests of these activities, oldest first. `activityIds` is never empty. */
+export type OpenRegradeRequests = (
+  database: Database,
+  activityIds: readonly string[],
+) => Promise<
+  readonly {
+    readonly activityId: string;
+    /** The student whose sections the work belongs to. */
+    readonly studentId: string;
+    readonly openedAt: number;
+    /** The page where it's answered. */
+    readonly path: string;
+  }[]
+>;
+
 /** A student's facts in an activity as they would be without a fault of an earlier version. */
 export interface CorrectedFacts {
   readonly activityId: string;
@@ -114,6 +129,8 @@ export interface ActivityKind {
   ): Promise<readonly ItemUse[]>;
   /** Offers it for grading with AI. Returns null if the slice has no such task in that course. */
   gradableTask?(database: Database, address: TaskAddress): Promise<GradableTask | null>;
+  /** If students can request a regrade. Graders find these under To do. */
+  readonly openRegradeRequests?: OpenRegradeRequests;
   /** What 0.3 got wrong, and the update has left as it was. `accept` makes it right. */
   readonly corrections?: {
     find(database: Database, courseId: string): Promise<readonly CorrectedFacts[]>;

@@ -1,9 +1,9 @@
 /** Who may see and change activities, whatever their kind. */
 
 import type { Decision } from "#kernel/declare/policy.ts";
-import { allow, denyNotFound } from "#kernel/declare/policy.ts";
+import { allow, allowIf, denyNotFound } from "#kernel/declare/policy.ts";
 import type { CourseRule, FoundRow, InCourse } from "#slices/courses/api.ts";
-import { courseRow, onlyStaff, teaches } from "#slices/courses/api.ts";
+import { courseRow, manages, onlyStaff, teaches } from "#slices/courses/api.ts";
 import { kindOf } from "./kind.ts";
 import type { ActivitiesTables, ActivityRow } from "./tables.ts";
 
@@ -39,7 +39,14 @@ export const teachesActivity = anyActivityRows.policy(
   notDeleted,
 );
 
-/** The same, for copying from a course that may be archived. */
+/** Instructors and admins. */
+export const managesActivity = anyActivityRows.policy(
+  "manages the activity's course",
+  seenOr(({ access }) => allowIf(manages(access), "Only instructors of the course can do this.")),
+  notDeleted,
+);
+
+/** People who teach, for copying from a course that may be archived. */
 export const readsWholeActivity = anyActivityRows.policy("teaches the activity's course", seenOr(onlyStaff), {
   ...notDeleted,
   evenIfArchived: true,

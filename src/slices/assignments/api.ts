@@ -12,6 +12,18 @@ export {
   textRefusals,
 } from "./assignment/text-work.ts";
 export {
+  afterChange,
+  Deducted,
+  type DeductedPoints,
+  deduct,
+  deductionFields,
+  shownDeductions,
+} from "./deductions/deducted.ts";
+export { deductionsPart } from "./deductions/deduction-life.ts";
+export { applyDeductions, deductionIdsField } from "./deductions/deductions.ts";
+export { detailsOf, requireNoDetails } from "./deductions/grade-details.ts";
+export { type GradedPart, gradedPapers } from "./deductions/papers.ts";
+export {
   assignmentDueChanged,
   assignmentPublished,
   assignmentRestored,
@@ -22,16 +34,32 @@ export {
   submissionWithdrawn,
 } from "./events.ts";
 export {
+  acceptsField,
   ChosenLevel,
   ChosenLevelInput,
   CriterionInput,
   criteriaMax,
+  RegradeThread,
   RubricCriterion,
+  reasonField,
+  regradeRequestDaysMax,
 } from "./grading/grading-schema.ts";
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
 export { seesAssignment, teachesAssignment } from "./policy.ts";
 export { signerOf } from "./receipts/signing.ts";
+export { regradeRequestColumns } from "./regrade-requests/regrade-request-columns.ts";
+export {
+  answeredRequest,
+  type MayRequestRegrade,
+  mayRequestRegrade,
+  openedRequest,
+  openRequestRefusals,
+  regradeRequestRefused,
+  requireAnswered,
+  samePoints,
+  threadReader,
+} from "./regrade-requests/regrade-rules.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
 export {

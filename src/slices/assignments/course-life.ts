@@ -3,6 +3,7 @@
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
+import { deductionsPart } from "./deductions/deduction-life.ts";
 import { feedbackBytes, feedbackFiles } from "./grading/feedback-files.ts";
 import { gradingRows, rubricRows } from "./grading/grading-life.ts";
 import { assignmentSubject } from "./subjects.ts";
@@ -22,7 +23,13 @@ const assignments = activityPartFor<AssignmentsTables>()({
 });
 
 export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
-  parts: [assignments, attachmentRows, rubricRows, gradingRows],
+  parts: [
+    assignments,
+    attachmentRows,
+    rubricRows,
+    gradingRows,
+    deductionsPart({ kind: assignmentSubject.kind, choice: "assignments" }),
+  ],
   purge: async (step, courseId) =>
     (await feedbackFiles.drop(step, { course_id: courseId })) > 0 ||
     (await purgeSubmittedFiles(step, courseId)) ||

@@ -12,6 +12,7 @@ import { grant } from "./deadlines/grant-extension.ts";
 import { revoke } from "./deadlines/revoke-extension.ts";
 import { assignmentCreated, assignmentDeleted, assignmentRestored } from "./events.ts";
 import { gradableAssignment } from "./grading/gradable.ts";
+import { openRegradeRequests } from "./regrade-requests/regrade-request.ts";
 import { assignmentSubject } from "./subjects.ts";
 import { assignmentFacts } from "./submissions/facts.ts";
 import { mayFollowGrade } from "./submissions/submitting.ts";
@@ -27,6 +28,7 @@ export const assignmentKind = activityKind({
   facts: assignmentFacts,
   gradingPath: (address) => `${assignmentSubject.path(address)}/submissions`,
   gradableTask: gradableAssignment,
+  openRegradeRequests,
   corrections: teamCorrections,
   loadText: async (database, activity) => (await rowOf(database, activity)).instructions,
 

@@ -28,6 +28,12 @@ import { previewDates } from "./deadlines/preview-dates.ts";
 import { previewLateDeductions } from "./deadlines/preview-late-deductions.ts";
 import { lateDeductionsJob, recalculateLateDeductions } from "./deadlines/recalculate-late-deductions.ts";
 import { revokeExtension } from "./deadlines/revoke-extension.ts";
+import { addDeduction } from "./deductions/add-deduction.ts";
+import { deleteDeduction, updateDeduction } from "./deductions/change-deduction.ts";
+import { deductionJob } from "./deductions/deduction-job.ts";
+import { getGradingReport } from "./deductions/get-grading-report.ts";
+import { listDeductions } from "./deductions/list-deductions.ts";
+import { previewDeduction } from "./deductions/preview-deduction.ts";
 import { addDraftFile } from "./drafts/add-draft-file.ts";
 import { downloadDraftFile } from "./drafts/download-draft-file.ts";
 import { removeDraftFile } from "./drafts/remove-draft-file.ts";
@@ -45,6 +51,7 @@ import { removeFeedbackFile } from "./grading/remove-feedback-file.ts";
 import { removeGradingComment } from "./grading/remove-grading-comment.ts";
 import { saveGradingComment } from "./grading/save-grading-comment.ts";
 import { showNames } from "./grading/show-names.ts";
+import { submissionPapers } from "./grading/submission-papers.ts";
 import { updateGrading } from "./grading/update-grading.ts";
 import { indexedAssignments } from "./indexed.ts";
 import { assignmentKind } from "./kind.ts";
@@ -76,6 +83,7 @@ import { getSubmittedAssignment } from "./submissions/get-submitted-assignment.t
 import { listObservedWork } from "./submissions/list-observed-work.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";
 import { submitAssignment } from "./submissions/submit-assignment.ts";
+import { submitForStudent } from "./submissions/submit-for-student.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
 import { type AssignmentsTable, assignmentsTables, type SubmissionsTable } from "./tables.ts";
 import { assignmentsActs, assignmentsThings } from "./things.ts";
@@ -145,6 +153,13 @@ export const assignmentsSlice = {
     saveAnnotation,
     removeAnnotation,
     listAnnotations,
+    listDeductions,
+    addDeduction,
+    previewDeduction,
+    updateDeduction,
+    deleteDeduction,
+    getGradingReport,
+    submitForStudent,
   ],
   staysOpen: [
     { reason: "Checking a receipt, and a grader's saved comments. Neither belongs to a course." },
@@ -173,6 +188,11 @@ export const assignmentsSlice = {
       reason: "The assignment itself.",
       only: [previewDates, getGrading, getRubric, addUnsentAttachment, downloadAssignmentAttachment],
     },
+    {
+      reason: "The deductions that all graders share. Once one is used, only instructors can change it.",
+      only: [listDeductions, addDeduction, updateDeduction, deleteDeduction],
+    },
+    { reason: "The input names the student.", only: [submitForStudent] },
     {
       reason: "Their own assignments.",
       only: [
@@ -237,7 +257,7 @@ export const assignmentsSlice = {
   tables: assignmentsTables,
   things: assignmentsThings,
   schedules: [dropUnsentAttachments],
-  jobs: [applyRubricJob, lateDeductionsJob, releaseJob],
+  jobs: [applyRubricJob, lateDeductionsJob, releaseJob, deductionJob],
   course: assignmentsLife,
   person: assignmentsPerson,
   contributes: [
@@ -250,6 +270,7 @@ export const assignmentsSlice = {
 
     portableAssignments,
     assignmentKind,
+    submissionPapers,
     rubricEvidence,
 
     copyChoice({

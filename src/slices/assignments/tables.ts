@@ -12,6 +12,7 @@ import {
   SubmissionKind,
   type Withdrawal,
 } from "./assignment/settings-schema.ts";
+import { Deducted } from "./deductions/deducted.ts";
 import { gradingTables } from "./grading/grading-tables.ts";
 import { Choice } from "./rubrics/rubric.ts";
 
@@ -158,9 +159,12 @@ export const assignmentsTables = declareTables({
       withdrawn_at: integer.orNull,
       /** When the student's device says it was queued offline. Only shown, and decides nothing. */
       queued_at: integer.orNull,
+      /** Why staff submitted it for the student, and when they did. Null if a student submitted it. */
+      staff_reason: text.orNull,
+      staff_submitted_at: integer.orNull,
     },
     key: ["submission_id", "attempt"],
-    personal: ["file_name", "submitted_by", "text_answer", "receipt_text"],
+    personal: ["file_name", "submitted_by", "text_answer", "receipt_text", "staff_reason"],
     person: { theirs: ["submitted_by"], shown: { by: "submissions" } },
   }),
 
@@ -237,6 +241,8 @@ export const assignmentsTables = declareTables({
       release_id: text.orNull,
       /** Whether the grader waived the late deduction. */
       late_waived: flag,
+      /** Already taken off `raw_hundredths`. Null if there are none. */
+      deductions: json(Deducted).orNull,
     },
     key: ["submission_id", "student_id"],
     indexes: {
@@ -245,7 +251,15 @@ export const assignmentsTables = declareTables({
       grades_by_assignment: ["assignment_id", "submission_id"],
       grades_by_release: ["release_id", "submission_id", "student_id"],
     },
-    personal: ["student_id", "points_hundredths", "raw_hundredths", "levels", "feedback", "graded_by"],
+    personal: [
+      "student_id",
+      "points_hundredths",
+      "raw_hundredths",
+      "levels",
+      "deductions",
+      "feedback",
+      "graded_by",
+    ],
     person: { theirs: ["student_id"], authored: ["graded_by"], shown: { by: "grades" } },
   }),
 

@@ -3,7 +3,13 @@ import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import type { OwnWork } from "#slices/activities/api.ts";
-import { ownReader, waitingWork, workOfStudent } from "#slices/activities/api.ts";
+import {
+  loadQueues,
+  ownReader,
+  waitingRegradeRequests,
+  waitingWork,
+  workOfStudent,
+} from "#slices/activities/api.ts";
 import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { type Courses, courseLabelOf, dueItems, newGrades, newsItemOf } from "./due-items.ts";
@@ -53,7 +59,9 @@ export const getToday = operation({
       now,
     });
     const looking = { database: db, slices, now };
-    const grading = (await waitingWork(looking, all)).slice(0, waitingMax);
+    const isInQueue = await loadQueues(db, person.personId, all);
+    const grading = (await waitingWork(looking, all, isInQueue)).slice(0, waitingMax);
+    const requests = (await waitingRegradeRequests(looking, taught, isInQueue)).slice(0, waitingMax);
     const asked = { personId: person.personId, courseIds: studied, reader: ownReader(actor) };
     const work = (await workOfStudent(looking, asked)).filter(({ isConcealed }) => !isConcealed);
     const threads = await waitingQuestions(sources, taught, waitingMax);
@@ -81,6 +89,7 @@ export const getToday = operation({
         assignmentId: id,
         ...courseLabelOf(courses, one.courseId),
       })),
+      regradeRequests: requests.map((one) => ({ ...one, ...courseLabelOf(courses, one.courseId) })),
       threads: threads.map(({ id, ...one }) => ({
         ...one,
         threadId: id,

@@ -102,6 +102,16 @@ export const WaitingGrading = z
   })
   .meta({ id: "WaitingGrading" });
 
+const WaitingRegradeRequests = z
+  .object({
+    ...CourseLabel,
+    title: z.string().meta({ description: "The title of the assignment or quiz." }),
+    count: z.int(),
+    waitingSince: instant("How long the oldest one has been waiting"),
+    path: pathField,
+  })
+  .meta({ id: "WaitingRegradeRequests" });
+
 export const WaitingQuestion = z
   .object({
     ...CourseLabel,
@@ -126,6 +136,9 @@ export const Today = z
       description: "Whether this is a new visit. If so, call `recordVisit`.",
     }),
     reading: z.array(OpenReading).meta({ description: "What you've been reading, latest first." }),
+    regradeRequests: z
+      .array(WaitingRegradeRequests)
+      .meta({ description: "For people who teach: longest waiting first." }),
     grading: z.array(WaitingGrading).meta({ description: "For people who teach: longest waiting first." }),
     live: z.array(LiveItem).meta({ description: "What you can join right now, such as a live class." }),
     threads: z.array(WaitingQuestion).meta({ description: "For people who teach: longest waiting first." }),

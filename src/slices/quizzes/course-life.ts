@@ -2,6 +2,7 @@
 
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
+import { deductionsPart } from "#slices/assignments/api.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
 import { newQuitPassword } from "./exams/exam-browser.ts";
 import { quizSubject } from "./subjects.ts";
@@ -24,7 +25,7 @@ const quizzes = activityPartFor<QuizzesTables>()({
 });
 
 export const quizzesLife = courseLifeFor<QuizzesTables>()({
-  parts: [quizzes],
+  parts: [quizzes, deductionsPart({ kind: quizSubject.kind, choice: "quizzes" })],
   purge: async (step, courseId) => (await answerFiles.drop(step, { course_id: courseId })) > 0,
   async bytes(db, courseIds) {
     const rows = await db

@@ -23,3 +23,5 @@ export const quizGraded = eventType<StudentFacts>("quiz.graded");
 export const attemptRescored = eventType<StudentFacts>("attempt.rescored");
 /** A published quiz is now for more students. */
 export const quizAssigned = eventType<{ quizId: string; courseId: string }>("quiz.assigned");
+
+export const regradeRequestAnswered = eventType<StudentFacts>("quiz.regrade-request-answered");

@@ -2,7 +2,7 @@
 
 import type { CourseAccess } from "#contributions/membership.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
-import { allowIf, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
+import { allow, allowIf, type Decision, denyNotFound } from "#kernel/declare/policy.ts";
 import { activityRows } from "#slices/activities/api.ts";
 import {
   coursePolicy,
@@ -61,4 +61,17 @@ export const teachesQuiz = quizRows.policy("teaches the quiz's course", mayTeach
 export const managesQuiz = quizRows.policy(
   "manages the quiz's course",
   quizRule(manages, "Only instructors of the course can do this."),
+);
+
+/** The answers of all attempts. */
+export const answerRows = quizRows.child({
+  table: "quiz_answers",
+  noun: "answer",
+  idField: "answerId",
+  parentId: (row) => row.quiz_id,
+});
+
+/** People who teach the course. */
+export const gradesAnswer = answerRows.policy("teaches the answer's course", ({ access }) =>
+  teaches(access) ? allow : denyNotFound("answer"),
 );

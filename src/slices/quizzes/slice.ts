@@ -19,6 +19,7 @@ import { reviewAttempt } from "./attempts/review-attempt.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
 import { lastAttempts, quizKind } from "./contributions/kind.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
+import { answerPapers } from "./contributions/papers.ts";
 import { indexedQuizzes, launchableQuizzes } from "./contributions/places.ts";
 import { portableQuizzes } from "./contributions/portable.ts";
 import { quizzesToStudy } from "./contributions/study-items.ts";
@@ -38,9 +39,12 @@ import { getQuizParts } from "./quiz/get-quiz-parts.ts";
 import { listQuizzes } from "./quiz/list-quizzes.ts";
 import { setQuizParts } from "./quiz/set-quiz-parts.ts";
 import { updateQuiz } from "./quiz/update-quiz.ts";
+import { declineAnswerRegrade, reopenAnswerRegrade } from "./regrade-requests/answer-request.ts";
+import { requestAnswerRegrade } from "./regrade-requests/request-answer-regrade.ts";
 import { exportResults } from "./results/export-results.ts";
 import { getAnswerToGrade } from "./results/get-answer-to-grade.ts";
 import { gradeAnswer } from "./results/grade-answer.ts";
+import { gradeEqualAnswers } from "./results/grade-equal-answers.ts";
 import { listAskedItems } from "./results/list-asked-items.ts";
 import { listResults } from "./results/list-results.ts";
 import { previewRegrade } from "./results/preview-regrade.ts";
@@ -80,6 +84,10 @@ export const quizzesSlice = {
     previewRegrade,
     regradeItem,
     getQuizStatistics,
+    gradeEqualAnswers,
+    requestAnswerRegrade,
+    declineAnswerRegrade,
+    reopenAnswerRegrade,
   ],
   staysOpen: [
     { reason: "Showing the proctor that they are online.", only: [presenceRoom] },
@@ -119,7 +127,14 @@ export const quizzesSlice = {
     { reason: "The input names the student.", only: [setAccommodation, addStudentTime] },
     {
       reason: "One student's work.",
-      only: [reviewAttempt, getAnswerFile, gradeAnswer],
+      only: [
+        reviewAttempt,
+        getAnswerFile,
+        gradeAnswer,
+        gradeEqualAnswers,
+        declineAnswerRegrade,
+        reopenAnswerRegrade,
+      ],
       students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
     },
     {
@@ -149,6 +164,7 @@ export const quizzesSlice = {
     quizzesToStudy,
     lastAttempts,
     quizKind,
+    answerPapers,
     quizEvidence,
     copyChoice({
       name: "quizzes",

@@ -7,7 +7,7 @@ import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { ChosenLevel } from "#slices/assignments/api.ts";
+import { ChosenLevel, Deducted, regradeRequestColumns } from "#slices/assignments/api.ts";
 import { ItemResponse } from "#slices/question-bank/api.ts";
 import { Scoring } from "./attempts/schema.ts";
 import { QuizPart } from "./quiz/part-schema.ts";
@@ -25,6 +25,8 @@ const manualGradeColumns = {
   graded_at: integer.orNull,
   /** How often it was graded. Two graders can't overwrite each other. */
   grade_version: integer,
+  /** Already taken off `manual_hundredths`. Null if there are none. */
+  deductions: json(Deducted).orNull,
 };
 export type ManualGradeColumns = RowOf<typeof manualGradeColumns>;
 
@@ -36,6 +38,7 @@ export const ungradedColumns: ManualGradeColumns = {
   graded_by: null,
   graded_at: null,
   grade_version: 0,
+  deductions: null,
 };
 
 export const quizzesTables = declareTables({
@@ -65,6 +68,7 @@ export const quizzesTables = declareTables({
       requires_school_network: flag.withDefault(false),
       /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
       quit_password: text.orNull,
+      regrade_request_days: integer.withDefault(14),
     },
     key: ["id"],
     indexes: { quizzes_by_course: ["course_id"] },
@@ -154,6 +158,7 @@ export const quizzesTables = declareTables({
       "manual_hundredths",
       "comment",
       "levels",
+      "deductions",
       "graded_by",
       "response",
       "tries",
@@ -180,6 +185,34 @@ export const quizzesTables = declareTables({
     person: { theirs: ["student_id"], shown: { by: "attempts" } },
   }),
 
+  /** A student's request to regrade one answer. */
+  quiz_regrade_requests: table({
+    columns: {
+      id: text,
+      course_id: text,
+      quiz_id: text,
+      item_id: text,
+      attempt_id: text,
+      answer_id: text,
+      student_id: text,
+      ...regradeRequestColumns,
+    },
+    key: ["id"],
+    indexes: {
+      quiz_regrade_requests_by_course: ["course_id"],
+      quiz_regrade_requests_by_quiz: ["quiz_id", "state", "id"],
+      quiz_regrade_requests_by_attempt: ["attempt_id", "id"],
+    },
+    personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
+    person: {
+      theirs: ["student_id"],
+      authored: ["answered_by", "updated_by"],
+      shown: "Regrade requests for quizzes",
+      // The points of an answer may be hidden again by then.
+      leaveOut: ["points_hundredths", "answered_by", "updated_by"],
+    },
+  }),
+
   /** The grades that people gave an answer, including the current one. */
   quiz_grade_history: table({
     columns: {
@@ -191,7 +224,7 @@ export const quizzesTables = declareTables({
     },
     key: ["id"],
     indexes: { quiz_grade_history_by_course: ["course_id"], quiz_grade_history_by_answer: ["answer_id"] },
-    personal: ["student_id", "manual_hundredths", "comment", "levels", "graded_by"],
+    personal: ["student_id", "manual_hundredths", "comment", "levels", "deductions", "graded_by"],
     person: {
       theirs: ["student_id"],
       shown: { never: "Earlier grades are the graders' drafts." },
@@ -205,6 +238,7 @@ export type QuizzesTable = QuizzesTables["quizzes"] & ActivityRow;
 
 export type QuizAttemptsTable = QuizzesTables["quiz_attempts"];
 export type QuizAnswersTable = QuizzesTables["quiz_answers"];
+export type QuizRegradeRequestsTable = QuizzesTables["quiz_regrade_requests"];
 export type QuizAnswerFilesTable = QuizzesTables["quiz_answer_files"];
 
 /** Declares an operation with these tables. */

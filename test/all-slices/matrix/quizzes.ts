@@ -34,7 +34,11 @@ export async function quizInputs(
   await make(student, "quizzes.saveAnswer", saveAnswer);
   await make(student, "quizzes.submitAttempt", { attemptId });
   const { answerId = "" } = await make(instructor, "quizzes.getAnswerToGrade", { quizId, itemId });
-  await make(instructor, "quizzes.gradeAnswer", { answerId, version: 0, points: 1 });
+  await make(instructor, "quizzes.gradeAnswer", { answerId, version: 0, points: 0 });
+  const requestAnswerRegrade = { answerId, reason: "I drew the membrane." };
+  const { regradeRequestId = "" } = await make(student, "quizzes.requestAnswerRegrade", requestAnswerRegrade);
+  const accepts = { regradeRequestId };
+  await make(instructor, "quizzes.gradeAnswer", { answerId, version: 1, points: 1, accepts });
   const previewRegrade = { quizId, itemId, action: "full_credit" };
   return {
     createQuiz,
@@ -69,7 +73,11 @@ export async function quizInputs(
     releaseResults: { quizId },
     listAskedItems: { quizId },
     getAnswerToGrade: { quizId, itemId },
-    gradeAnswer: { answerId, version: 1, points: 0.5 },
+    gradeAnswer: { answerId, version: 2, points: 0.5 },
+    gradeEqualAnswers: { answerId, version: 2 },
+    requestAnswerRegrade,
+    declineAnswerRegrade: { regradeRequestId, version: 2, answer: "It stays." },
+    reopenAnswerRegrade: { regradeRequestId, version: 2 },
     previewRegrade,
     regradeItem: { ...previewRegrade, itemVersion: 1 },
     getQuizStatistics: { quizId },

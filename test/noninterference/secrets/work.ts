@@ -84,10 +84,13 @@ export const workSecrets = [
   secret("an unreleased grade", staff, async ({ teacher, student, either, text }) => {
     const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
     const submissionId = await submit(student, assignmentId);
+    const deduction = { activityId: assignmentId, title: text(), points: either(1, 2) };
+    const { deductionId } = await teacher.does("assignments.addDeduction", deduction);
     await teacher.does("assignments.gradeSubmission", {
       submissionId,
       version: 1,
       points: either(2, 9),
+      deductionIds: [deductionId],
       feedback: text(),
     });
   }),
@@ -159,6 +162,14 @@ export const workSecrets = [
     await take(student, quizId, either("xylem", "bark"));
     await teacher.does("quizzes.releaseResults", { quizId });
     await maybe(() => teacher.does("quizzes.setAccommodation", { studentId: student.id, timeFactor: 1.5 }));
+  }),
+  secret("a regrade request in a quiz", staffAndStudent, async ({ teacher, student, maybe, text }) => {
+    const itemId = await question(teacher);
+    const { quizId } = await teacher.does("quizzes.createQuiz", exam(itemId));
+    await take(student, quizId, "bark");
+    await teacher.does("quizzes.releaseResults", { quizId });
+    const { answerId } = await teacher.does("quizzes.getAnswerToGrade", { quizId, itemId });
+    await maybe(() => student.does("quizzes.requestAnswerRegrade", { answerId, reason: text() }));
   }),
   secret("a submission with several files", staffAndStudent, async ({ teacher, student, text }) => {
     const { assignmentId } = await teacher.does("assignments.createAssignment", { ...essay, filesMax: 2 });

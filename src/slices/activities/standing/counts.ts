@@ -10,6 +10,7 @@ import type { InCourse } from "#slices/courses/api.ts";
 import { studentsQuery, visibleStudents } from "#slices/courses/api.ts";
 import { activitiesIn } from "../activity/rows.ts";
 import { kindOf, kindsOf, pathsOf } from "../kind.ts";
+import type { IsInQueue } from "../queue/queue.ts";
 import type { WorkCounts } from "../schema.ts";
 import type { ActivityRow, FactsRow } from "../tables.ts";
 import { closingDates } from "./dates.ts";
@@ -77,7 +78,11 @@ const sumOf = <Item>(items: readonly Item[], value: (item: Item) => number) =>
   items.reduce((sum, item) => sum + value(item), 0);
 
 /** What there is to grade or release in the courses that someone teaches, longest waiting first. */
-export async function waitingWork(looking: Looking, courses: readonly AttendedCourse[]) {
+export async function waitingWork(
+  looking: Looking,
+  courses: readonly AttendedCourse[],
+  isInQueue: IsInQueue,
+) {
   const { database, slices } = looking;
   const taught = new Map(
     courses.filter((course) => course.teaches).map((course) => [course.courseId, course]),
@@ -101,7 +106,9 @@ export async function waitingWork(looking: Looking, courses: readonly AttendedCo
     if (some.length === 0) return [];
     const { isCounted } = await loadIsCounted(database, course);
     return gather(some, async (activity) => {
-      const counted = (byActivity.get(activity.id) ?? []).filter((row) => isCounted(activity, row.owner_id));
+      const counted = (byActivity.get(activity.id) ?? []).filter(
+        (row) => isCounted(activity, row.owner_id) && isInQueue(activity, row.owner_id),
+      );
       const work = [...new Map(counted.map((row) => [row.group_id ?? row.owner_id, row])).values()];
       const toGrade = work.filter((row) => row.to_grade > 0);
       const toRelease = work.filter(

@@ -1,6 +1,6 @@
 /** Joins answers with their copies and proposals. Only this file decides whether a proposal can still be used. */
 
-import type { GradableAnswer } from "#contributions/gradable.ts";
+import type { GivenGrade, GradableAnswer } from "#contributions/gradable.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { type Concern, type Grade, type GradingTask, levelIn } from "../grader/task.ts";
 import type { AnswerLine } from "../schema.ts";
@@ -21,7 +21,9 @@ export interface Entry extends GradableAnswer {
 }
 
 /** Equal for grades with the same levels, or without a rubric, the same points. */
-export function gradeKey({ points, levels }: Grade): string {
+export function gradeKey({ points, levels, details }: Grade & Pick<GivenGrade, "details">): string {
+  // Its levels don't add up to its points.
+  if (details !== undefined) return String(points);
   return (
     levels
       .map(({ criterionId, levelId }) => `${criterionId}:${levelId}`)
@@ -92,9 +94,11 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
     .sort((one, other) => compare(one.label, other.label) || compare(one.id, other.id));
 }
 
-/** False for a grade from before the rubric was added or changed. */
-function fitsRubric({ criteria }: GradingTask, grade: Grade): boolean {
-  return criteria.every((criterion) => levelIn(grade, criterion) !== undefined);
+/** False for a grade from before the rubric was added or changed, and for one that its levels don't explain. */
+function fitsRubric({ criteria }: GradingTask, grade: GivenGrade): boolean {
+  return criteria.every(
+    (criterion) => grade.details === undefined && levelIn(grade, criterion) !== undefined,
+  );
 }
 
 /** Refuses an id that isn't among them. */

@@ -7,6 +7,7 @@ import type { Standing } from "#slices/activities/api.ts";
 import { withActivities } from "#slices/activities/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate, windowStarts } from "../deadlines/dates.ts";
+import { shownDeductions } from "../deductions/deducted.ts";
 import { feedbackFileOf, loadFeedbackFiles } from "../grading/feedback-files.ts";
 import type { ChosenLevel } from "../grading/grading-schema.ts";
 import type { FeedbackFilesTable } from "../grading/grading-tables.ts";
@@ -116,5 +117,6 @@ export function gradeOf(
     lateDueAt: row.late_due_at,
     levels: lookups.levels(row),
     feedbackFiles: lookups.files(row).map(feedbackFileOf),
+    ...shownDeductions({ hundredths: row.raw_hundredths, deductions: row.deductions }),
   };
 }

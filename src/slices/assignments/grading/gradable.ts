@@ -13,13 +13,14 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { detailsOf, requireNoDetails } from "../deductions/grade-details.ts";
 import { assignmentRows, mayGradeSubmission, submitsAssignment } from "../policy.ts";
 import { choicesOf, currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";
 import { filesOfAttempts } from "../submissions/attempts.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
 import { gradeWork, markAsChanged, workToGrade } from "./grade-work.ts";
-import { givenGrade, gradesOf, putFeedback } from "./grade-writer.ts";
+import { givenGrade, givenPoints, gradesOf, putFeedback } from "./grade-writer.ts";
 import { gradingRow } from "./grading-settings.ts";
 import { fromHundredths } from "./points.ts";
 import { nameView } from "./pseudonyms.ts";
@@ -53,7 +54,7 @@ export async function gradableAssignment(
       return { text: attempt.text_answer ?? "", files };
     },
 
-    async grade(deciding, { id, version }, { points, levels, feedback }) {
+    async grade(deciding, { id, version }, { points, levels, feedback, details }) {
       const { work, context } = await allowedWork(db, deciding, id);
       const toGrade = await workToGrade(db, work, { version });
       const earlier = [...(await gradesOf(db, id)).values()].filter(
@@ -64,10 +65,12 @@ export async function gradableAssignment(
           "grade_by_hand",
           "Members of this group have different points. Open the original to change the grade.",
         );
-      const given = levels.length > 0 ? { levels } : { points };
+      for (const grade of earlier) requireNoDetails(givenIn(grade));
+      const given = levels.length > 0 ? { levels } : { points: details?.startPoints ?? points };
       await gradeWork(context, toGrade, {
         grade: await givenGrade(db, assignment, {
           ...given,
+          deductionIds: details?.deductionIds ?? [],
           feedback,
           submissionId: id,
           replacesLevels: true,
@@ -169,5 +172,6 @@ function givenIn(grade: GradesTable): GivenGrade {
     points: fromHundredths(grade.raw_hundredths),
     levels: [...choicesOf(grade)],
     feedback: grade.feedback,
+    ...detailsOf(givenPoints(grade), [...choicesOf(grade)]),
   };
 }

@@ -1,4 +1,5 @@
 import type { Kysely } from "kysely";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { submissionProvisionallyGraded } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
@@ -46,6 +47,8 @@ export const gradeSubmission = operation({
     else {
       const given = await gradesGiven(tx, work.id);
       if (await hasGrade(tx, work)) throw alreadyAgreed();
+      if (input.accepts !== undefined)
+        throw invalidField("accepts", "Only the final grade of both graders can accept a regrade request.");
       const graders = await gradersOf(tx, assignment.id);
       await putProvisionalGrade(tx, work, {
         ...grade,
@@ -85,6 +88,7 @@ async function putProvisionalGrade(
     attempt: work.attempt,
     points_hundredths: grade.hundredths,
     levels: grade.levels,
+    deductions: grade.deductions,
     rubric_version: grade.rubricVersion,
     feedback: grade.feedback,
     graded_at: grade.now,

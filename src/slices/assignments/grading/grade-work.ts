@@ -4,6 +4,8 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { idField, nextVersion, versionField } from "#slices/courses/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
+import { deductionIdsField } from "../deductions/deductions.ts";
+import { acceptRequest } from "../regrade-requests/answer-regrade-request.ts";
 import { requireUnchanged } from "../submissions/changed-work.ts";
 import {
   feedbackField,
@@ -22,6 +24,7 @@ import {
   requireGradable,
 } from "./grade-writer.ts";
 import {
+  acceptsField,
   adjustmentsMax,
   ChosenLevelInput,
   criteriaMax,
@@ -54,6 +57,8 @@ export const GradeInput = z.strictObject({
     .max(adjustmentsMax)
     .default([])
     .meta({ description: "For group work: members whose points differ from the group's." }),
+  deductionIds: deductionIdsField,
+  accepts: acceptsField,
 });
 export type GradeInput = z.output<typeof GradeInput>;
 
@@ -64,6 +69,8 @@ export const gradeRefusals = {
   withdrawn: "failed_precondition",
   graded_by_rubric: "failed_precondition",
   not_grader: "forbidden",
+  regrade_request_answered: "failed_precondition",
+  grade_unchanged: "failed_precondition",
 } as const;
 
 export interface WorkToGrade {
@@ -91,7 +98,7 @@ export async function workToGrade(
 export async function gradeWork(
   context: GradeContext,
   { work, assignment, names }: WorkToGrade,
-  given: Pick<GradeInput, "adjustments" | "reason" | "waivesLateness"> & {
+  given: Pick<GradeInput, "adjustments" | "reason" | "waivesLateness" | "accepts"> & {
     readonly grade: GivenGrade;
     readonly kind: PlannedGrade["kind"];
   },
@@ -99,6 +106,7 @@ export async function gradeWork(
   const hundredthsMax = assignment.points_max_hundredths;
   const adjusted = await adjustedBy(context.tx, work, given.adjustments, { names, hundredthsMax });
   await putGrades(context, { ...given, assignment, work, adjusted });
+  if (given.accepts !== undefined) await acceptRequest(context, work, given.accepts);
 }
 
 /** Increases the version of a submission, so that others who have it open notice. */

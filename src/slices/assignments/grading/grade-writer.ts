@@ -13,6 +13,8 @@ import {
   reducedHundredths,
   reductionPercent,
 } from "../deadlines/late-policy.ts";
+import { type DeductedPoints, deduct } from "../deductions/deducted.ts";
+import { applyDeductions } from "../deductions/deductions.ts";
 import { gradeChanged, submissionGraded } from "../events.ts";
 import { type Choice, pointsOfChoices } from "../rubrics/rubric.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
@@ -28,8 +30,7 @@ import type { NameView } from "./pseudonyms.ts";
 type Db = Kysely<AssignmentsTables>;
 
 /** The grade as the grader gives it. */
-export interface GivenGrade {
-  readonly hundredths: number;
+export interface GivenGrade extends DeductedPoints {
   readonly levels: readonly Choice[] | null;
   readonly rubricVersion: number | null;
   readonly feedback: string;
@@ -44,13 +45,19 @@ export interface GradeContext {
   readonly emit: <Data extends JsonObject>(type: EventType<Data>, data: Data) => void;
 }
 
-/** Gets the points from points or levels. One of the two must be given. */
+/** What the grader gave, before the late deduction. */
+export function givenPoints(row: Pick<GradesTable, "raw_hundredths" | "deductions">): DeductedPoints {
+  return { hundredths: row.raw_hundredths, deductions: row.deductions };
+}
+
+/** Gets the points from points or levels, less the deductions. Deductions alone are taken off the maximum. */
 export async function givenGrade(
   tx: Db,
   assignment: AssignmentsTable,
   input: {
     readonly points?: number | undefined;
     readonly levels?: readonly Choice[] | undefined;
+    readonly deductionIds: readonly string[];
     readonly feedback: string;
     readonly submissionId: string;
     readonly replacesLevels: boolean;
@@ -59,18 +66,20 @@ export async function givenGrade(
   const rubrics = await rubricsInForce(tx, assignment.id);
   refuseWhileApplying(rubrics);
   const { feedback, levels, points } = input;
-  if ((points === undefined) === (levels === undefined))
+  const applied = await applyDeductions(tx, { activity: assignment, partId: "" }, input.deductionIds);
+  if (levels === undefined ? points === undefined && applied.length === 0 : points !== undefined)
     throw invalidField("points", "Send either points, or a level for each criterion of the rubric.");
   if (levels === undefined) {
     if (!input.replacesLevels) await requireNoLevels(tx, input.submissionId);
-    const hundredths = requireWithin(toHundredths(points ?? 0), assignment.points_max_hundredths);
-    return { hundredths, levels: null, rubricVersion: null, feedback };
+    const max = assignment.points_max_hundredths;
+    const start = points === undefined ? max : requireWithin(toHundredths(points), max);
+    return { ...deduct(start, applied), levels: null, rubricVersion: null, feedback };
   }
   const { current } = rubrics;
   if (current === null || current.criteria.length === 0)
     throw invalidField("levels", "This assignment has no rubric. Send points.");
   return {
-    hundredths: pointsOfChoices(current.criteria, levels),
+    ...deduct(pointsOfChoices(current.criteria, levels), applied),
     levels,
     rubricVersion: current.row.version,
     feedback,
@@ -194,6 +203,11 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
       late_due_at: percent === 0 ? null : late.dueAt,
       late_waived: planned.waivesLateness,
       levels: grade.levels,
+      // A member's own points are what is left after the deductions.
+      deductions:
+        raw === grade.hundredths
+          ? grade.deductions
+          : grade.deductions && { ...grade.deductions, excessHundredths: 0 },
       rubric_version: grade.rubricVersion,
       feedback: grade.feedback,
       graded_by: by,
@@ -266,6 +280,7 @@ export async function addChange(
       | "raw_hundredths"
       | "late_percent"
       | "levels"
+      | "deductions"
       | "rubric_version"
       | "feedback"
     >;
@@ -289,6 +304,7 @@ export async function addChange(
       raw_hundredths: given.raw_hundredths,
       late_percent: given.late_percent,
       levels: given.levels,
+      deductions: given.deductions,
       rubric_version: given.rubric_version,
       feedback: given.feedback,
       reason: change.reason,

@@ -4,6 +4,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
+import { AppliedDeduction, deductionFields } from "../deductions/deducted.ts";
 import { hasTwoDecimals } from "./points.ts";
 
 export const criteriaMax = 30;
@@ -93,6 +94,9 @@ export const ChosenLevelInput = z
     criterionId: idField("the criterion"),
     levelId: idField("its level"),
     note: z.string().max(noteLengthMax).default(""),
+    points: rubricPointsField.optional().meta({
+      description: "Points between the criterion's lowest and highest level, instead of this level's.",
+    }),
   })
   .meta({ id: "ChosenLevelInput" });
 
@@ -107,6 +111,7 @@ export const ChosenLevel = z
     points: z.number(),
     pointsMax: z.number().meta({ description: "The points for the best level of the criterion." }),
     note: z.string(),
+    isBetweenLevels: z.boolean().optional().meta({ description: "True if `points` aren't the level's own." }),
   })
   .meta({ id: "ChosenLevel" });
 export type ChosenLevel = z.output<typeof ChosenLevel>;
@@ -133,6 +138,7 @@ export const ProvisionalGrade = z
     levels: z.array(ChosenLevel),
     feedback: z.string(),
     gradedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    ...deductionFields,
   })
   .meta({ id: "ProvisionalGrade" });
 export type ProvisionalGrade = z.output<typeof ProvisionalGrade>;
@@ -155,6 +161,7 @@ export const GradeChange = z
     reason: z.string(),
     changedBy: PersonName,
     changedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    deductions: z.array(AppliedDeduction),
   })
   .meta({ id: "GradeChange" });
 export type GradeChange = z.output<typeof GradeChange>;
@@ -177,12 +184,11 @@ export const GradeRelease = z
 export type GradeRelease = z.output<typeof GradeRelease>;
 
 export const RegradeRequestOutcome = z.enum(["changed", "unchanged"]).meta({ id: "RegradeRequestOutcome" });
-export const RegradeRequest = z
+
+/** A regrade request with its answer, whatever kind of work it's about. */
+export const RegradeThread = z
   .object({
     regradeRequestId: z.string(),
-    submissionId: z.string(),
-    studentId: z.string(),
-    studentName: z.string(),
     state: z.enum(["open", "answered"]).meta({ id: "RegradeRequestState" }),
     points: z.number().meta({ description: "The points when the regrade was requested." }),
     reason: z.string(),
@@ -194,7 +200,14 @@ export const RegradeRequest = z
     isReopened: z.boolean().meta({ description: "Whether the student can request a regrade again." }),
     version: z.int(),
   })
-  .meta({ id: "RegradeRequest" });
+  .meta({ id: "RegradeThread" });
+export type RegradeThread = z.output<typeof RegradeThread>;
+
+export const RegradeRequest = RegradeThread.extend({
+  submissionId: z.string(),
+  studentId: z.string(),
+  studentName: z.string(),
+}).meta({ id: "RegradeRequest" });
 export type RegradeRequest = z.output<typeof RegradeRequest>;
 
 export const GradingSettings = z
@@ -222,3 +235,12 @@ export const reasonField = z
   .trim()
   .max(reasonLengthMax)
   .meta({ description: "The reason, for the history." });
+
+/** For the operations that give a grade. */
+export const acceptsField = z
+  .strictObject({
+    regradeRequestId: idField("the regrade request"),
+    answer: reasonField.default("").meta({ description: "For the student." }),
+  })
+  .meta({ id: "AcceptedRegradeRequest", description: "An open regrade request that the new grade accepts." })
+  .optional();

@@ -2,9 +2,11 @@
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, textList, versioned } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { AnnotationShape } from "../annotations/annotation-schema.ts";
+import { Deducted } from "../deductions/deducted.ts";
+import { regradeRequestColumns } from "../regrade-requests/regrade-request-columns.ts";
 import { Choice, Criterion } from "../rubrics/rubric.ts";
 
 export const gradingTables = declareTables({
@@ -58,6 +60,29 @@ export const gradingTables = declareTables({
     person: { authored: ["made_by"] },
   }),
 
+  /** What graders take off for a mistake, in an assignment or in one question of a quiz. Grades keep a copy. */
+  deductions: table({
+    columns: {
+      id: text,
+      course_id: text,
+      activity_id: text,
+      /** The question. Empty if the activity is graded as a whole. */
+      part_id: text,
+      /** From 0. It decides the key, so it never changes. */
+      position: integer,
+      title: text,
+      hundredths: integer,
+      /** Whether it was ever applied. */
+      is_used: flag,
+      ...versioned,
+    },
+    key: ["id"],
+    unique: { deductions_by_part: ["activity_id", "part_id", "position"] },
+    indexes: { deductions_by_course: ["course_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"] },
+  }),
+
   /** How an assignment is graded. Without a row, the defaults apply. */
   assignment_grading: table({
     columns: {
@@ -105,10 +130,11 @@ export const gradingTables = declareTables({
       rubric_version: integer.orNull,
       feedback: text,
       graded_at: integer,
+      deductions: json(Deducted).orNull,
     },
     key: ["submission_id", "place"],
     indexes: { provisional_grades_by_assignment: ["assignment_id", "submission_id", "place"] },
-    personal: ["grader_id", "points_hundredths", "levels", "feedback"],
+    personal: ["grader_id", "points_hundredths", "levels", "deductions", "feedback"],
     person: { authored: ["grader_id"] },
   }),
 
@@ -132,6 +158,7 @@ export const gradingTables = declareTables({
       reason: text,
       changed_by: text,
       changed_at: integer,
+      deductions: json(Deducted).orNull,
     },
     key: ["id"],
     indexes: { grade_changes_by_grade: ["submission_id", "student_id", "id"] },
@@ -141,6 +168,7 @@ export const gradingTables = declareTables({
       "to_hundredths",
       "raw_hundredths",
       "levels",
+      "deductions",
       "feedback",
       "reason",
       "changed_by",
@@ -185,21 +213,7 @@ export const gradingTables = declareTables({
       student_id: text,
       assignment_id: text,
       course_id: text,
-      /** The release that the regrade request is about. */
-      released_at: integer,
-      points_hundredths: integer,
-      reason: text,
-      state: text.as<"open" | "answered">(),
-      outcome: text.as<"changed" | "unchanged">().orNull,
-      answer: text,
-      opened_at: integer,
-      answered_by: text.orNull,
-      answered_at: integer.orNull,
-      /** Whether the student may request a regrade again for the same release. */
-      reopened: flag,
-      version: integer,
-      updated_by: text,
-      updated_at: integer,
+      ...regradeRequestColumns,
     },
     key: ["id"],
     indexes: {
@@ -243,6 +257,7 @@ export const gradingTables = declareTables({
 
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type AnnotationsTable = GradingTables["annotations"];
+export type DeductionsTable = GradingTables["deductions"];
 export type RubricsTable = GradingTables["rubrics"];
 export type AssignmentGradingTable = GradingTables["assignment_grading"];
 export type GradeChangesTable = GradingTables["grade_changes"];

@@ -6,6 +6,7 @@ import type { Serializable } from "#base/json.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
 import { annotationsForStudent } from "../annotations/annotations.ts";
+import { shownDeductions } from "../deductions/deducted.ts";
 import { loadFeedbackFiles } from "../grading/feedback-files.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { safeName, uniqueNames } from "../submissions/archive-names.ts";
@@ -57,6 +58,7 @@ export const submissionsSection = section({
           queued_at: attempt.queued_at,
           late: attempt.late,
           withdrawn_at: attempt.withdrawn_at,
+          submitted_by_staff_because: attempt.staff_reason,
           text: attempt.text_answer,
           // If another member submitted it, the receipt has that person's name.
           receipt: attempt.submitted_by === personId ? attempt.receipt_text : null,
@@ -87,7 +89,14 @@ export const gradesSection = section({
     const grades = await db
       .selectFrom("grades")
       .select(["assignment_id", "course_id", "submission_id", "attempt", "points_hundredths"])
-      .select(["grades.late_percent as late_percent", "feedback", "levels", "graded_at", "released_at"])
+      .select([
+        "grades.late_percent as late_percent",
+        "feedback",
+        "levels",
+        "deductions",
+        "graded_at",
+        "released_at",
+      ])
       .where("student_id", "=", personId)
       .where("released_at", "is not", null)
       .orderBy("submission_id")
@@ -116,12 +125,13 @@ export const gradesSection = section({
       );
     }
     return {
-      rows: rows.map(({ title, points_hundredths, points_max_hundredths, levels, ...row }) => ({
+      rows: rows.map(({ title, points_hundredths, points_max_hundredths, levels, deductions, ...row }) => ({
         ...row,
         assignment: title,
         points: fromHundredths(points_hundredths),
         points_max: fromHundredths(points_max_hundredths),
         rubric_levels: levels,
+        deductions: shownDeductions({ hundredths: points_hundredths, deductions }).deductions,
         annotations: annotations.get(row.submission_id) ?? [],
       })),
       files: files.map((file) => ({

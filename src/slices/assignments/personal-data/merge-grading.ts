@@ -105,7 +105,14 @@ async function mergeProvisionalGrades(
 
 type Noted = Pick<
   GradeChangesTable,
-  "attempt" | "from_hundredths" | "late_percent" | "levels" | "rubric_version" | "feedback" | "reason"
+  | "attempt"
+  | "from_hundredths"
+  | "late_percent"
+  | "levels"
+  | "deductions"
+  | "rubric_version"
+  | "feedback"
+  | "reason"
 > & { readonly points_hundredths: number; readonly raw_hundredths: number | null };
 
 async function note(
@@ -113,7 +120,8 @@ async function note(
   { older, merge }: TwoWorks,
   { points_hundredths, raw_hundredths, ...noted }: Noted,
 ): Promise<void> {
-  const { attempt, from_hundredths, late_percent, levels, rubric_version, feedback, reason } = noted;
+  const { attempt, from_hundredths, late_percent, levels, deductions, rubric_version, feedback, reason } =
+    noted;
   await tx
     .insertInto("grade_changes")
     .values({
@@ -129,6 +137,7 @@ async function note(
       raw_hundredths: raw_hundredths ?? points_hundredths,
       late_percent,
       levels,
+      deductions,
       rubric_version,
       feedback,
       reason,

@@ -1,10 +1,11 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
+import { type GradeContext, gradesOf } from "../grading/grade-writer.ts";
 import {
   gradesRegradeRequest,
   regradeRequestIdField,
@@ -12,10 +13,11 @@ import {
 } from "../grading/grading-policy.ts";
 import { RegradeRequest, RegradeRequestOutcome, reasonField } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
-import { type AssignmentsTables, operation } from "../tables.ts";
-import { regradeRequestsForGraders } from "./regrade-request.ts";
+import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
+import { pointsBeforeLateness, regradeRequestsForGraders } from "./regrade-request.ts";
+import { answeredRequest, samePoints } from "./regrade-rules.ts";
 
-/** Answers a regrade request. If the outcome is a changed grade, change the grade first. */
+/** Answers a regrade request. If the outcome is a changed grade, change the grade first, or do both with `gradeSubmission`. */
 export const answerRegradeRequest = operation({
   name: "assignments.answerRegradeRequest",
   summary: "Answers a regrade request: the grade was changed, or it stays, and why.",
@@ -35,21 +37,48 @@ export const answerRegradeRequest = operation({
   },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     await regradeRequestRows.requireVersion(tx, row, input.version);
-    if (row.state === "answered")
-      throw new Refusal("regrade_request_answered", "This regrade request was already answered.");
+    const updated = await saveAnswer({ tx, now, emit, by: changedBy(actor) }, row, input);
     if (input.outcome === "changed") await requireChanged(tx, row);
-    const by = changedBy(actor);
-    const updated = await regradeRequestRows.update({ tx, actor, now }, row, {
-      state: "answered",
-      outcome: input.outcome,
-      answer: input.answer,
-      answered_by: by,
-      answered_at: now,
-    });
-    emit(regradeRequestAnswered, { ...(await gradeFacts(tx, row)), regradeRequestId: row.id });
     return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
   },
 });
+
+type Context = Omit<GradeContext, "newId">;
+
+async function saveAnswer(
+  context: Context,
+  row: RegradeRequestsTable,
+  given: Parameters<typeof answeredRequest>[1],
+): Promise<RegradeRequestsTable> {
+  const { tx, emit } = context;
+  const changes = answeredRequest(row, given, context);
+  await tx.updateTable("regrade_requests").set(changes).where("id", "=", row.id).execute();
+  emit(regradeRequestAnswered, { ...(await gradeFacts(tx, row)), regradeRequestId: row.id });
+  return { ...row, ...changes };
+}
+
+/** Accepts a request in the command that has just saved the new grade. */
+export async function acceptRequest(
+  context: Context,
+  work: SubmissionsTable,
+  { regradeRequestId, answer }: { readonly regradeRequestId: string; readonly answer: string },
+): Promise<void> {
+  const { tx } = context;
+  const row = await tx
+    .selectFrom("regrade_requests")
+    .selectAll()
+    .where("id", "=", regradeRequestId)
+    .where("submission_id", "=", work.id)
+    .executeTakeFirst();
+  if (row === undefined) throw invalidField("accepts", "This regrade request is about other work.");
+  await saveAnswer(context, row, { outcome: "changed", answer });
+  const grade = (await gradesOf(tx, work.id)).get(row.student_id);
+  // The points that count aren't enough, or a refusal could tell that anonymous work was very late.
+  const isSame =
+    grade?.points_hundredths === row.points_hundredths &&
+    grade.raw_hundredths === (await pointsBeforeLateness(tx, row));
+  if (isSame) throw samePoints();
+}
 
 async function requireChanged(
   tx: Kysely<AssignmentsTables>,

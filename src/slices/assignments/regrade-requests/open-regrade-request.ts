@@ -9,12 +9,13 @@ import { RegradeRequest, reasonField } from "../grading/grading-schema.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
+import { latestRegradeRequest, regradeRequestsForStudent } from "./regrade-request.ts";
 import {
-  latestRegradeRequest,
   mayRequestRegrade,
+  openedRequest,
+  openRequestRefusals,
   regradeRequestRefused,
-  regradeRequestsForStudent,
-} from "./regrade-request.ts";
+} from "./regrade-rules.ts";
 
 /** Opens a regrade request for your own released grade: once per release, within the allowed days. */
 export const openRegradeRequest = operation({
@@ -25,13 +26,7 @@ export const openRegradeRequest = operation({
   input: z.strictObject({ submissionId: submissionIdField, reason: reasonField.min(1) }),
   output: RegradeRequest,
   policy: ownsGrade,
-  refusals: {
-    regrade_request_not_released: "failed_precondition",
-    regrade_request_not_offered: "failed_precondition",
-    regrade_request_over: "failed_precondition",
-    regrade_request_open: "failed_precondition",
-    regrade_request_answered: "failed_precondition",
-  },
+  refusals: openRequestRefusals,
   async handle({ input, actor, tx, now, newId, emit }) {
     const { submissionId, reason } = input;
     const { personId: studentId } = personOf(actor);
@@ -52,20 +47,11 @@ export const openRegradeRequest = operation({
       student_id: studentId,
       assignment_id: grade.assignment_id,
       course_id: grade.course_id,
-      released_at: grade.released_at ?? now,
-      points_hundredths: grade.points_hundredths,
-      reason,
-      state: "open",
-      outcome: null,
-      answer: "",
-      opened_at: now,
-      answered_by: null,
-      answered_at: null,
-      reopened: false,
-      version: 1,
-      updated_by: studentId,
-      updated_at: now,
-    } as const;
+      ...openedRequest(
+        { released_at: grade.released_at ?? now, points_hundredths: grade.points_hundredths, reason },
+        { studentId, now },
+      ),
+    };
     await tx.insertInto("regrade_requests").values(row).execute();
     emit(regradeRequestOpened, { ...(await gradeFacts(tx, row)), regradeRequestId: row.id });
     return present((await regradeRequestsForStudent(tx, [row]))[0], "one row makes one regrade request");

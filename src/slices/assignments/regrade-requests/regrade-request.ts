@@ -1,54 +1,15 @@
-/** Regrade requests: when a student may request a regrade, and how to read the rows. */
+/** Reads the regrade requests of submissions. */
 
 import type { Kysely } from "kysely";
-import { dayMs } from "#base/time-units.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { OpenRegradeRequests } from "#slices/activities/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { RegradeRequest } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
-import { fromHundredths } from "../grading/points.ts";
 import { type NameView, nameView, openNames } from "../grading/pseudonyms.ts";
+import { submissionSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
-
-export type MayRequestRegrade =
-  | { readonly may: true; readonly until: number }
-  | { readonly may: false; readonly why: "not_released" | "not_offered" | "over" | "open" | "answered" };
-
-/** Whether the student may request a regrade now: once per release, within the days after it, unless someone reopened it. */
-export function mayRequestRegrade({
-  releasedAt,
-  regradeRequestDays,
-  earlier,
-  now,
-}: {
-  readonly releasedAt: number | null;
-  readonly regradeRequestDays: number | null;
-  /** The latest regrade request for this grade. */
-  readonly earlier: Pick<RegradeRequestsTable, "released_at" | "state" | "reopened"> | null;
-  readonly now: number;
-}): MayRequestRegrade {
-  if (releasedAt === null) return { may: false, why: "not_released" };
-  const until = releasedAt + (regradeRequestDays ?? 0) * dayMs;
-  if (earlier?.state === "open") return { may: false, why: "open" };
-  const isSameRelease = earlier !== null && earlier.released_at === releasedAt;
-  if (isSameRelease && earlier.reopened) return { may: true, until: Math.max(until, now) };
-  if (regradeRequestDays === null) return { may: false, why: "not_offered" };
-  if (isSameRelease) return { may: false, why: "answered" };
-  return now > until ? { may: false, why: "over" } : { may: true, until };
-}
-
-const sentences = {
-  not_released: "There is no released grade to request a regrade for.",
-  not_offered: "This assignment doesn't accept regrade requests. Ask your instructor.",
-  over: "The time for regrade requests is over.",
-  open: "You've already requested a regrade. Wait for the answer.",
-  answered: "Your regrade request was answered. An instructor can reopen it.",
-} as const;
-
-/** The refusal that explains why not. */
-export function regradeRequestRefused(why: keyof typeof sentences): Refusal {
-  return new Refusal(`regrade_request_${why}`, sentences[why], { kind: "failed_precondition" });
-}
+import { threadReader } from "./regrade-rules.ts";
 
 /** The latest regrade request for a grade, or null. */
 export async function latestRegradeRequest(
@@ -97,7 +58,7 @@ export async function regradeRequestsForGraders(
 }
 
 /** The points that the regrade request is about, without the late deduction. */
-async function pointsBeforeLateness(
+export async function pointsBeforeLateness(
   db: Kysely<AssignmentsTables>,
   row: RegradeRequestsTable,
 ): Promise<number> {
@@ -119,27 +80,29 @@ async function regradeRequestsOf(
   rows: readonly RegradeRequestsTable[],
   names: NameView,
 ): Promise<RegradeRequest[]> {
-  const people = await peopleByIds(
-    db,
-    rows.flatMap((row) => row.answered_by ?? []),
-  );
+  const threadOf = await threadReader(db, rows);
   return rows.map((row) => ({
-    regradeRequestId: row.id,
+    ...threadOf(row),
     submissionId: row.submission_id,
     studentId: names.idOf(row.student_id),
     studentName: names.nameOf(row.student_id),
-    state: row.state,
-    points: fromHundredths(row.points_hundredths),
-    reason: row.reason,
-    openedAt: row.opened_at,
-    outcome: row.outcome,
-    answer: row.answer,
-    answeredBy:
-      row.answered_by === null
-        ? null
-        : { personId: row.answered_by, name: people.get(row.answered_by)?.name ?? "" },
-    answeredAt: row.answered_at,
-    isReopened: row.reopened,
-    version: row.version,
   }));
 }
+
+/** The open requests of these assignments, for the graders' To do. */
+export const openRegradeRequests: OpenRegradeRequests = async (database, activityIds) => {
+  const rows = await tablesOf<AssignmentsTables>(database)
+    .selectFrom("regrade_requests as request")
+    .innerJoin("submissions as work", "work.id", "request.submission_id")
+    .select(["work.id", "work.course_id", "work.assignment_id", "work.student_id", "request.opened_at"])
+    .where("request.assignment_id", "in", activityIds)
+    .where("request.state", "=", "open")
+    .orderBy("request.id")
+    .execute();
+  return rows.map((row) => ({
+    activityId: row.assignment_id,
+    studentId: row.student_id,
+    openedAt: row.opened_at,
+    path: submissionSubject.path({ courseId: row.course_id, id: row.id, parentId: row.assignment_id }),
+  }));
+};

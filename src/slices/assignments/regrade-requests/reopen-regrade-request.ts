@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
 import {
   gradesRegradeRequest,
@@ -10,6 +9,7 @@ import {
 import { RegradeRequest } from "../grading/grading-schema.ts";
 import { operation } from "../tables.ts";
 import { regradeRequestsForGraders } from "./regrade-request.ts";
+import { requireAnswered } from "./regrade-rules.ts";
 
 /** Lets a student request a regrade again for the same release, even after the deadline. */
 export const reopenRegradeRequest = operation({
@@ -25,11 +25,7 @@ export const reopenRegradeRequest = operation({
   refusals: { stale_version: "conflict", regrade_request_open: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now }) {
     await regradeRequestRows.requireVersion(tx, row, input.version);
-    if (row.state === "open")
-      throw new Refusal(
-        "regrade_request_open",
-        "This regrade request hasn't been answered yet. Answer it instead.",
-      );
+    requireAnswered(row);
     const updated = await regradeRequestRows.update({ tx, actor, now }, row, { reopened: true });
     return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
   },

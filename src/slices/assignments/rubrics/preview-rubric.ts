@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { afterLateness } from "../grading/grade-writer.ts";
+import { afterLateness, givenPoints } from "../grading/grade-writer.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { nameView, withoutLateness } from "../grading/pseudonyms.ts";
 import { teachesAssignment } from "../policy.ts";
@@ -61,10 +61,10 @@ export const previewRubric = operation({
       .orderBy("submission_id")
       .orderBy("student_id")
       .execute();
-    const looked = rows.map((row) => {
-      const hundredths = row.raw_hundredths;
-      return { row, move: moveGrade(next.criteria, { choices: choicesOf(row), hundredths }) };
-    });
+    const looked = rows.map((row) => ({
+      row,
+      move: moveGrade(next.criteria, { choices: choicesOf(row), ...givenPoints(row) }),
+    }));
     const changed = looked.flatMap(({ row, move }) =>
       move.outcome === "stays" ? [] : [{ row, move, outcome: move.outcome }],
     );

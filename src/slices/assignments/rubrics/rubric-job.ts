@@ -7,7 +7,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeChanged, rubricChanged } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
-import { addChange, afterLateness } from "../grading/grade-writer.ts";
+import { addChange, afterLateness, givenPoints } from "../grading/grade-writer.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
 import { recordWork } from "../submissions/facts.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
@@ -105,10 +105,9 @@ async function moveGrades(
   const rows = await select.execute();
   let moved = 0;
   for (const row of rows) {
-    const hundredths = row.raw_hundredths;
-    const move = moveGrade(job.criteria, { choices: choicesOf(row), hundredths });
+    const move = moveGrade(job.criteria, { choices: choicesOf(row), ...givenPoints(row) });
     if (move.hundredths === null) continue;
-    const change: Partial<GradesTable> = { rubric_version: job.version };
+    const change: Partial<GradesTable> = { rubric_version: job.version, deductions: move.deductions };
     if (move.outcome === "moves") {
       moved += 1;
       change.raw_hundredths = move.hundredths;
@@ -180,11 +179,15 @@ async function moveProvisionalGrades(
     );
   const rows = await select.execute();
   for (const row of rows) {
-    const move = moveGrade(job.criteria, { choices: choicesOf(row), hundredths: row.points_hundredths });
+    const move = moveGrade(job.criteria, {
+      choices: choicesOf(row),
+      hundredths: row.points_hundredths,
+      deductions: row.deductions,
+    });
     if (move.hundredths === null) continue;
     await tx
       .updateTable("provisional_grades")
-      .set({ points_hundredths: move.hundredths, rubric_version: job.version })
+      .set({ points_hundredths: move.hundredths, deductions: move.deductions, rubric_version: job.version })
       .where("submission_id", "=", row.submission_id)
       .where("place", "=", row.place)
       .execute();

@@ -19,7 +19,11 @@ test("rubrics and the grades that they give", () => {
           return `${fromHundredths(pointsOfChoices(criteria, choicesOf(command.arg("by"))))} points`;
         case "move": {
           const hundredths = toHundredths(Number(command.arg("from")));
-          const move = moveGrade(criteria, { choices: choicesOf(command.arg("by")), hundredths });
+          const move = moveGrade(criteria, {
+            choices: choicesOf(command.arg("by")),
+            hundredths,
+            deductions: null,
+          });
           return move.hundredths === null
             ? move.outcome
             : `${move.outcome}: ${fromHundredths(move.hundredths)} points`;

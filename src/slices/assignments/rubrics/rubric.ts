@@ -1,10 +1,11 @@
 /**
- * Rubrics: criteria with levels that give points. The grade depends only on the chosen levels, so we can tell how a
+ * Rubrics: criteria with levels that give points. The grade depends only on what the grader chose, so we can tell how a
  * changed rubric affects each grade before we change anything.
  */
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { fromHundredths } from "../grading/points.ts";
+import { type DeductedPoints, deduct } from "../deductions/deducted.ts";
+import { fromHundredths, toHundredths } from "../grading/points.ts";
 
 export const Level = z.object({
   levelId: z.string(),
@@ -22,14 +23,19 @@ export const Criterion = z.object({
 });
 export type Criterion = z.output<typeof Criterion>;
 
-/** The level that a grader chose for a criterion, with a comment. */
-export const Choice = z.object({ criterionId: z.string(), levelId: z.string(), note: z.string() });
+/** The level that a grader chose for a criterion, with a comment. `points` lie between levels, and replace the level's. */
+export const Choice = z.object({
+  criterionId: z.string(),
+  levelId: z.string(),
+  note: z.string(),
+  points: z.number().optional(),
+});
 export type Choice = z.output<typeof Choice>;
 
 /** What a changed rubric does to a grade. */
 export type Move =
-  | { readonly outcome: "stays" | "moves"; readonly hundredths: number }
-  /** A chosen level is gone or a criterion is new, so someone has to grade again. */
+  | ({ readonly outcome: "stays" | "moves" } & DeductedPoints)
+  /** A chosen level is gone, points are outside the levels, or a criterion is new, so someone has to grade again. */
   | { readonly outcome: "regrade"; readonly hundredths: null };
 
 /** The maximum points of these criteria. */
@@ -81,6 +87,13 @@ export function pointsOfChoices(criteria: readonly Criterion[], choices: readonl
       );
     if (!criterion.levels.some(({ levelId }) => levelId === choice.levelId))
       throw invalidField(`levels.${at}.levelId`, `“${criterion.title}” doesn't have this level.`);
+    if (hundredthsOf(criterion, choice) === null) {
+      const [lowest, highest] = rangeOf(criterion).map(fromHundredths);
+      throw invalidField(
+        `levels.${at}.points`,
+        `Enter ${lowest} to ${highest} points for “${criterion.title}”.`,
+      );
+    }
     byCriterion.set(choice.criterionId, choice);
   });
   const open = criteria.filter(({ criterionId }) => !byCriterion.has(criterionId));
@@ -89,25 +102,39 @@ export function pointsOfChoices(criteria: readonly Criterion[], choices: readonl
   return sumOf(criteria, byCriterion) ?? 0;
 }
 
-/** What happens to a grade of `hundredths`, given with `choices`, under other criteria. */
+/** What happens to a grade that was given with `choices` under other criteria. It keeps its deductions. */
 export function moveGrade(
   criteria: readonly Criterion[],
-  grade: { readonly choices: readonly Choice[]; readonly hundredths: number },
+  grade: { readonly choices: readonly Choice[] } & DeductedPoints,
 ): Move {
-  const byCriterion = new Map(grade.choices.map((choice) => [choice.criterionId, choice]));
-  const hundredths = sumOf(criteria, byCriterion);
-  if (hundredths === null) return { outcome: "regrade", hundredths };
-  return { outcome: hundredths === grade.hundredths ? "stays" : "moves", hundredths };
+  const sum = sumOf(criteria, new Map(grade.choices.map((choice) => [choice.criterionId, choice])));
+  if (sum === null) return { outcome: "regrade", hundredths: null };
+  const moved = deduct(sum, grade.deductions?.applied ?? []);
+  return { outcome: moved.hundredths === grade.hundredths ? "stays" : "moves", ...moved };
 }
 
-/** The sum of the chosen levels, or null if a criterion has none that still exists. */
+function rangeOf({ levels }: Criterion): readonly [lowest: number, highest: number] {
+  const all = levels.map(({ hundredths }) => hundredths);
+  return [Math.min(...all), Math.max(...all)];
+}
+
+/** What a choice is worth. Null if the criterion doesn't have its level, or its points are outside the levels. */
+function hundredthsOf(criterion: Criterion, choice: Choice | undefined): number | null {
+  const level = criterion.levels.find(({ levelId }) => levelId === choice?.levelId);
+  if (level === undefined) return null;
+  const hundredths = choice?.points === undefined ? level.hundredths : toHundredths(choice.points);
+  const [lowest, highest] = rangeOf(criterion);
+  return hundredths < lowest || hundredths > highest ? null : hundredths;
+}
+
+/** The sum of the choices, or null if a criterion has none that still fits. */
 function sumOf(criteria: readonly Criterion[], chosen: ReadonlyMap<string, Choice>): number | null {
   if (criteria.length === 0) return null;
   let sum = 0;
-  for (const { criterionId, levels } of criteria) {
-    const level = levels.find(({ levelId }) => levelId === chosen.get(criterionId)?.levelId);
-    if (level === undefined) return null;
-    sum += level.hundredths;
+  for (const criterion of criteria) {
+    const hundredths = hundredthsOf(criterion, chosen.get(criterion.criterionId));
+    if (hundredths === null) return null;
+    sum += hundredths;
   }
   return sum;
 }

@@ -166,7 +166,8 @@ export function chosenLevels(criteria: readonly Criterion[], chosen: readonly Ch
       levelId: level.levelId,
       level: level.title,
       description: level.description,
-      points: fromHundredths(level.hundredths),
+      points: choice.points ?? fromHundredths(level.hundredths),
+      ...(choice.points !== undefined && { isBetweenLevels: true }),
       pointsMax: fromHundredths(Math.max(...levels.map(({ hundredths }) => hundredths))),
       note: choice.note,
     };

@@ -14,6 +14,7 @@ import type {
   SubmissionAttemptsTable,
   SubmissionFilesTable,
 } from "../tables.ts";
+import type { SubmittedWork } from "./submission-schema.ts";
 
 type AttemptKey = Pick<SubmissionAttemptsTable, "submission_id" | "attempt">;
 
@@ -105,4 +106,13 @@ export async function filesOfAttempts(
 
 export function attemptKey(row: AttemptKey): string {
   return `${row.submission_id} ${row.attempt}`;
+}
+
+/** The record of an attempt that staff submitted, or null. `people` includes who submitted it. */
+export function staffSubmissionOf(
+  { submitted_by, staff_reason: reason, staff_submitted_at: submittedAt }: SubmissionAttemptsTable,
+  people: ReadonlyMap<string, { readonly name: string }>,
+): SubmittedWork["byStaff"] {
+  if (reason === null || submittedAt === null) return null;
+  return { name: people.get(submitted_by)?.name ?? "", reason, submittedAt };
 }

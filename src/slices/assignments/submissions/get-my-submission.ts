@@ -12,7 +12,8 @@ import { latePercentAt } from "../deadlines/late-now.ts";
 import { draftOf } from "../drafts/drafts.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { submitsAssignment } from "../policy.ts";
-import { mayRequestRegrade, regradeRequestsForStudent } from "../regrade-requests/regrade-request.ts";
+import { regradeRequestsForStudent } from "../regrade-requests/regrade-request.ts";
+import { mayRequestRegrade } from "../regrade-requests/regrade-rules.ts";
 import { assignmentIdField } from "../schema.ts";
 import {
   type AssignmentsTable,
@@ -21,7 +22,7 @@ import {
   operation,
   type SubmissionsTable,
 } from "../tables.ts";
-import { attemptKey, filesOfAttempts } from "./attempts.ts";
+import { attemptKey, filesOfAttempts, staffSubmissionOf } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
 import { ownAttempts } from "./own-attempts.ts";
 import { submissionOf } from "./owners.ts";
@@ -113,6 +114,7 @@ async function mySubmissionOf(
         queuedAt: each.queued_at,
         late: isLate(dueAt, each.received_at),
         submittedBy: personName(each.submitted_by, people),
+        byStaff: staffSubmissionOf(each, people),
         withdrawnAt: each.withdrawn_at,
         receipt: each.receipt_text,
       };

@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
+import { shownDeductions } from "../deductions/deducted.ts";
 import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
 import { latenessOf } from "../grading/grade-writer.ts";
 import {
@@ -22,7 +23,7 @@ import { currentRubric, levelReader, rubricOf } from "../rubrics/rubrics.ts";
 import { Assignment } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { submissionListFields } from "./list-submissions.ts";
-import { listedStudents, neighboursOf } from "./submission-list.ts";
+import { listedStudents, neighboursOf, nextMatching } from "./submission-list.ts";
 import { SubmittedWork, submissionIdField } from "./submission-schema.ts";
 import { countedMembers } from "./take-part.ts";
 import { workOf } from "./work.ts";
@@ -62,6 +63,10 @@ export const getSubmission = operation({
       count: z.int(),
       previousSubmissionId: z.string().nullable(),
       nextSubmissionId: z.string().nullable(),
+      queue: z.enum(["to_grade", "regrade_request"]).meta({ id: "GradingQueue" }).nullable().meta({
+        description: "What this submission waits for. Null if nothing, or if two people grade it.",
+      }),
+      nextInQueueId: z.string().nullable().meta({ description: "Another one that waits for the same." }),
     })
     .meta({ id: "SubmissionToGrade" }),
   policy: gradesSubmission,
@@ -90,7 +95,7 @@ export const getSubmission = operation({
     const names = await nameView(db, assignment.id, members);
     const memberGrades = await db
       .selectFrom("grades")
-      .select(["student_id", "raw_hundredths", "points_hundredths"])
+      .select(["student_id", "raw_hundredths", "attempt"])
       .where("submission_id", "=", row.id)
       .execute();
     const regradeRequests = await db
@@ -101,6 +106,12 @@ export const getSubmission = operation({
       .execute();
     const [work] = await workOf(db, assignment, [row]);
     const timeZone = await courseTimeZone(db, assignment.course_id);
+    const school = { database: db, slices };
+    const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
+    const options = { filter: input.filter, sort: input.sort, search: input.search, among };
+    const needsGrade =
+      settings.workflow === "single" && !memberGrades.some(({ attempt }) => attempt === row.attempt);
+    const queue = queueOf({ needsGrade, hasRequest: regradeRequests.some(({ state }) => state === "open") });
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
       grading: await gradingSettingsOf(db, settings),
@@ -130,16 +141,22 @@ export const getSubmission = operation({
           levels: levels(provisional),
           feedback: provisional.feedback,
           gradedAt: provisional.graded_at,
+          ...shownDeductions({
+            hundredths: provisional.points_hundredths,
+            deductions: provisional.deductions,
+          }),
         })),
       gradesGiven: provisionalGrades.filter((provisional) => provisional.attempt === row.attempt).length,
       feedbackFiles: (await feedbackFiles.list(db, { submission_id: row.id })).map(feedbackFileOf),
       regradeRequests: await regradeRequestsForGraders(db, regradeRequests),
-      ...(await neighboursOf({ database: db, slices }, assignment, row.id, {
-        filter: input.filter,
-        sort: input.sort,
-        search: input.search,
-        among: await listedStudents(db, { courseId, access }, assignment.id, input.sectionId),
-      })),
+      ...(await neighboursOf(school, assignment, row.id, options)),
+      queue,
+      nextInQueueId: queue && (await nextMatching(school, assignment, row.id, { ...options, filter: queue })),
     };
   },
 });
+
+function queueOf(work: { readonly needsGrade: boolean; readonly hasRequest: boolean }) {
+  if (work.hasRequest) return "regrade_request" as const;
+  return work.needsGrade ? ("to_grade" as const) : null;
+}

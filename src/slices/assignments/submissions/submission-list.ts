@@ -205,17 +205,28 @@ export async function neighboursOf(
     const { place, count, previousSubmissionId, nextSubmissionId } = found;
     return { place: Number(place), count: Number(count), previousSubmissionId, nextSubmissionId };
   }
-  // A submission that no longer matches because it was just graded leads to those that still wait: first after it, then
-  // before it.
-  const own = await named.where("submissionId", "=", submissionId).executeTakeFirstOrThrow();
-  const first = async (select: Lines) =>
-    (await inOrder(select).limit(1).executeTakeFirst())?.submissionId ?? null;
+  // A submission that no longer matches because it was just graded leads to those that still wait.
   return {
     place: 0,
     count: await countMatching(school, assignment, options),
     previousSubmissionId: null,
-    nextSubmissionId: (await first(beyond(there, placeOf(own)))) ?? (await first(there)),
+    nextSubmissionId: await nextMatching(school, assignment, submissionId, options),
   };
+}
+
+/** Another submission that matches: the first after this one, or else the first before it. */
+export async function nextMatching(
+  school: ListSource,
+  assignment: AssignmentsTable,
+  submissionId: string,
+  options: SubmissionListOptions,
+): Promise<string | null> {
+  const named = await namedLines(school, assignment, options.sort);
+  const others = filtered(named, options).where("submissionId", "!=", submissionId);
+  const own = await named.where("submissionId", "=", submissionId).executeTakeFirstOrThrow();
+  const first = async (select: Lines) =>
+    (await inOrder(select).limit(1).executeTakeFirst())?.submissionId ?? null;
+  return (await first(beyond(others, placeOf(own)))) ?? (await first(others));
 }
 
 /** The rows with their sort keys and names, as graders see them. They may be pseudonyms. */

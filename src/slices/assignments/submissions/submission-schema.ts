@@ -6,6 +6,7 @@ import { FileReference } from "#kernel/files/held-blobs.ts";
 import { WorkState } from "#slices/activities/api.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
+import { deductionFields } from "../deductions/deducted.ts";
 import { ChosenLevel, FeedbackFile, RegradeRequest } from "../grading/grading-schema.ts";
 import { hasTwoDecimals } from "../grading/points.ts";
 import { Assignment } from "../schema.ts";
@@ -35,6 +36,15 @@ export const receiptTextField = z
   .min(1)
   .max(receiptLengthMax)
   .meta({ description: "The full text of the receipt, including the signature." });
+
+/** The record of an attempt that staff submitted for a student. */
+const StaffSubmission = z
+  .object({
+    name: z.string(),
+    reason: z.string(),
+    submittedAt: z.int().meta({ description: "It can count as received earlier. Milliseconds UTC." }),
+  })
+  .meta({ id: "StaffSubmission" });
 
 export const pointsField = z
   .number()
@@ -88,6 +98,7 @@ const SubmissionAttempt = z
     files: z.array(FileReference),
     text: z.string().nullable().meta({ description: "The submitted text. Null if there is none." }),
     submittedBy: PersonName,
+    byStaff: StaffSubmission.nullable(),
     withdrawnAt: z
       .int()
       .nullable()
@@ -157,6 +168,7 @@ export const Grade = z
       .array(ChosenLevel)
       .meta({ description: "The selected levels of the rubric. Empty if the grade was given in points." }),
     feedbackFiles: z.array(FeedbackFile).meta({ description: "Files returned with the submission." }),
+    ...deductionFields,
   })
   .meta({ id: "Grade" });
 export type Grade = z.output<typeof Grade>;
@@ -228,6 +240,7 @@ export const SubmittedWork = z
       .array(PersonName)
       .meta({ description: "Members of the group for whom another group's work counts." }),
     queuedAt: claimedQueueTime,
+    byStaff: StaffSubmission.nullable(),
   })
   .meta({ id: "SubmittedWork" });
 export type SubmittedWork = z.output<typeof SubmittedWork>;

@@ -86,6 +86,8 @@ export interface Work {
   readonly text: string | null;
   /** What the client says about when it was queued offline. */
   readonly queuedAt?: number | undefined;
+  /** If staff submit it for the student. Then dates and the number of attempts don't refuse it. */
+  readonly staff?: { readonly personId: string; readonly reason: string; readonly receivedAt: number };
 }
 
 /** Makes `work` the next attempt. The caller has checked the content; this checks whether it can be submitted now. */
@@ -93,13 +95,15 @@ export async function takeAttempt(
   { tx, now, newId, random, emit, blobs }: Context,
   { assignment, owner, extension, dates }: SubmissionContext,
   personId: string,
-  { files, text, queuedAt }: Work,
+  { files, text, queuedAt, staff }: Work,
   sign: Sign,
 ): Promise<SubmissionReceipt> {
-  requireOpen({ owner, dates }, now);
+  if (staff === undefined) requireOpen({ owner, dates }, now);
+  const { personId: submittedBy, receivedAt } = staff ?? { personId, receivedAt: now };
   const earlier = await submissionOf(tx, assignment.id, owner);
   const state = earlier === undefined ? null : await stateOf(tx, earlier);
-  const next = submit(state, await allowanceOf(tx, assignment, extension, dates, earlier));
+  const allowance = await allowanceOf(tx, assignment, extension, dates, earlier);
+  const next = submit(state, { ...allowance, ...(staff && { attemptsMax: null, mayFollowGrade: true }) });
   if (earlier !== undefined && files.length > 0) await requireRoomForFiles(tx, assignment, earlier.id);
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
@@ -116,7 +120,7 @@ export async function takeAttempt(
     attempt,
     withdrawn_at: null,
     version: next.version,
-    updated_by: personId,
+    updated_by: submittedBy,
     updated_at: now,
   };
   if (earlier === undefined)
@@ -132,7 +136,7 @@ export async function takeAttempt(
       .execute();
   else await tx.updateTable("submissions").set(moved).where("id", "=", submissionId).execute();
 
-  const late = isLate(dates.dueAt, now);
+  const late = isLate(dates.dueAt, receivedAt);
   const textFacts = text === null ? null : factsOfText(text);
   const receipt = writeReceipt(
     {
@@ -140,8 +144,8 @@ export async function takeAttempt(
       assignmentId: assignment.id,
       assignmentTitle: assignment.title,
       attempt,
-      submittedBy: personId,
-      receivedAt: now,
+      submittedBy,
+      receivedAt,
       late,
       files: files.map(fileOf),
       text: textFacts,
@@ -155,9 +159,11 @@ export async function takeAttempt(
     queued_at: queuedAt === undefined ? null : Math.min(queuedAt, now),
     ...ofAttempt,
     ...fileColumnsOf(first ?? noFile),
-    received_at: now,
+    received_at: receivedAt,
     late,
-    submitted_by: personId,
+    submitted_by: submittedBy,
+    staff_reason: staff?.reason ?? null,
+    staff_submitted_at: staff === undefined ? null : now,
     text_answer: text,
     text_sha256: textFacts?.sha256 ?? null,
     receipt_text: receipt,
@@ -196,7 +202,7 @@ export async function takeAttempt(
     fileName: first?.file_name ?? "",
     bytes: first?.bytes ?? 0,
     sha256: first?.sha256 ?? "",
-    receivedAt: now,
+    receivedAt,
     late,
     files: files.map(fileOf),
     textSha256: textFacts?.sha256 ?? null,

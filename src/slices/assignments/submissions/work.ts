@@ -7,7 +7,7 @@ import { isLate } from "../deadlines/dates.ts";
 import { loadDeadlines } from "../deadlines/extensions.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
-import { attemptKey, filesOfAttempts } from "./attempts.ts";
+import { attemptKey, filesOfAttempts, staffSubmissionOf } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
 import type { SubmittedWork } from "./submission-schema.ts";
 
@@ -43,7 +43,11 @@ export async function workOf(
     ...rows.map((row) => row.student_id),
     ...[...members.values()].flat(),
   ]);
-  const lookups = await gradeLookups(db, grades);
+  const lookups = await gradeLookups(
+    db,
+    grades,
+    attempts.flatMap((each) => (each.staff_reason === null ? [] : each.submitted_by)),
+  );
   return rows.map((row) => {
     const attempt = present(attemptBy.get(row.id), "every submission has its latest attempt");
     const ofAttempt = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
@@ -65,6 +69,7 @@ export async function workOf(
       text: attempt.text_answer,
       receivedAt: names.hidesNames ? 0 : attempt.received_at,
       queuedAt: names.hidesNames ? null : attempt.queued_at,
+      byStaff: names.hidesNames ? null : staffSubmissionOf(attempt, lookups.people),
       dueAt: names.hidesNames ? assignment.due_at : dueAt,
       late: !names.hidesNames && isLate(dueAt, attempt.received_at),
       groupId: names.hidesNames ? null : row.group_id,

@@ -1,12 +1,20 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
+import {
+  ChosenLevel,
+  deductionFields,
+  fromHundredths,
+  RegradeThread,
+  shownDeductions,
+  threadReader,
+} from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
+import { mayRequestFor, requestsOf } from "../regrade-requests/requests.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
@@ -25,6 +33,11 @@ const ReviewedQuestion = AnsweredQuestion.extend({
     .string()
     .nullable()
     .meta({ description: "The name of the person who decided. Null if the key did." }),
+  ...deductionFields,
+  regradeRequests: z.array(RegradeThread).meta({ description: "Newest first." }),
+  regradeRequestUntil: z.int().nullable().meta({
+    description: "Until when you can request a regrade, in milliseconds UTC. Null if you can't.",
+  }),
 }).meta({ id: "ReviewedQuestion" });
 
 /** An attempt with as much as the quiz's review rules allow. People who teach see everything. */
@@ -74,6 +87,13 @@ export const reviewAttempt = operation({
     // An answer with its points tells the key too.
     const review = keys === null ? { ...allowed, answers: false, solutions: false } : allowed;
     const corrections = correctionsOf(quiz);
+    const rules = await loadClassRules(db, [found.courseId]);
+    const requests = await requestsOf(db, attempt.id);
+    const threadOf = await threadReader(db, requests);
+    const requestUntil = (answer: QuizAnswersTable) => {
+      const decision = mayRequestFor(answer, { quiz, attempt, rules, requests, now });
+      return decision.may && review.answers && !teaches(found.access) ? decision.until : null;
+    };
     const all = await answeredQuestions(db, found, (answer, content) => ({
       result:
         attempt.submitted_at === null ? null : resultOf(answer, content, review.solutions ? keys : null),
@@ -81,6 +101,9 @@ export const reviewAttempt = operation({
       correction: corrections.get(answer.item_id) ?? null,
       comment: answer.comment,
       levels: answer.levels ?? [],
+      ...shownDeductions({ hundredths: answer.manual_hundredths ?? 0, deductions: answer.deductions }),
+      regradeRequests: requests.filter((row) => row.answer_id === answer.id).map(threadOf),
+      regradeRequestUntil: requestUntil(answer),
       graderId: answer.manual_hundredths === null ? null : answer.graded_by,
     }));
     const shown = review.answers ? all : [];
@@ -88,7 +111,6 @@ export const reviewAttempt = operation({
       attempt.student_id,
       ...shown.flatMap(({ graderId }) => graderId ?? []),
     ]);
-    const rules = await loadClassRules(db, [found.courseId]);
     const hasTime = isRunning(attempt, rules.of(quiz, attempt.student_id), now);
     const summary = summaryOf(quiz, attempt, review.grade);
     const isScaled = summary.points !== null && attempt.points_max_hundredths !== quiz.points_max_hundredths;

@@ -1,10 +1,10 @@
 /** Offers the written answers to a question for grading with AI. */
 
-import type { GivenGrade, GradableTask, TaskAddress } from "#contributions/gradable.ts";
+import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
-import { type ChosenLevel, fromHundredths } from "#slices/assignments/api.ts";
+import { fromHundredths, requireNoDetails } from "#slices/assignments/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import {
@@ -19,9 +19,9 @@ import { answerFiles } from "../attempts/answer-files.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, loadReview } from "../quiz/review.ts";
 import { submittedAnswers } from "../results/answers.ts";
-import { writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
+import { givenIn, inputOf, writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
 import { quizSubject } from "../subjects.ts";
-import type { ManualGradeColumns, QuizzesTables } from "../tables.ts";
+import type { QuizzesTables } from "../tables.ts";
 
 /** An answer can change if its attempt is reopened. */
 const editionOf = ({ sequence }: { readonly sequence: number }) => String(sequence);
@@ -61,7 +61,16 @@ export async function gradableQuestion(
 
     async answers(ids) {
       const rows = await submitted
-        .select(["id", "student_id", "sequence", "grade_version", "manual_hundredths", "levels", "comment"])
+        .select([
+          "id",
+          "student_id",
+          "sequence",
+          "grade_version",
+          "manual_hundredths",
+          "levels",
+          "comment",
+          "deductions",
+        ])
         .where("response", "is not", null)
         // What the key accepts needs no second look.
         .where((row) =>
@@ -99,8 +108,10 @@ export async function gradableQuestion(
       };
     },
 
-    async grade(deciding, { id, version }, { points, levels, feedback }) {
+    async grade(deciding, { id, version }, grade) {
       const answer = await answerOf(id).executeTakeFirstOrThrow();
+      requireNoDetails(givenIn(answer));
+      const { feedback } = grade;
       await writeAnswerGrade(
         { ...deciding, tx: db },
         {
@@ -108,8 +119,7 @@ export async function gradableQuestion(
           answer,
           by: changedBy(deciding.actor),
           version: version - 1,
-          points: levels.length > 0 ? null : points,
-          levels,
+          ...inputOf(grade),
           // The person hasn't seen a comment that came without points.
           comment: answer.manual_hundredths === null ? `${answer.comment}\n\n${feedback}`.trim() : feedback,
         },
@@ -131,18 +141,6 @@ export async function gradableQuestion(
           : null;
       return grade && { ...grade, edition: editionOf(answer), by: answer.graded_by ?? "" };
     },
-  };
-}
-
-function givenIn(
-  row: Pick<ManualGradeColumns, "manual_hundredths" | "levels" | "comment">,
-): GivenGrade | null {
-  if (row.manual_hundredths === null) return null;
-  const levels: ChosenLevel[] = row.levels ?? [];
-  return {
-    points: fromHundredths(row.manual_hundredths),
-    levels: levels.map(({ criterionId, levelId, note }) => ({ criterionId, levelId, note })),
-    feedback: row.comment,
   };
 }
 

@@ -12,6 +12,7 @@ import { coursesWithExams, openQuizzes } from "../attempts/open-work.ts";
 import { quizCreated, quizDeleted, quizUpdated } from "../events.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { changeQuiz } from "../quiz/update-quiz.ts";
+import { openRegradeRequests } from "../regrade-requests/requests.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 import { gradableQuestion } from "./gradable.ts";
@@ -25,6 +26,7 @@ export const quizKind = activityKind({
   isDue: ({ graded }) => graded,
   gradingPath: (address) => `${quizSubject.path(address)}/results`,
   gradableTask: gradableQuestion,
+  openRegradeRequests,
   openTo: openQuizzes,
   coursesWithExams,
   questions: itemsInQuizzes,

@@ -3,7 +3,14 @@
 import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
 import { dueFor, dueSoon } from "#slices/activities/api.ts";
-import { accommodationGranted, quizAssigned, quizGraded, quizPublished, resultsReleased } from "../events.ts";
+import {
+  accommodationGranted,
+  quizAssigned,
+  quizGraded,
+  quizPublished,
+  regradeRequestAnswered,
+  resultsReleased,
+} from "../events.ts";
 import { quizSubject as about } from "../subjects.ts";
 
 const toStudent = (data: { courseId: string; quizId: string; studentId: string }, position: number) => ({
@@ -65,5 +72,13 @@ export const quizNotifications = [
     mail: "at_once",
     line: (title) => `You have a new quiz grade: ${title}`,
     because: "you took this quiz",
+  }),
+  notification({
+    kind: "quiz_regrade_request_answered",
+    about,
+    when: on([regradeRequestAnswered], toStudent),
+    mail: "at_once",
+    line: (title) => `Your regrade request was answered: ${title}`,
+    because: "you requested a regrade",
   }),
 ];

@@ -26,6 +26,7 @@ export function settingsOf(row: QuizzesTable): QuizSettings {
     reviewGrade: row.grade_release,
     reviewAnswers: row.review_answers,
     reviewSolutions: row.review_solutions,
+    regradeRequestDays: row.regrade_request_days,
   };
 }
 
@@ -63,6 +64,7 @@ export function columnsOfSettings(settings: QuizSettings) {
     grade_release: settings.reviewGrade,
     review_answers: settings.reviewAnswers,
     review_solutions: settings.reviewSolutions,
+    regrade_request_days: settings.regradeRequestDays,
   } satisfies Partial<QuizzesTable>;
 }
 

@@ -4,6 +4,7 @@ import { z } from "zod";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { minutesMax } from "#slices/activities/api.ts";
+import { regradeRequestDaysMax } from "#slices/assignments/api.ts";
 
 /** Attempts per student and quiz, whatever the quiz allows. */
 export const attemptsMax = 100;
@@ -57,6 +58,10 @@ export const QuizSettings = z
     reviewAnswers: ReviewTime,
     /** When they see the correct answers. */
     reviewSolutions: ReviewTime,
+    regradeRequestDays: z.int().min(0).max(regradeRequestDaysMax).meta({
+      description:
+        "How long students can request a regrade once they see their graded answers. 0 if they can't.",
+    }),
   })
   .meta({ id: "QuizSettings" });
 export type QuizSettings = z.output<typeof QuizSettings>;
@@ -81,4 +86,5 @@ export const defaultSettings: Omit<QuizSettings, "title"> = {
   reviewGrade: "after_submit",
   reviewAnswers: "after_submit",
   reviewSolutions: "after_close",
+  regradeRequestDays: 14,
 };

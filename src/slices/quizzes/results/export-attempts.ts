@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { loadVisibility } from "#slices/activities/api.ts";
+import { shownDeductions } from "#slices/assignments/api.ts";
 import { variantOf } from "#slices/question-bank/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
@@ -70,6 +71,7 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
             answer: responseText(item, response),
             points: pointsOf(row.points_hundredths),
             comment: row.comment,
+            deductions: shownDeductions({ hundredths: 0, deductions: row.deductions }).deductions,
           };
         }),
       };

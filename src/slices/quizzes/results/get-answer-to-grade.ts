@@ -2,8 +2,16 @@ import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { ChosenLevel, fromHundredths, RubricCriterion } from "#slices/assignments/api.ts";
-import { idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
+import {
+  ChosenLevel,
+  deductionFields,
+  fromHundredths,
+  RegradeThread,
+  RubricCriterion,
+  shownDeductions,
+  threadReader,
+} from "#slices/assignments/api.ts";
+import { changedBy, idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import {
   criteriaOf,
@@ -18,10 +26,12 @@ import {
 } from "#slices/question-bank/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
+import { openRegradeRequests, requestsOf } from "../regrade-requests/requests.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
 import { pointsOf } from "./grade.ts";
+import { equalAnswerIds } from "./grade-equal-answers.ts";
 import { responseText } from "./response-text.ts";
 
 const AnswerGrade = z
@@ -32,6 +42,7 @@ const AnswerGrade = z
     comment: z.string(),
     graderName: z.string(),
     gradedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    ...deductionFields,
   })
   .meta({ id: "AnswerGrade" });
 
@@ -58,6 +69,11 @@ const AnswerToGrade = z
     previousId: z.string().nullable(),
     nextId: z.string().nullable(),
     nextUngradedId: z.string().nullable(),
+    equalAnswers: z.int().meta({ description: "How many answers without a person's grade are the same." }),
+    regradeRequests: z.array(RegradeThread).meta({ description: "Newest first." }),
+    nextRequestPath: z.string().nullable().meta({
+      description: "The page of the quiz's next open regrade request, if this answer has one too.",
+    }),
   })
   .meta({ id: "AnswerToGrade" });
 export type AnswerToGrade = z.output<typeof AnswerToGrade>;
@@ -75,7 +91,12 @@ export const getAnswerToGrade = operation({
   }),
   output: AnswerToGrade,
   policy: teachesQuiz,
-  async handle({ input: { quizId, itemId, answerId, sectionId }, found: { row: quiz, ...inCourse }, db }) {
+  async handle({
+    input: { quizId, itemId, answerId, sectionId },
+    found: { row: quiz, ...inCourse },
+    actor,
+    db,
+  }) {
     const newest = await requireAsked(db, quiz, itemId);
     const visible = await submittedAnswers(db, quizId)
       .where(isAmong("student_id", await visibleStudents(db, inCourse)))
@@ -121,6 +142,12 @@ export const getAnswerToGrade = operation({
       graderNotes: variant.graderNotes,
     };
     const { response } = answer;
+    const requests = (await requestsOf(db, answer.attempt_id)).filter((row) => row.answer_id === id);
+    const open = requests[0]?.state === "open" ? await openRegradeRequests(db, [quizId]) : [];
+    const nextRequest = open.find(
+      ({ studentId, path }) => !path.endsWith(id) && (chosen?.has(studentId) ?? true),
+    );
+    const equalIds = await equalAnswerIds(db, answer, { among: chosen, graderId: changedBy(actor) });
     return {
       ...question,
       answerId: id,
@@ -143,6 +170,7 @@ export const getAnswerToGrade = operation({
         comment: row.comment,
         graderName: nameOf(row.graded_by ?? ""),
         gradedAt: row.graded_at ?? 0,
+        ...shownDeductions({ hundredths: row.manual_hundredths ?? 0, deductions: row.deductions }),
       })),
       place: at + 1,
       count: ids.length,
@@ -150,6 +178,9 @@ export const getAnswerToGrade = operation({
       previousId: ids[at - 1] ?? null,
       nextId: ids[at + 1] ?? null,
       nextUngradedId: ungraded.find((other) => other > id) ?? ungraded.find((other) => other < id) ?? null,
+      equalAnswers: equalIds.length,
+      regradeRequests: requests.map(await threadReader(db, requests)),
+      nextRequestPath: nextRequest?.path ?? null,
     };
   },
 });

@@ -1,16 +1,10 @@
 import { z } from "zod";
-import { allow, denyNotFound } from "#kernel/declare/policy.ts";
-import { changedBy, idField, teaches } from "#slices/courses/api.ts";
-import { quizRows } from "../policy.ts";
+import { acceptsField } from "#slices/assignments/api.ts";
+import { changedBy, idField } from "#slices/courses/api.ts";
+import { gradesAnswer } from "../policy.ts";
+import { acceptRequest } from "../regrade-requests/answer-request.ts";
 import { operation } from "../tables.ts";
 import { AnswerGradeInput, answerGradeRefusals, writeAnswerGrade } from "./write-answer-grade.ts";
-
-const answerRows = quizRows.child({
-  table: "quiz_answers",
-  noun: "answer",
-  idField: "answerId",
-  parentId: (row) => row.quiz_id,
-});
 
 /** Works for every type of question. The grade counts instead of the key, also after regrading. */
 export const gradeAnswer = operation({
@@ -18,15 +12,23 @@ export const gradeAnswer = operation({
   summary: "Grades an answer in a quiz, with points or the question's rubric.",
   kind: "command",
   leavesWorkAlone: true,
-  input: z.strictObject({ answerId: idField("the answer"), ...AnswerGradeInput.shape }),
+  input: z.strictObject({
+    answerId: idField("the answer"),
+    ...AnswerGradeInput.shape,
+    accepts: acceptsField,
+  }),
   output: z.object({ version: z.int() }),
-  policy: answerRows.policy("teaches the answer's course", ({ access }) =>
-    teaches(access) ? allow : denyNotFound("answer"),
-  ),
-  refusals: answerGradeRefusals,
+  policy: gradesAnswer,
+  refusals: {
+    ...answerGradeRefusals,
+    regrade_request_answered: "failed_precondition",
+    grade_unchanged: "failed_precondition",
+  },
   async handle(context) {
     const { input, found, actor } = context;
-    const grade = { ...input, quiz: found.parent, answer: found.row, by: changedBy(actor) };
-    return { version: await writeAnswerGrade(context, grade) };
+    const by = changedBy(actor);
+    const version = await writeAnswerGrade(context, { ...input, quiz: found.parent, answer: found.row, by });
+    if (input.accepts !== undefined) await acceptRequest({ ...context, by }, found.row, input.accepts);
+    return { version };
   },
 });

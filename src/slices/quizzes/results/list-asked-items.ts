@@ -17,6 +17,7 @@ const AskedItem = z
     type: ItemType,
     answers: z.int().meta({ description: "In submitted attempts." }),
     toGrade: z.int(),
+    gradedByHand: z.int(),
     isEdited: z.boolean().meta({ description: "Whether some answers were scored with an earlier version." }),
     correction: Correction.nullable(),
   })
@@ -37,6 +38,7 @@ export const listAskedItems = operation({
         "item_id",
         fn.countAll().as("answers"),
         fn.count("points_hundredths").as("graded"),
+        fn.count("manual_hundredths").as("byHand"),
         fn.min<number>(fn.coalesce("key_version", "item_version")).as("oldest"),
       ])
       .groupBy("item_id")
@@ -48,13 +50,14 @@ export const listAskedItems = operation({
     const items = ids
       .flatMap((id) => listed.get(id) ?? [])
       .map(({ itemId, title, type, version }) => {
-        const { answers = 0, graded = 0, oldest = version } = counts.get(itemId) ?? {};
+        const { answers = 0, graded = 0, byHand = 0, oldest = version } = counts.get(itemId) ?? {};
         return {
           itemId,
           title,
           type,
           answers: Number(answers),
           toGrade: Number(answers) - Number(graded),
+          gradedByHand: Number(byHand),
           isEdited: oldest < version,
           correction: corrections.get(itemId) ?? null,
         };

@@ -1,10 +1,16 @@
 /** The only place that stores a person's grade for an answer, whether they typed it or accepted a proposal. */
 import { z } from "zod";
+import type { GivenGrade } from "#contributions/gradable.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import {
+  applyDeductions,
   ChosenLevelInput,
   criteriaMax,
+  type DeductedPoints,
+  deduct,
+  deductionIdsField,
+  detailsOf,
   fromHundredths,
   gradeByRubric,
   hasTwoDecimals,
@@ -27,13 +33,14 @@ export const AnswerGradeInput = z.strictObject({
     .refine(hasTwoDecimals, "Use at most two decimals.")
     .nullable()
     .default(null)
-    .meta({ description: "Without points or levels, the answer is scored by the key again." }),
+    .meta({ description: "Without points, levels or deductions, the answer is scored by the key again." }),
   levels: z
     .array(ChosenLevelInput)
     .max(criteriaMax)
     .default([])
     .meta({ description: "Instead of points: a level for each criterion of the question's newest rubric." }),
   comment: z.string().max(20_000).default("").meta({ description: "For the student, in Markdown." }),
+  deductionIds: deductionIdsField,
 });
 type Given = z.output<typeof AnswerGradeInput>;
 
@@ -64,8 +71,13 @@ export async function writeAnswerGrade(
   const latest = { version, updated_by: answer.graded_by ?? "", updated_at: answer.graded_at ?? now };
   await requireVersion(tx, "this grade", latest, given.version);
   const { content } = await requireAsked(tx, quiz, answer.item_id);
+  const applied = await applyDeductions(tx, { activity: quiz, partId: answer.item_id }, given.deductionIds);
+  const { start, levels } = startFor(given, criteriaOf(content), answer.points_max_hundredths);
+  const points = start === null ? null : deduct(start, applied);
   const columns: ManualGradeColumns = {
-    ...pointsFor(given, criteriaOf(content), answer.points_max_hundredths),
+    manual_hundredths: points?.hundredths ?? null,
+    levels,
+    deductions: points?.deductions ?? null,
     comment: given.comment,
     graded_by: by,
     graded_at: now,
@@ -82,10 +94,11 @@ export function writeAnswerComment(
   { answer, by, comment }: { answer: QuizAnswersTable; by: string; comment: string },
 ): Promise<void> {
   requireNotOwn(answer, by);
-  const { manual_hundredths, levels, grade_version: version } = answer;
+  const { manual_hundredths, levels, deductions, grade_version: version } = answer;
   return putColumns(step, answer, {
     manual_hundredths,
     levels,
+    deductions,
     comment,
     graded_by: by,
     graded_at: step.now,
@@ -93,7 +106,32 @@ export function writeAnswerComment(
   });
 }
 
-function requireNotOwn({ student_id }: QuizAnswersTable, by: string): void {
+/** Stores what a changed deduction does to a grade. The history names who changed it, and the answer keeps its grader. */
+export async function writeDeductions(
+  step: Pick<Step<QuizzesTables>, "tx" | "now" | "newId" | "emit">,
+  { quiz, answer, by }: { quiz: QuizzesTable; answer: QuizAnswersTable; by: string },
+  { hundredths, deductions }: DeductedPoints,
+): Promise<void> {
+  const { levels, comment, graded_by, graded_at, grade_version: version } = answer;
+  await putColumns(
+    step,
+    answer,
+    {
+      manual_hundredths: hundredths,
+      deductions,
+      levels,
+      comment,
+      graded_by,
+      graded_at,
+      grade_version: version + 1,
+    },
+    { graded_by: by, graded_at: step.now },
+  );
+  await rescore(step, quiz, answer);
+}
+
+/** Refuses graders who were students of the course when they answered. */
+export function requireNotOwn({ student_id }: Pick<QuizAnswersTable, "student_id">, by: string): void {
   if (by === student_id) throw new Refusal("forbidden", "You can't grade your own work.");
 }
 
@@ -101,6 +139,7 @@ async function putColumns(
   { tx, newId }: Pick<Step<QuizzesTables>, "tx" | "newId">,
   { id, attempt_id, course_id, student_id }: QuizAnswersTable,
   columns: ManualGradeColumns,
+  inHistory: Partial<ManualGradeColumns> = {},
 ): Promise<void> {
   await tx
     .updateTable("quiz_answers")
@@ -110,7 +149,7 @@ async function putColumns(
     .execute();
   await tx
     .insertInto("quiz_grade_history")
-    .values({ ...columns, id: newId(), answer_id: id, course_id, student_id })
+    .values({ ...columns, ...inHistory, id: newId(), answer_id: id, course_id, student_id })
     .execute();
   await tx
     .deleteFrom("quiz_grade_history")
@@ -119,8 +158,9 @@ async function putColumns(
     .execute();
 }
 
-function pointsFor(
-  { points, levels }: Given,
+/** The points before deductions, or null if the key decides. */
+function startFor(
+  { points, levels, deductionIds }: Given,
   criteria: ReturnType<typeof criteriaOf>,
   hundredthsMax: number,
 ) {
@@ -128,9 +168,39 @@ function pointsFor(
     if (points !== null) throw invalidField("points", "Give either points or levels of the rubric.");
     // A question can be worth different points in each quiz, so its rubric is scaled.
     const { share, chosen } = gradeByRubric(criteria, levels);
-    return { manual_hundredths: Math.round(share * hundredthsMax), levels: chosen };
+    return { start: Math.round(share * hundredthsMax), levels: chosen };
   }
   if (toHundredths(points ?? 0) > hundredthsMax)
     throw invalidField("points", `Enter ${fromHundredths(hundredthsMax)} or less.`);
-  return { manual_hundredths: points === null ? null : toHundredths(points), levels: null };
+  if (points !== null) return { start: toHundredths(points), levels: null };
+  return { start: deductionIds.length > 0 ? hundredthsMax : null, levels: null };
+}
+
+/** The grade that a person gave, as it would be given again. Null if they left the points to the key. */
+export function givenIn(
+  row: Pick<ManualGradeColumns, "manual_hundredths" | "levels" | "comment" | "deductions">,
+): GivenGrade | null {
+  if (row.manual_hundredths === null) return null;
+  const levels = (row.levels ?? []).map(({ criterionId, levelId, note, points, isBetweenLevels }) => ({
+    criterionId,
+    levelId,
+    note,
+    ...(isBetweenLevels && { points }),
+  }));
+  return {
+    points: fromHundredths(row.manual_hundredths),
+    levels,
+    feedback: row.comment,
+    ...detailsOf({ hundredths: row.manual_hundredths, deductions: row.deductions }, levels),
+  };
+}
+
+/** The same grade as an input of `writeAnswerGrade`. */
+export function inputOf({ points, levels, feedback, details }: GivenGrade): Omit<Given, "version"> {
+  return {
+    points: levels.length > 0 ? null : (details?.startPoints ?? points),
+    levels,
+    comment: feedback,
+    deductionIds: details?.deductionIds ?? [],
+  };
 }

@@ -119,13 +119,15 @@ function Courses({ courses }: { readonly courses: ReturnType<typeof usePages<"co
 }
 
 /** What is waiting, in one line. */
-function Lead({ today: { due, threads, grading } }: { readonly today: Today }) {
+function Lead({ today: { due, threads, grading, regradeRequests = [] } }: { readonly today: Today }) {
   const open = due.filter(({ isDone }) => !isDone);
   const toGrade = grading.reduce((sum, one) => sum + one.toGrade, 0);
+  const requests = regradeRequests.reduce((sum, { count }) => sum + count, 0);
   const leads = [
     ...(open.length > 0 ? [text("home.lead.due", { count: open.length })] : []),
     ...(threads.length > 0 ? [text("home.lead.waiting", { count: threads.length })] : []),
     ...(toGrade > 0 ? [text("home.lead.toGrade", { count: toGrade })] : []),
+    ...(requests > 0 ? [text("home.lead.regradeRequests", { count: requests })] : []),
   ];
   return <p className="soft">{leads.length > 0 ? leads.join(" ") : text("home.lead.calm")}</p>;
 }

@@ -19,8 +19,15 @@ export const aiGradingRoutes = [
     component: lazyRouteComponent(() => import("./findings/get-similarity.tsx"), "SimilarityPage"),
   }),
   createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/ai-grading/$taskId/groups",
+    component: lazyRouteComponent(() => import("./task/groups.tsx"), "GroupsPage"),
+  }),
+  createRoute({
     getParentRoute: () => desk,
     path: "courses/$courseId/ai-grading/$taskId/grade/$answerId",
+    validateSearch: (search: Readonly<Record<string, unknown>>): { groups?: true } =>
+      String(search.groups) === "true" ? { groups: true } : {},
     component: lazyRouteComponent(() => import("./decisions/get-answer.tsx"), "AnswerPage"),
   }),
 ] as const;

@@ -113,7 +113,7 @@ export function News({ today: { news, newsSince }, isInCourse }: ListProps) {
 }
 
 /** Everything that waits for an instructor, longest first. */
-function Waiting({ today: { grading, threads }, isInCourse }: ListProps) {
+function Waiting({ today: { grading, regradeRequests = [], threads }, isInCourse }: ListProps) {
   const tasks = [
     ...grading.map(({ path, toGrade, toRelease, ...work }) => ({
       ...work,
@@ -122,6 +122,15 @@ function Waiting({ today: { grading, threads }, isInCourse }: ListProps) {
       facts: [
         toGrade > 0 && text("today.toGrade", { count: toGrade }),
         toRelease > 0 && text("today.toRelease", { count: toRelease }),
+        text("today.since", { when: relativeText(work.waitingSince) }),
+      ],
+    })),
+    ...regradeRequests.map(({ path, count, ...work }) => ({
+      ...work,
+      href: path,
+      act: "answer" as const,
+      facts: [
+        text("today.regradeRequests", { count }),
         text("today.since", { when: relativeText(work.waitingSince) }),
       ],
     })),

@@ -17,6 +17,7 @@ export const feature: Feature = {
     quiz_due_soon: { icon: "clock", role: "student" },
     quiz_accommodation: { icon: "clock", role: "student" },
     quiz_results: { icon: "grade", role: "student" },
+    quiz_regrade_request_answered: { icon: "grade", role: "student" },
     quiz_graded: { icon: "grade", role: "student" },
   },
 };

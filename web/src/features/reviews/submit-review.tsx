@@ -16,7 +16,7 @@ import "./messages.ts";
 
 const form = formFor("reviews.submitReview", ["comment"]);
 
-const empty = { points: "", levels: {}, feedback: "", reason: "", version: 1, attempt: 1 };
+const empty = { points: "", levels: {}, deductionIds: [], feedback: "", reason: "", version: 1, attempt: 1 };
 
 export function ReviewForm({
   courseId,

@@ -17,10 +17,12 @@ export function useSections(courseId: string) {
   return enabled ? (data?.items ?? []) : [];
 }
 
-/** The chosen section, to spread into the input of a read. */
+/** The chosen section, to spread into the input of a read. Assistants start with their own. */
 export function useSectionFilter(courseId: string): { sectionId?: string } {
   const chosen = useSyncExternalStore(listeners.subscribe, () => chosenByCourse.get(courseId));
-  const section = useSections(courseId).find(({ sectionId }) => sectionId === chosen);
+  const section = useSections(courseId).find(({ sectionId, isAssisted }) =>
+    chosen === undefined ? isAssisted : sectionId === chosen,
+  );
   return section === undefined ? {} : { sectionId: section.sectionId };
 }
 

@@ -1,18 +1,13 @@
 /** What a grader has entered for one submission. The browser keeps it until it's saved. */
 import { useEffect, useState } from "react";
-import { readNumber } from "../../../../src/base/typed-number.ts";
-import type { SubmittedWork } from "../../client/contract.ts";
+import type { Grade, SubmittedWork } from "../../client/contract.ts";
 import { draftOf, forgetDraft, keepField, onReplaced } from "../../client/drafts.ts";
-
-export interface ChosenLevel {
-  readonly levelId: string;
-  readonly note: string;
-}
+import { type ChosenLevels, chosenIn } from "./chosen-levels.ts";
 
 export interface GradeDraft {
   readonly points: string;
-  /** By the criterion's id. */
-  readonly levels: Readonly<Record<string, ChosenLevel>>;
+  readonly levels: ChosenLevels;
+  readonly deductionIds: readonly string[];
   readonly feedback: string;
   /** Why the grade changed. */
   readonly reason: string;
@@ -28,12 +23,15 @@ export function gradeDraftName(submissionId: string): string {
   return `grade:${submissionId}`;
 }
 
-export function savedGrade({ grade, version, attempt }: SubmittedWork): GradeDraft {
+/** A saved grade as a draft. With two graders, `grade` can be one's own instead of the final one. */
+export function savedGrade(
+  { version, attempt }: SubmittedWork,
+  grade: Pick<Grade, "startPoints" | "levels" | "deductions" | "feedback"> | null,
+): GradeDraft {
   return {
-    points: grade ? String(grade.rawPoints) : "",
-    levels: Object.fromEntries(
-      (grade?.levels ?? []).map(({ criterionId, levelId, note }) => [criterionId, { levelId, note }]),
-    ),
+    points: grade ? String(grade.startPoints) : "",
+    levels: chosenIn(grade?.levels ?? []),
+    deductionIds: (grade?.deductions ?? []).map(({ deductionId }) => deductionId),
     feedback: grade?.feedback ?? "",
     reason: "",
     version,
@@ -62,18 +60,11 @@ export function useGradeDraft(id: string, saved: GradeDraft) {
 
 function kept(name: string): GradeDraft | null {
   const draft = draftOf(name)[field] as Partial<GradeDraft> | undefined;
-  const { points, feedback, version, levels = {}, reason = "", attempt } = draft ?? {};
+  const { points, feedback, version, levels = {}, deductionIds = [], reason = "", attempt } = draft ?? {};
   return typeof points === "string" &&
     typeof feedback === "string" &&
     typeof version === "number" &&
     typeof attempt === "number"
-    ? { points, feedback, version, levels, reason, attempt }
+    ? { points, feedback, version, levels, deductionIds, reason, attempt }
     : null;
-}
-
-/** Returns null if the points aren't allowed or can be read in two ways. */
-export function pointsOf(typed: string, max: number): number | null {
-  const read = readNumber(typed);
-  if (read.kind !== "number" || read.value < 0 || read.value > max) return null;
-  return Math.abs(read.value * 100 - Math.round(read.value * 100)) < 1e-6 ? read.value : null;
 }

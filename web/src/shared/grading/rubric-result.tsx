@@ -2,6 +2,7 @@
 import type { Grade } from "../../client/contract.ts";
 import { text } from "../../ui/text.ts";
 import { pointsText } from "./points-text.ts";
+import "./team-messages.ts";
 import "../messages.ts";
 
 export function RubricResult({ levels }: { readonly levels: Grade["levels"] }) {
@@ -12,7 +13,8 @@ export function RubricResult({ levels }: { readonly levels: Grade["levels"] }) {
           <div className="grow stack-tight">
             <p className="row row-apart">
               <span>
-                <strong>{level.criterion}</strong>: {level.level}
+                <strong>{level.criterion}</strong>:{" "}
+                {level.isBetweenLevels ? text("level.near", { level: level.level }) : level.level}
               </span>
               <span className="number">
                 {text("grade.levelPoints", {

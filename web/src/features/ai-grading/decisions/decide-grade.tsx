@@ -5,6 +5,7 @@ import { numberIn } from "../../../../../src/base/typed-number.ts";
 import { CallError, command } from "../../../client/client.ts";
 import { refresh } from "../../../client/data.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { useKeys } from "../../../shared/grading/keys.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RubricLevels } from "../../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -17,7 +18,6 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { StateBadge } from "../task/answer-list.tsx";
 import { inBatches, type OpenAnswer, seenOf } from "../task/task.ts";
-import { useKeys } from "./keys.ts";
 
 const form = formFor("ai-grading.decideGrade", ["points", "feedback"]);
 

@@ -1,9 +1,10 @@
 /** One answer with its evidence highlighted, next to the form that decides its grade. */
-import { useParams, useRouter } from "@tanstack/react-router";
+import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { type ReactNode, useEffect, useState } from "react";
 import { read } from "../../../client/client.ts";
 import { refresh, useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { usePagingKeys } from "../../../shared/grading/keys.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
@@ -11,10 +12,17 @@ import { IconButton } from "../../../ui/button.tsx";
 import { PageTitle, Skeleton } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { answerPath, type OpenAnswer, queueOf, type Task, taskPath } from "../task/task.ts";
+import {
+  answerPath,
+  firstOfGroups,
+  groupsPath,
+  type OpenAnswer,
+  queueOf,
+  type Task,
+  taskPath,
+} from "../task/task.ts";
 import { DecideGrade } from "./decide-grade.tsx";
 import { Group } from "./grade-group.tsx";
-import { useKeys } from "./keys.ts";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
 import "../ai-grading.css";
@@ -48,36 +56,37 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
     scrollTo(0, 0);
   }, []);
   const { answerId, label, version, runId } = found.answer;
-  const waiting = queueOf(task);
+  // People who came to grade groups stay with those.
+  const isGrouping = useSearch({ strict: false }).groups === true;
+  const waitingIn = isGrouping ? firstOfGroups : queueOf;
+  const overview = isGrouping ? groupsPath(task) : taskPath(task);
+  const waiting = waitingIn(task);
   const disagreeing = task.disagreements.map(({ answer }) => answer.answerId);
   const queue =
     [waiting, disagreeing].find((ids) => ids.includes(answerId)) ?? task.answers.map((each) => each.answerId);
   const at = queue.indexOf(answerId);
   const [previous, next] = [queue[at - 1], queue[at + 1]];
   const open = (id: string | undefined) =>
-    history.push(id === undefined ? taskPath(task) : answerPath(task, id));
+    history.push(id === undefined ? overview : answerPath(task, id, isGrouping));
 
   async function goOn() {
     const after = await read("ai-grading.getTask", { taskId: task.taskId });
     // Back on the overview, the check is offered as soon as it's possible.
-    const canNowCheck = examplesBefore < task.examplesNeeded && after.examples >= task.examplesNeeded;
-    const left = queue === waiting && !canNowCheck ? queueOf(after) : [];
+    const canNowCheck =
+      !isGrouping && examplesBefore < task.examplesNeeded && after.examples >= task.examplesNeeded;
+    const left = queue === waiting && !canNowCheck ? waitingIn(after) : [];
     open(queue.slice(at + 1).find((id) => left.includes(id)) ?? left[0]);
     void refresh();
   }
 
-  useKeys((event) => {
-    const id = event.key === "PageDown" ? next : event.key === "PageUp" ? previous : undefined;
-    if (!event.altKey || id === undefined) return;
-    event.preventDefault();
-    open(id);
-  });
+  const goTo = (id: string | undefined) => (id === undefined ? null : () => open(id));
+  usePagingKeys(goTo(previous), goTo(next));
 
   return (
     <div className="grade-page">
       <header className="reader-head">
-        <PlaceLink look="quiet" icon="back" href={taskPath(task)}>
-          {text("ai.back")}
+        <PlaceLink look="quiet" icon="back" href={overview}>
+          {text(isGrouping ? "ai.group.back" : "ai.back")}
         </PlaceLink>
         <div className="grow">
           <p className="faint">{task.title}</p>
@@ -93,7 +102,7 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
           <span className="number">
             {text(
               "ai.gradedOf",
-              task.examples < task.examplesNeeded
+              task.examples < task.examplesNeeded && !isGrouping
                 ? { done: task.examples, total: Math.min(task.examplesNeeded, task.answers.length) }
                 : {
                     done: task.answers.filter(({ state }) => state === "graded").length,

@@ -10,21 +10,26 @@ export type OpenAnswer = ReadOutput<"ai-grading.getAnswer">;
 type Address = Pick<Task, "courseId" | "taskId">;
 
 export const taskPath = ({ courseId, taskId }: Address) => `/courses/${courseId}/ai-grading/${taskId}`;
-export const answerPath = (task: Address, answerId: string) => `${taskPath(task)}/grade/${answerId}`;
+export const groupsPath = (task: Address) => `${taskPath(task)}/groups`;
+export const answerPath = (task: Address, answerId: string, isGrouping = false) =>
+  `${taskPath(task)}/grade/${answerId}${isGrouping ? "?groups=true" : ""}`;
+
+/** One answer of each group, the largest group first. */
+export const firstOfGroups = ({ groups }: Task) => groups.flatMap(({ answerIds }) => answerIds.slice(0, 1));
 
 export const percentText = (share: number) =>
   new Intl.NumberFormat(locale, { style: "percent" }).format(share);
 
 /** What waits for a person: flagged and proposed answers, or without proposals, groups and then a varied sample. */
-export function queueOf({ groups, gradeFirst, answers }: Task): readonly string[] {
+export function queueOf(task: Task): readonly string[] {
+  const { gradeFirst, answers } = task;
   const idsOf = (...states: Line["state"][]) =>
     states.flatMap((wanted) =>
       answers.filter(({ state }) => state === wanted).map(({ answerId }) => answerId),
     );
   if (answers.some(({ state, runId }) => state !== "graded" && runId !== null))
     return idsOf("flagged", "proposed");
-  const firstOfGroups = groups.flatMap(({ answerIds }) => answerIds.slice(0, 1));
-  return [...new Set([...firstOfGroups, ...gradeFirst, ...idsOf("open", "outdated", "flagged")])];
+  return [...new Set([...firstOfGroups(task), ...gradeFirst, ...idsOf("open", "outdated", "flagged")])];
 }
 
 /** Whether some of the proposals that can be accepted together were made without a chat model. */

@@ -1,6 +1,7 @@
 /** Someone else has saved a grade in the meantime: shows both and lets the grader choose. */
 import { useEffect, useRef } from "react";
 import type { SubmittedWork } from "../../../client/contract.ts";
+import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
@@ -46,6 +47,7 @@ export function GradeConflict({ work, seenAttempt, isShared, onKeepMine, onTakeT
               })}
             </p>
             {grade.levels.length > 0 && <RubricResult levels={grade.levels} />}
+            <DeductionList deductions={grade.deductions} />
             {grade.feedback !== "" && <Markdown source={grade.feedback} />}
           </div>
         )}

@@ -2,31 +2,39 @@
  * The form for points, rubric levels and feedback. Nothing typed is lost, even if two people grade at the same time.
  */
 
-import { type KeyboardEvent, useState } from "react";
+import { useRef, useState } from "react";
 import { CallError } from "../../../client/client.ts";
-import type { CommandInput, SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
+import type {
+  CommandInput,
+  RegradeThread,
+  SubmissionToGrade,
+  SubmittedWork,
+} from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { replaceDraft } from "../../../client/drafts.ts";
 import { useEditing } from "../../../client/live/editing.ts";
 import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import { levelsInput, openCriteria, pointsOf, sumOf } from "../../../shared/grading/chosen-levels.ts";
 import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
+import { Deductions, useChosenDeductions } from "../../../shared/grading/deductions.tsx";
+import { GradeActions } from "../../../shared/grading/grade-actions.tsx";
 import {
   type GradeDraft,
   gradeDraftName,
-  pointsOf,
   savedGrade,
   useGradeDraft,
 } from "../../../shared/grading/grade-draft.ts";
+import { GraderRubric } from "../../../shared/grading/grader-rubric.tsx";
+import { useGradeKeys } from "../../../shared/grading/keys.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
-import { openCriteria, RubricLevels } from "../../../shared/grading/rubric-levels.tsx";
+import { RequestsToAnswer, useRegradeReply } from "../../../shared/grading/regrade-requests.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { DraftLine, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
-import { Icon } from "../../../ui/icon.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -50,11 +58,15 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
   const isShared = grading.workflow !== "single";
   const isAgreeing = isShared && gradesGiven === 2;
   const own = provisionalGrades.find(({ grader }) => grader.personId === graderId);
-  const saved =
-    isShared && work.grade === null && own !== undefined ? provisionalDraft(own, work) : savedGrade(work);
+  const saved = savedGrade(work, work.grade ?? own ?? null);
   const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, saved);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
+  const decline = useCommand("assignments.answerRegradeRequest");
+  const reopen = useCommand("assignments.reopenRegradeRequest");
+  const reply = useRegradeReply(found.regradeRequests);
+  const part = { activityId: found.assignment.assignmentId };
+  const { deductionIds, deducted } = useChosenDeductions(part, shown.deductionIds);
   const save = isAgreeing ? agree : give;
   const [isTold, setTold] = useState(false);
   const [isWrong, setWrong] = useState(false);
@@ -62,7 +74,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
   const [waives, setWaives] = useKeptState<boolean>({
     name,
     field: "waives",
-    initial: false,
+    initial: found.latePercent > 0 && work.grade?.attempt === work.attempt && work.grade.latePercent === 0,
     parse: (kept) => (typeof kept === "boolean" ? kept : null),
   });
   const { memberPoints } = found;
@@ -77,7 +89,15 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
   useEditing(true);
   const isStale = isDirty && shown.version !== work.version;
   const isRefusedAsStale = save.error instanceof CallError && save.error.code === "stale_version";
-  const missing = rubric === null ? [] : openCriteria(rubric, shown.levels);
+  const missing = rubric === null ? [] : openCriteria(rubric.criteria, shown.levels);
+  const points = shown.points.trim() === "" && deductionIds.length > 0 ? max : pointsOf(shown.points, max);
+  const canSave = isOpenCourse && !isStale && !found.isWithdrawn;
+  const place = useRef<HTMLFormElement>(null);
+  useGradeKeys(place, (goesOn) => {
+    // Saving again would make it this grader's grade.
+    if (goesOn && !isDirty && found.queue === null && saved.points !== "") onNext?.();
+    else if (canSave && !save.isPending) void submit(goesOn);
+  });
 
   function type(part: Partial<GradeDraft>) {
     setTold(false);
@@ -87,7 +107,6 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
   }
 
   async function submit(goOn: boolean) {
-    const points = pointsOf(shown.points, max);
     const adjustments = adjustmentsOf(typedPoints, max);
     if (adjustments === null) return;
     if (rubric === null ? points === null : missing.length > 0) {
@@ -104,11 +123,14 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
       waivesLateness: waives,
       ...(adjustments.length === 0 ? {} : { adjustments }),
       version: isDirty ? shown.version : work.version,
-      ...(rubric === null ? { points: points ?? 0 } : { levels: levelsOf(shown) }),
+      ...(rubric === null ? { points: points ?? 0 } : { levels: levelsInput(rubric.criteria, shown.levels) }),
+      deductionIds,
+      ...reply.accepts,
     };
     try {
       await save.run(input);
       settle();
+      reply.settle();
       setTold(true);
       if (goOn) onNext?.();
     } catch (error) {
@@ -116,17 +138,25 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
     }
   }
 
-  function onKeyDown(event: KeyboardEvent) {
-    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
-    event.preventDefault();
-    void submit(event.shiftKey && onNext !== null);
+  async function declineRequest({ regradeRequestId, version }: RegradeThread) {
+    await decline.run({ regradeRequestId, version, outcome: "unchanged", answer: reply.answer });
+    settle();
+    reply.settle();
+    onNext?.();
   }
 
+  const { open } = reply;
+  const problem =
+    isWrong && missing.length > 0 ? (
+      <Notice tone="danger" title={text("grading.levelsOpen", { criteria: listText(missing) })} />
+    ) : (
+      <ErrorNotice error={(isRefusedAsStale ? null : save.error) ?? decline.error ?? reopen.error} />
+    );
   if (found.isWithdrawn) return <Notice tone="warm" title={text("grading.withdrawn")} />;
   return (
     <form
       className="stack"
-      onKeyDown={onKeyDown}
+      ref={place}
       onSubmit={(event) => {
         event.preventDefault();
         void submit(false);
@@ -144,12 +174,16 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
           }}
         />
       )}
-      {!isRefusedAsStale && <ErrorNotice error={save.error} />}
+      <RequestsToAnswer
+        reply={reply}
+        timeZone={found.assignment.timeZone}
+        onReopen={(request) => void reopen.run(request).catch(() => undefined)}
+      />
       {isAgreeing && <Notice title={text("grading.agreeHint")} />}
       {rubric === null ? (
         <TextField
           label={text("grading.points")}
-          hint={text("grading.pointsHint", { max: pointsText(max) })}
+          hint={text("deduction.pointsHint", { max: pointsText(max) })}
           inputMode="decimal"
           autoComplete="off"
           value={shown.points}
@@ -159,13 +193,14 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
           validate={() => (isWrong ? text("grading.pointsWrong", { max: pointsText(max) }) : null)}
         />
       ) : (
-        <>
-          <RubricLevels rubric={rubric} chosen={shown.levels} onChange={(levels) => type({ levels })} />
-          {isWrong && missing.length > 0 && (
-            <Notice tone="danger" title={text("grading.levelsOpen", { criteria: listText(missing) })} />
-          )}
-        </>
+        <GraderRubric rubric={rubric} chosen={shown.levels} onChange={(levels) => type({ levels })} />
       )}
+      <Deductions
+        part={part}
+        chosenIds={deductionIds}
+        onChange={(deductionIds) => type({ deductionIds })}
+        isDisabled={!isOpenCourse}
+      />
       {work.notCountedFor.length > 0 && (
         <Notice tone="warm">
           {text("grading.notCountedFor", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
@@ -185,7 +220,13 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
       {found.latePercent > 0 && (
         <div className="stack-tight">
           <p className="soft">{text("grading.lateCosts", { percent: waives ? 0 : found.latePercent })}</p>
-          <Checkbox isSelected={waives} onChange={setWaives}>
+          <Checkbox
+            isSelected={waives}
+            onChange={(next) => {
+              setWaives(next);
+              type({});
+            }}
+          >
             {text("grading.waive")}
           </Checkbox>
         </div>
@@ -193,7 +234,8 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
       <RichTextField
         label={text("grading.feedback")}
         {...(isOpenCourse ? { hint: text("grading.feedbackHint") } : {})}
-        rows={6}
+        rows={2}
+        isCompact
         maxLength={limitOf("assignments.gradeSubmission", "feedback")}
         value={shown.feedback}
         onChange={(feedback) => type({ feedback })}
@@ -215,39 +257,43 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
           onChange={(reason) => type({ reason })}
         />
       )}
-      <div className="row">
-        <Button
-          type="submit"
-          look={onNext ? "plain" : "primary"}
-          isPending={save.isPending}
-          isDisabled={isStale || !isOpenCourse}
-        >
-          {text(isAgreeing ? "grading.agree" : isShared ? "grading.saveOwnGrade" : "save")}
-        </Button>
-        {onNext && (
+      <GradeActions
+        startPoints={rubric === null ? points : sumOf(rubric.criteria, shown.levels)}
+        deducted={deducted}
+        pointsMax={max}
+        hasRubric={rubric !== null}
+        problem={problem}
+        status={
+          (isDirty || isTold) && (
+            <span className="faint">{text(isDirty ? "grading.draft" : "grading.saved")}</span>
+          )
+        }
+      >
+        {open ? (
           <Button
-            look="primary"
-            isDisabled={isStale || !isOpenCourse || save.isPending}
-            onPress={() => void submit(true)}
+            isDisabled={reply.answer.trim() === ""}
+            isPending={decline.isPending}
+            onPress={() => void declineRequest(open).catch(() => undefined)}
           >
-            {text("grading.saveNext")}
+            {text("regradeRequest.sayUnchanged")}
+          </Button>
+        ) : (
+          <Button
+            type="submit"
+            look={onNext ? "plain" : "primary"}
+            isPending={save.isPending}
+            isDisabled={!canSave}
+          >
+            {text(isAgreeing ? "grading.agree" : isShared ? "grading.saveOwnGrade" : "save")}
           </Button>
         )}
-        <span role="status" className="row">
-          {isTold && !isDirty && (
-            <>
-              <Icon name="check" />
-              {text("grading.saved")}
-            </>
-          )}
-          {isDirty && <span className="faint">{text("grading.draft")}</span>}
-        </span>
-      </div>
+        {(open || onNext) && (
+          <Button look="primary" isDisabled={!canSave || save.isPending} onPress={() => void submit(true)}>
+            {text(open ? "regradeRequest.sayChanged" : "grading.saveNext")}
+          </Button>
+        )}
+      </GradeActions>
       {work.grade !== null && <GivenGrade grade={work.grade} timeZone={found.assignment.timeZone} />}
-      <p className="faint">
-        {isOpenCourse && text("grading.keys")} {text("grading.studentKeys")}{" "}
-        {isOpenCourse && rubric !== null && text("grading.rubricKeys")}
-      </p>
     </form>
   );
 }
@@ -263,24 +309,4 @@ function GivenGrade({ grade, timeZone }: { readonly grade: Given; readonly timeZ
       {grade.releasedAt !== null && ` · ${text("grading.visible")}`}
     </p>
   );
-}
-
-function levelsOf({ levels }: GradeDraft) {
-  return Object.entries(levels).map(([criterionId, { levelId, note }]) => ({ criterionId, levelId, note }));
-}
-
-function provisionalDraft(
-  provisional: SubmissionToGrade["provisionalGrades"][number],
-  { version, attempt }: SubmittedWork,
-): GradeDraft {
-  return {
-    points: String(provisional.points),
-    levels: Object.fromEntries(
-      provisional.levels.map(({ criterionId, levelId, note }) => [criterionId, { levelId, note }]),
-    ),
-    feedback: provisional.feedback,
-    reason: "",
-    version,
-    attempt,
-  };
 }

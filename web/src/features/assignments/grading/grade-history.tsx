@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
+import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
@@ -40,6 +41,7 @@ function Changes({ submissionId }: { readonly submissionId: string }) {
                         : pointsText(change.points)}
                     </span>
                   </p>
+                  <DeductionList deductions={change.deductions} />
                   {change.reason !== "" && <p>{change.reason}</p>}
                   <p className="faint">
                     {change.changedBy.name}, <DateTime at={change.changedAt} />

@@ -1,6 +1,5 @@
 /** The grader: a student's work next to the grading form. */
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
-import type { KeyboardEvent } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
 import type { SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
@@ -8,15 +7,16 @@ import { useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { usePagingKeys } from "../../../shared/grading/keys.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
-import { Avatar, Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/elements.tsx";
+import { Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
-import { AnswerRegradeRequest } from "../regrade-requests/regrade-requests.tsx";
+import { StaffSubmission } from "../submissions/staff-submission.tsx";
 import { FeedbackFiles } from "./feedback-files.tsx";
 import { GradeForm } from "./grade-form.tsx";
 import { GradeHistory } from "./grade-history.tsx";
@@ -89,23 +89,18 @@ function Desk({ found, onStale }: DeskProps) {
   const isOpenCourse = useIsOpen();
   const router = useRouter();
   const me = useMe();
-  const { assignment, grading, work, regradeRequests } = found;
+  const { assignment, grading, work } = found;
   const { courseId, assignmentId } = assignment;
   const goTo = (other: string | null) =>
     other === null ? null : () => router.history.push(places.grade(courseId, assignmentId, other));
   const previous = goTo(found.previousSubmissionId);
   const next = goTo(found.nextSubmissionId);
-
-  function onKeyDown(event: KeyboardEvent) {
-    const step = event.key === "PageDown" ? next : event.key === "PageUp" ? previous : null;
-    if (!event.altKey || step === null) return;
-    event.preventDefault();
-    step();
-  }
+  usePagingKeys(previous, next);
+  // Saving leads to the next submission that waits for the same.
+  const afterSaving = found.queue === null ? next : goTo(found.nextInQueueId);
 
   return (
-    // The keys are shortcuts for the buttons inside.
-    <div className="grade-page grader" onKeyDownCapture={onKeyDown}>
+    <div className="grade-page grader">
       <header className="reader-head">
         <PlaceLink look="quiet" icon="back" href={places.submissions(courseId, assignmentId)}>
           {text("grading.back")}
@@ -125,7 +120,9 @@ function Desk({ found, onStale }: DeskProps) {
             isDisabled={previous === null}
             onPress={() => previous?.()}
           />
-          <span className="number">{text("grading.place", { at: found.place, count: found.count })}</span>
+          {found.place > 0 && (
+            <span className="number">{text("grading.place", { at: found.place, count: found.count })}</span>
+          )}
           <IconButton
             icon="next"
             label={text("grading.next")}
@@ -138,14 +135,11 @@ function Desk({ found, onStale }: DeskProps) {
         <Work work={work} mayAnnotate={isOpenCourse && !found.isWithdrawn} />
         <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: work.studentName })}>
           <div className="grade-who">
-            <Avatar name={work.studentName} />
-            <div className="grow">
-              <p className="item-title">{work.studentName}</p>
-              <p className="faint">
-                {!grading.hidesNames && text("grading.attempt", { count: work.attempt })}
-                {work.receivedAt !== 0 && ` · ${dateTimeIn(work.receivedAt, assignment.timeZone)}`}
-              </p>
-            </div>
+            <p className="item-title">{work.studentName}</p>
+            <p className="faint grow">
+              {!grading.hidesNames && text("grading.attempt", { count: work.attempt })}
+              {work.receivedAt !== 0 && ` · ${dateTimeIn(work.receivedAt, assignment.timeZone)}`}
+            </p>
             {work.late && <Badge tone="danger">{text("grading.late")}</Badge>}
           </div>
           {typeof work.queuedAt === "number" && (
@@ -155,16 +149,10 @@ function Desk({ found, onStale }: DeskProps) {
               <p>{text("grading.queuedAtHint")}</p>
             </Notice>
           )}
-          {regradeRequests.map((regradeRequest) => (
-            <AnswerRegradeRequest
-              key={regradeRequest.regradeRequestId}
-              regradeRequest={regradeRequest}
-              timeZone={assignment.timeZone}
-            />
-          ))}
+          {work.byStaff && <StaffSubmission record={work.byStaff} timeZone={assignment.timeZone} />}
           <ProvisionalGrades found={found} />
           <fieldset className="bare" disabled={!isOpenCourse}>
-            <GradeForm found={found} graderId={me.person.id} onStale={onStale} onNext={next} />
+            <GradeForm found={found} graderId={me.person.id} onStale={onStale} onNext={afterSaving} />
           </fieldset>
           <FeedbackFiles
             submissionId={work.submissionId}

@@ -1,6 +1,6 @@
 /** Group members who get different points from the rest of their group. */
 import type { SubmissionToGrade } from "../../../client/contract.ts";
-import { pointsOf } from "../../../shared/grading/grade-draft.ts";
+import { pointsOf } from "../../../shared/grading/chosen-levels.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { text } from "../../../ui/text.ts";

@@ -1,17 +1,16 @@
 /** A student's released grade with feedback, and the way to request a regrade. */
 import { useParams } from "@tanstack/react-router";
 import type { MySubmission } from "../../../client/contract.ts";
-import { useRead } from "../../../client/data.ts";
-import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { runCommand, useRead } from "../../../client/data.ts";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { MyRegradeRequests } from "../../../shared/grading/regrade-requests.tsx";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { GradeOrigin } from "../../ai-grading/decisions/get-grade-origin.tsx";
-import { OpenRegradeRequest, RegradeRequestThread } from "../regrade-requests/regrade-requests.tsx";
 import { FileLinks } from "./feedback-files.tsx";
 import "../messages.ts";
 import "../assignments.css";
@@ -90,21 +89,21 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
             <RubricResult levels={grade.levels} />
           </div>
         )}
-        {regradeRequests.map((regradeRequest) => (
-          <Notice
-            key={regradeRequest.regradeRequestId}
-            title={text(
-              regradeRequest.state === "open" ? "regradeRequest.mineWaiting" : "regradeRequest.mineAnswered",
-            )}
-          >
-            <RegradeRequestThread regradeRequest={regradeRequest} timeZone={timeZone} />
-          </Notice>
-        ))}
-        {regradeRequestUntil !== null && !isReadOnly && (
-          <IfOpen>
-            <OpenRegradeRequest submissionId={submissionId} until={regradeRequestUntil} timeZone={timeZone} />
-          </IfOpen>
+        {grade.deductions.length > 0 && (
+          <div className="stack-tight">
+            <h3>{text("deduction.title")}</h3>
+            <DeductionList {...grade} />
+          </div>
         )}
+        <MyRegradeRequests
+          id={submissionId}
+          requests={regradeRequests}
+          until={isReadOnly ? null : regradeRequestUntil}
+          timeZone={timeZone}
+          onRequest={(reason, key) =>
+            runCommand("assignments.openRegradeRequest", { submissionId, reason }, key)
+          }
+        />
       </div>
     </div>
   );

@@ -1,5 +1,6 @@
 /** The points from two graders side by side, as far as this person may see them. */
 import type { SubmissionToGrade } from "../../../client/contract.ts";
+import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
@@ -22,6 +23,7 @@ export function ProvisionalGrades({ found }: { readonly found: SubmissionToGrade
             </span>
             <strong className="number">{pointsText(provisional.points)}</strong>
           </p>
+          <DeductionList deductions={provisional.deductions} />
           {provisional.feedback !== "" && <Markdown source={provisional.feedback} />}
         </div>
       ))}

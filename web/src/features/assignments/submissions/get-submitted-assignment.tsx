@@ -9,17 +9,17 @@ import { atNode } from "../../../client/nodes.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
-import { pointsText } from "../../../shared/grading/points-text.ts";
+import { GradingReport } from "../../../shared/grading/grading-report.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Avatar, Badge, DateTime, EmptyState, PageHead, Skeleton, type Tone } from "../../../ui/elements.tsx";
+import { EmptyState, PageHead, Skeleton } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
-import { type Column, Table } from "../../../ui/table.tsx";
+import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { GradeWithAi } from "../../ai-grading/task/open-task.tsx";
@@ -30,6 +30,8 @@ import { ShowNamesDialog } from "../grading/show-names.tsx";
 import { ChosenBar } from "../release/release-chosen.tsx";
 import { ReleaseGradesDialog } from "../release/release-grades.tsx";
 import { ReleaseProgress } from "../release/release-progress.tsx";
+import { choosing, columnsOf, submitting } from "./submission-columns.tsx";
+import { SubmitForStudent } from "./submit-for-student.tsx";
 import "../../../shared/grading/grading-messages.ts";
 import "../../../shared/grading/grading.css";
 
@@ -53,7 +55,8 @@ export function SubmissionsPage() {
   const [filter, setFilter] = useState<Filter>("all");
   const [sort, setSort] = useState<Sort>("name");
   const [search, setSearch] = useState("");
-  const [open, setOpen] = useState<"release" | "names" | "settings" | null>(null);
+  const [open, setOpen] = useState<"release" | "names" | "settings" | "report" | null>(null);
+  const [submitsFor, setSubmitsFor] = useState<SubmissionListLine | null>(null);
   const [chosenIds, setChosen] = useState<ReadonlySet<string>>(new Set());
   const course = useRead("courses.getCourse", { courseId });
   const section = useSectionFilter(courseId);
@@ -77,8 +80,12 @@ export function SubmissionsPage() {
       (error: Error) => toast(text("downloadFailed", { reason: error.message })),
     );
   const hasWork = head !== undefined && head.counts.work > 0;
+  const takesFiles = head?.assignment.state === "published" && head.assignment.filesMax > 0;
+  const maySubmit = takesFiles && !head.hidesNames && course.data !== undefined && isOpen(course.data);
   const more = [
     mayManage && { id: "settings", label: text("grading.settings"), run: () => setOpen("settings") },
+    course.data?.mayManage === true &&
+      hasWork && { id: "report", label: text("gradingReport.title"), run: () => setOpen("report") },
     hasWork && { id: "download", label: text("grading.downloadAll"), run: download },
   ].filter((action) => !!action);
 
@@ -179,6 +186,7 @@ export function SubmissionsPage() {
             columns={[
               ...(mayManage ? [choosing({ chosenIds, onChange: setChosen })] : []),
               ...columnsOf({ courseId, assignmentId }),
+              ...(maySubmit ? [submitting(setSubmitsFor)] : []),
             ]}
             rows={lines}
             keyOf={(line) => line.studentId}
@@ -202,6 +210,16 @@ export function SubmissionsPage() {
       {open === "settings" && (
         <GradingDialog courseId={courseId} assignmentId={assignmentId} onClose={() => setOpen(null)} />
       )}
+      {open === "report" && (
+        <GradingReport part={{ activityId: assignmentId }} onClose={() => setOpen(null)} />
+      )}
+      {submitsFor !== null && head !== undefined && (
+        <SubmitForStudent
+          assignment={head.assignment}
+          line={submitsFor}
+          onClose={() => setSubmitsFor(null)}
+        />
+      )}
       {open === "names" && <ShowNamesDialog assignmentId={assignmentId} onClose={() => setOpen(null)} />}
     </>
   );
@@ -214,109 +232,4 @@ function Figure({ term, value }: { readonly term: string; readonly value: string
       <dd className="number">{value}</dd>
     </div>
   );
-}
-
-const toneOf: Readonly<Partial<Record<SubmissionListLine["state"], Tone>>> = {
-  submitted: "warm",
-  one_grade: "warm",
-  to_agree: "warm",
-  graded: "accent",
-  released: "good",
-  entered: "good",
-};
-
-/** The most grades that can be released at the same time. */
-const chosenMax = 200;
-
-/** The column with the checkboxes. */
-function choosing({
-  chosenIds,
-  onChange,
-}: {
-  readonly chosenIds: ReadonlySet<string>;
-  readonly onChange: (chosen: ReadonlySet<string>) => void;
-}): Column<SubmissionListLine> {
-  return {
-    title: text("grading.choose"),
-    cell: ({ submissionId, state, studentName }) =>
-      submissionId === null || (state !== "graded" && state !== "released") ? null : (
-        <input
-          type="checkbox"
-          aria-label={text("grading.chooseOne", { name: studentName })}
-          checked={chosenIds.has(submissionId)}
-          disabled={!chosenIds.has(submissionId) && chosenIds.size >= chosenMax}
-          onChange={({ currentTarget }) => {
-            const next = new Set(chosenIds);
-            if (currentTarget.checked) next.add(submissionId);
-            else next.delete(submissionId);
-            onChange(next);
-          }}
-        />
-      ),
-  };
-}
-
-function columnsOf({
-  courseId,
-  assignmentId,
-}: {
-  readonly courseId: string;
-  readonly assignmentId: string;
-}): readonly Column<SubmissionListLine>[] {
-  return [
-    {
-      title: text("grading.student"),
-      isLead: true,
-      cell: ({ studentName, submissionId, isEnrolled, members }) => (
-        <span className="row student-cell">
-          <Avatar name={studentName} />
-          <span>
-            {submissionId === null ? (
-              studentName
-            ) : (
-              <PlaceLink className="item-title" href={places.grade(courseId, assignmentId, submissionId)}>
-                {studentName}
-              </PlaceLink>
-            )}
-            {members > 1 && <span className="faint"> {text("grading.members", { count: members - 1 })}</span>}
-            {!isEnrolled && <span className="faint"> {text("grading.left")}</span>}
-          </span>
-        </span>
-      ),
-    },
-    {
-      title: text("grading.when"),
-      cell: ({ receivedAt, isLate }) =>
-        receivedAt === null ? (
-          "–"
-        ) : (
-          <span className="row">
-            <DateTime at={receivedAt} />
-            {isLate && <Badge tone="danger">{text("grading.late")}</Badge>}
-          </span>
-        ),
-    },
-    {
-      title: text("status"),
-      cell: ({ state, hasRegradeRequest, isRegrade }) => (
-        <span className="row">
-          <Badge {...(toneOf[state] ? { tone: toneOf[state] } : {})}>
-            {text(isRegrade && state === "submitted" ? "grading.regrade" : `grading.state.${state}`)}
-          </Badge>
-          {hasRegradeRequest && <Badge tone="danger">{text("grading.filter.regrade_request")}</Badge>}
-        </span>
-      ),
-    },
-    {
-      title: text("grading.points"),
-      align: "end",
-      cell: ({ points, pointsMax }) => (
-        <span className="number one-line">
-          {points === null
-            ? "–"
-            : text("grading.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) })}
-        </span>
-      ),
-    },
-  ];
 }

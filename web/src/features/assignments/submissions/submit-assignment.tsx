@@ -24,6 +24,7 @@ import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
 import { NotArrived } from "./not-arrived.tsx";
 import { Receipt, SignedReceipt } from "./receipt.tsx";
+import { StaffSubmission } from "./staff-submission.tsx";
 import "../messages.ts";
 import "../assignments.css";
 
@@ -268,6 +269,7 @@ function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
         <p className="faint">
           {assignment.groupSetId === null ? when : text("submit.by", { name: each.submittedBy.name, when })}
         </p>
+        {each.byStaff && <StaffSubmission record={each.byStaff} timeZone={assignment.timeZone} />}
         {typeof each.queuedAt === "number" && (
           <p className="faint">
             {text("submit.queuedAt", { when: dateTimeIn(each.queuedAt, assignment.timeZone) })}

@@ -4,8 +4,10 @@ import { useParams } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useRead } from "../../../client/data.ts";
+import { runCommand, useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft } from "../../../client/drafts.ts";
+import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
+import { MyRegradeRequests } from "../../../shared/grading/regrade-requests.tsx";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
@@ -138,7 +140,7 @@ function ReviewedQuestion({
   readonly review: Review;
   readonly question: Review["questions"][number];
 }) {
-  const { response, result, correction, levels, comment, gradedBy: name } = question;
+  const { answerId, response, result, correction, levels, comment, gradedBy: name } = question;
   // The key's verdict would contradict a person who overruled it.
   const score = name === null ? (result?.score ?? null) : null;
   // It would also contradict the points of a question that was dropped, or that everyone gets.
@@ -178,9 +180,10 @@ function ReviewedQuestion({
       {name !== null && (
         <div className="stack-tight take-feedback">
           {levels.length > 0 && <RubricResult levels={levels} />}
+          <DeductionList {...question} />
           {comment !== "" && <Markdown source={comment} />}
           <p className="faint">{text("take.gradedBy", { name })}</p>
-          <GradeOrigin answerId={question.answerId} />
+          <GradeOrigin answerId={answerId} />
         </div>
       )}
       {result !== null && (
@@ -195,11 +198,17 @@ function ReviewedQuestion({
         <MistakeHelp
           courseId={courseId}
           subjectId={quizId}
-          answerId={question.answerId}
+          answerId={answerId}
           number={question.position + 1}
           question={question.item.text}
         />
       )}
+      <MyRegradeRequests
+        id={answerId}
+        requests={question.regradeRequests}
+        until={question.regradeRequestUntil}
+        onRequest={(reason, key) => runCommand("quizzes.requestAnswerRegrade", { answerId, reason }, key)}
+      />
     </QuestionCard>
   );
 }

@@ -1,6 +1,6 @@
 /** A quiz with its tabs for instructors, and the grader. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
-import { column } from "../../../app/frame/layouts.tsx";
+import { column, desk } from "../../../app/frame/layouts.tsx";
 
 const quiz = createRoute({
   getParentRoute: () => column,
@@ -41,7 +41,7 @@ export const quizRoutes = [
     component: lazyRouteComponent(() => import("../results/get-quiz-statistics.tsx"), "StatisticsPage"),
   }),
   createRoute({
-    getParentRoute: () => column,
+    getParentRoute: () => desk,
     path: "courses/$courseId/quizzes/$quizId/grade/$itemId",
     validateSearch: (search: Readonly<Record<string, unknown>>): { answer?: string } =>
       typeof search.answer === "string" ? { answer: search.answer } : {},

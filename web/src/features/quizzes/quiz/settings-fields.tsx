@@ -36,6 +36,7 @@ export const form = formFor("quizzes.updateQuiz", [
   "reviewGrade",
   "reviewAnswers",
   "reviewSolutions",
+  "regradeRequestDays",
   "assignTo",
   "categoryId",
 ]);
@@ -138,6 +139,9 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
           {select("reviewAnswers")}
           {select("reviewSolutions")}
           <p className="field-hint">{text("quiz.hint.review")}</p>
+          {isGraded && (
+            <NumberField {...typed("regradeRequestDays")} hint={text("quiz.hint.regradeRequestDays")} />
+          )}
         </div>
       </MoreOptions>
     </>

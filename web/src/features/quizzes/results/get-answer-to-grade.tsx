@@ -10,13 +10,13 @@ import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx"
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { kindOf } from "../../../shared/files/file-kind.ts";
 import { PatientImage } from "../../../shared/files/patient-image.tsx";
+import { usePagingKeys } from "../../../shared/grading/keys.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
-import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { IconButton } from "../../../ui/button.tsx";
-import { Badge, PageHead } from "../../../ui/elements.tsx";
+import { Badge, PageTitle } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -27,6 +27,8 @@ import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { gradeText } from "../quiz/quiz-facts.tsx";
 import { type Answer, GradeForm, GradeLine } from "./grade-answer.tsx";
 import "./messages.ts";
+import "../../../shared/files/reader.css";
+import "../../../shared/grading/grading.css";
 
 export function GraderPage() {
   const { courseId = "", quizId = "", itemId = "" } = useParams({ strict: false });
@@ -51,101 +53,100 @@ export function GraderPage() {
     if (firstId !== undefined) history.replace(address + firstId);
   }, [firstId, history, address]);
 
-  useEffect(() => {
-    function onKeyDown(event: KeyboardEvent) {
-      const id = event.altKey && { PageUp: previousId, PageDown: nextId }[event.key];
-      if (!id) return;
-      event.preventDefault();
-      history.replace(address + id);
-    }
-    addEventListener("keydown", onKeyDown);
-    return () => removeEventListener("keydown", onKeyDown);
-  }, [previousId, nextId, history, address]);
+  const goTo = (id: string | null | undefined) => (id ? () => history.replace(address + id) : null);
+  const [previous, next] = [goTo(previousId), goTo(nextId)];
+  usePagingKeys(previous, next);
 
-  function goOn(graded: Answer) {
-    const id = graded.points === null ? graded.nextUngradedId : graded.nextId;
-    if (id !== null) return history.replace(address + id);
+  /** Leads to the next answer that waits for the same as this one did. */
+  async function goOn(graded: Answer, hasGradedMore: boolean) {
+    const { answerId } = graded;
+    const input = { quizId, itemId, answerId, ...section };
+    const { nextUngradedId } = hasGradedMore ? await read("quizzes.getAnswerToGrade", input) : graded;
+    const id = graded.points === null ? nextUngradedId : graded.nextId;
+    const hadRequest = graded.regradeRequests.some(({ state }) => state === "open");
+    const nextPath = hadRequest ? graded.nextRequestPath : id && address + id;
+    if (nextPath) return history.replace(nextPath);
     toast(text("grader.last"));
     history.push(`${path}/grading`);
   }
 
+  const answer = answerId === undefined ? undefined : found.data;
+  if (answer === undefined)
+    return (
+      <div className="page grader">
+        <Loaded of={{ ...found, data: answer }} lines={6}>
+          {() => null}
+        </Loaded>
+      </div>
+    );
   return (
-    <Loaded of={{ ...found, data: answerId === undefined ? undefined : found.data }} lines={6}>
-      {(answer) => (
-        <>
-          <PageHead
-            title={<ItemTitle title={answer.title} />}
-            documentTitle={answer.title}
-            path={
-              <Breadcrumbs>
-                <PlaceLink href={path}>{quiz?.title ?? "…"}</PlaceLink>
-                <PlaceLink href={`${path}/grading`}>{text("quiz.tab.grading")}</PlaceLink>
-              </Breadcrumbs>
-            }
-            lead={
-              <p className="soft">
-                {answer.toGrade > 0
-                  ? text("quiz.toGrade", { count: answer.toGrade })
-                  : text("grader.allGraded")}
-              </p>
-            }
-            actions={
-              <>
-                {["essay", "short_text", "file_upload"].includes(answer.item.type) && (
-                  <GradeWithAi courseId={courseId} workId={quizId} partId={itemId} />
-                )}
-                <Checkbox isSelected={hidesNames} onChange={setHidesNames}>
-                  {text("grader.hideNames")}
-                </Checkbox>
-                <span className="row">
-                  <IconButton
-                    icon="back"
-                    label={text("grading.previous")}
-                    isDisabled={!previousId}
-                    onPress={() => history.replace(address + previousId)}
-                  />
-                  <span className="number">
-                    {text("grading.place", { at: answer.place, count: answer.count })}
-                  </span>
-                  <IconButton
-                    icon="next"
-                    label={text("grading.next")}
-                    isDisabled={!nextId}
-                    onPress={() => history.replace(address + nextId)}
-                  />
-                </span>
-              </>
-            }
+    <div className="grade-page grader">
+      <header className="reader-head">
+        <PlaceLink look="quiet" icon="back" href={`${path}/grading`}>
+          {text("quiz.tab.grading")}
+        </PlaceLink>
+        <div className="grow">
+          <p className="faint">
+            {quiz?.title ?? "…"} ·{" "}
+            {answer.toGrade > 0 ? text("quiz.toGrade", { count: answer.toGrade }) : text("grader.allGraded")}
+          </p>
+          <PageTitle title={<ItemTitle title={answer.title} />} documentTitle={answer.title} />
+        </div>
+        <div className="row">
+          <IconButton
+            icon="back"
+            label={text("grading.previous")}
+            isDisabled={!previous}
+            onPress={() => previous?.()}
           />
-          <div key={answer.answerId} className="split">
-            <Work
-              answer={answer}
-              name={hidesNames ? text("grader.answer", { number: answer.place }) : answer.studentName}
-            />
-            <div className="stack">
-              {answer.correction !== null && (
-                <Notice tone="warm" title={text(`regrade.is.${answer.correction}`)}>
-                  {text("grader.corrected")}
-                </Notice>
-              )}
-              <GradeForm answer={answer} onSaved={() => goOn(answer)} />
-              {answer.grades.length > 0 && (
-                <details className="grade-more">
-                  <summary>{text("grading.history")}</summary>
-                  <ol className="list">
-                    {answer.grades.map((grade) => (
-                      <li key={grade.version}>
-                        <GradeLine grade={grade} />
-                      </li>
-                    ))}
-                  </ol>
-                </details>
-              )}
-            </div>
+          <span className="number">{text("grading.place", { at: answer.place, count: answer.count })}</span>
+          <IconButton icon="next" label={text("grading.next")} isDisabled={!next} onPress={() => next?.()} />
+        </div>
+      </header>
+      <div key={answer.answerId} className="grade-desk">
+        <section className="grade-answer stack" aria-label={answer.title} tabIndex={0}>
+          <div className="row">
+            <span className="grow">
+              <Checkbox isSelected={hidesNames} onChange={setHidesNames}>
+                {text("grader.hideNames")}
+              </Checkbox>
+            </span>
+            {["essay", "short_text", "file_upload"].includes(answer.item.type) && (
+              <GradeWithAi courseId={courseId} workId={quizId} partId={itemId} />
+            )}
           </div>
-        </>
-      )}
-    </Loaded>
+          <Work
+            answer={answer}
+            name={hidesNames ? text("grader.answer", { number: answer.place }) : answer.studentName}
+          />
+        </section>
+        <aside className="grade-side stack" aria-label={text("quiz.tab.grading")}>
+          {answer.correction !== null && (
+            <Notice tone="warm" title={text(`regrade.is.${answer.correction}`)}>
+              {text("grader.corrected")}
+            </Notice>
+          )}
+          <GradeForm
+            answer={answer}
+            part={{ activityId: quizId, partId: itemId }}
+            section={section}
+            onSaved={(hasGradedMore) => goOn(answer, hasGradedMore)}
+          />
+          {answer.grades.length > 0 && (
+            <details className="grade-more">
+              <summary>{text("grading.history")}</summary>
+              <ol className="list">
+                {answer.grades.map((grade) => (
+                  <li key={grade.version}>
+                    <GradeLine grade={grade} />
+                  </li>
+                ))}
+              </ol>
+            </details>
+          )}
+        </aside>
+      </div>
+    </div>
   );
 }
 

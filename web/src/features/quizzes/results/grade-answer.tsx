@@ -1,35 +1,60 @@
 /** The grade of one answer. Type the points or the levels' numbers, and press Enter. */
 
-import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { CallError, command } from "../../../client/client.ts";
-import type { ReadOutput } from "../../../client/contract.ts";
-import { refresh } from "../../../client/data.ts";
+import type { CommandInput, ReadOutput, RegradeThread } from "../../../client/contract.ts";
+import { refresh, useCommand } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
+import {
+  type ChosenLevel,
+  type ChosenLevels,
+  chosenIn,
+  levelsInput,
+  pointsOf,
+  rangeOf,
+  sumOf,
+} from "../../../shared/grading/chosen-levels.ts";
 import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
+import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
+import type { Part } from "../../../shared/grading/deductions.tsx";
+import { Deductions, useChosenDeductions } from "../../../shared/grading/deductions.tsx";
+import { GradeActions } from "../../../shared/grading/grade-actions.tsx";
+import { GraderRubric } from "../../../shared/grading/grader-rubric.tsx";
+import { useGradeKeys, useShortcut } from "../../../shared/grading/keys.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
-import { RubricLevels } from "../../../shared/grading/rubric-levels.tsx";
+import { RequestsToAnswer, useRegradeReply } from "../../../shared/grading/regrade-requests.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
-import { Draft, textRows, useKeptState } from "../../../ui/forms/draft.tsx";
+import { textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
 
 const form = formFor("quizzes.gradeAnswer", ["points", "comment"]);
 
 export type Answer = ReadOutput<"quizzes.getAnswerToGrade">;
 type Grade = Answer["grades"][number];
-type Level = Pick<Grade["levels"][number], "criterionId" | "levelId" | "note">;
+type Level = ChosenLevel & { readonly criterionId: string };
+
+const listOf = (chosen: ChosenLevels): Level[] =>
+  Object.entries(chosen).map(([criterionId, level]) => ({ ...level, criterionId }));
 
 interface Props {
   readonly answer: Answer;
-  readonly onSaved: () => void;
+  readonly part: Part;
+  /** The chosen section. Equal answers come from it. */
+  readonly section: { readonly sectionId?: string };
+  /** `hasGradedMore`: other answers got the grade too. */
+  readonly onSaved: (hasGradedMore: boolean) => Promise<void>;
 }
 
 /** Starts over whenever the grade changes. What people have typed comes back from their draft. */
@@ -44,7 +69,7 @@ export function GradeForm(props: Props) {
   );
 }
 
-function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => void }) {
+function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly onReset: () => void }) {
   const {
     answerId,
     criteria,
@@ -55,46 +80,58 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
   const draft = `answer-grade:${answerId}`;
   const isOpenCourse = useIsOpen();
   const [comment, setComment] = useState(latest?.comment ?? "");
+  const savedLevels = listOf(chosenIn(latest?.levels ?? []));
+  const savedIds = (latest?.deductions ?? []).map(({ deductionId }) => deductionId);
+  const savedPoints = latest?.points == null ? null : latest.startPoints;
+  const [typed, setTyped] = useState(String(savedPoints ?? ""));
+  const [chosenIds, setChosenIds] = useKeptState<readonly string[]>({
+    name: draft,
+    version,
+    field: "deductionIds",
+    initial: savedIds,
+    parse: (kept) => (Array.isArray(kept) ? kept.map(String) : null),
+  });
+  const { deductionIds, deducted } = useChosenDeductions(part, chosenIds);
+  const [gradesEqual, setGradesEqual] = useState(false);
+  const reply = useRegradeReply(answer.regradeRequests);
+  const decline = useCommand("quizzes.declineAnswerRegrade");
+  const reopen = useCommand("quizzes.reopenAnswerRegrade");
   const [levels, setLevels, draftVersion] = useKeptState<readonly Level[]>({
     name: draft,
     version,
     field: "levels",
-    initial: latest?.levels ?? [],
+    initial: savedLevels,
     parse: textRows<Level>(["criterionId", "levelId", "note"]),
   });
   const [keepsMine, setKeepsMine] = useState(false);
   const isContested = draftVersion !== version && !keepsMine;
-  const chosen = Object.fromEntries(
-    levels.map(({ criterionId, levelId, note }) => [criterionId, { levelId, note }]),
-  );
+  const isDisabled = !isOpenCourse || isContested;
+  const chosen = Object.fromEntries(levels.map((level) => [level.criterionId, level]));
   // A grade that was given before the rubric was written stays as points, until someone chooses a level.
   const usesRubric = criteria.length > 0 && (levels.length > 0 || latest?.points == null);
-  const rubricMax = criteria.reduce(
-    (sum, each) => sum + Math.max(...each.levels.map(({ points }) => points)),
-    0,
-  );
+  const rubricMax = criteria.reduce((sum, criterion) => sum + rangeOf(criterion).max, 0);
+  const byPoints = typed.trim() === "" && deductionIds.length > 0 ? pointsMax : pointsOf(typed, pointsMax);
   const hasKey = answer.item.type !== "essay" && answer.item.type !== "file_upload";
   const place = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
-    const first = place.current?.querySelector("input");
+    const first = place.current?.querySelector<HTMLInputElement>("[type=radio], [name=points]");
     first?.focus({ preventScroll: true });
     first?.select();
   }, []);
+  useGradeKeys(place, () => pressSubmit(place.current));
+  useShortcut("=", answer.equalAnswers > 0 && !isDisabled ? () => setGradesEqual(!gradesEqual) : null);
 
   async function save({ points = null }: ValuesOf<typeof form>, key: string) {
-    const given = usesRubric
-      ? {
-          levels: criteria.flatMap(({ criterionId }) =>
-            chosen[criterionId] ? { criterionId, ...chosen[criterionId] } : [],
-          ),
-        }
-      : { points };
+    const given = usesRubric ? { levels: levelsInput(criteria, chosen) } : { points };
     const isUnchanged =
-      points === (usesRubric ? null : (latest?.points ?? null)) &&
-      JSON.stringify(levels) === JSON.stringify(latest?.levels ?? []) &&
+      points === (usesRubric ? null : savedPoints) &&
+      JSON.stringify([levels, deductionIds]) === JSON.stringify([savedLevels, savedIds]) &&
       comment === (latest?.comment ?? "");
+    const input = { answerId, version, comment, deductionIds, ...given, ...reply.accepts };
     try {
-      if (!isUnchanged) await command("quizzes.gradeAnswer", { answerId, version, comment, ...given }, key);
+      const saved = isUnchanged && !reply.open ? input : await command("quizzes.gradeAnswer", input, key);
+      const hasPoints = usesRubric || byPoints !== null;
+      if (gradesEqual && hasPoints) await gradeEqualAnswers({ answerId, version: saved.version, ...section });
     } catch (error) {
       if (!(error instanceof CallError) || error.code !== "stale_version") throw error;
       await refresh();
@@ -102,16 +139,19 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
     }
     // First, or the grade that was just saved would look like someone else's.
     forgetDraft(draft);
+    reply.settle();
     await refresh();
-    return onSaved();
+    return onSaved(gradesEqual);
   }
 
-  function onKeyDown(event: KeyboardEvent) {
-    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
-    event.preventDefault();
-    pressSubmit(place.current);
+  async function declineRequest({ regradeRequestId, version }: RegradeThread) {
+    await decline.run({ regradeRequestId, version, answer: reply.answer });
+    forgetDraft(draft);
+    reply.settle();
+    await onSaved(false);
   }
 
+  const { open } = reply;
   return (
     <Form form={form} draft={draft} version={version} onSubmit={save}>
       {({ isPending }) => (
@@ -128,28 +168,23 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
               <GradeLine grade={latest} />
             </ConflictNotice>
           )}
-          <fieldset
-            ref={place}
-            className="bare stack"
-            aria-labelledby="graded-answer"
-            disabled={!isOpenCourse || isContested}
-            onKeyDownCapture={onKeyDown}
-          >
+          <fieldset ref={place} className="bare stack" aria-labelledby="graded-answer" disabled={isDisabled}>
+            <RequestsToAnswer
+              reply={reply}
+              onReopen={(request) => void reopen.run(request).catch(() => undefined)}
+            />
             {criteria.length > 0 && (
-              // The notes are kept with the levels.
-              <Draft name={null}>
-                <RubricLevels
+              <>
+                <GraderRubric
                   rubric={{ criteria, pointsMax: rubricMax }}
                   chosen={chosen}
                   isRequired={usesRubric && answer.response !== null}
-                  onChange={(next) =>
-                    setLevels(Object.entries(next).map(([criterionId, level]) => ({ criterionId, ...level })))
-                  }
+                  onChange={(next) => setLevels(listOf(next))}
                 />
                 {rubricMax !== pointsMax && (
                   <p className="faint">{text("grader.scaled", { count: pointsMax })}</p>
                 )}
-              </Draft>
+              </>
             )}
             {!usesRubric && (
               <NumberField
@@ -157,22 +192,51 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
                 label={text("grader.points", { max: pointsText(pointsMax) })}
                 {...(hasKey && { hint: text("grader.byKeyHint") })}
                 max={pointsMax}
-                defaultValue={String(latest?.points ?? "")}
-                isRequired={!hasKey && answer.response !== null}
+                value={typed}
+                onChange={setTyped}
+                isRequired={!hasKey && answer.response !== null && deductionIds.length === 0}
               />
             )}
+            <Deductions
+              part={part}
+              chosenIds={deductionIds}
+              onChange={setChosenIds}
+              isDisabled={isDisabled}
+            />
             <RichTextField
               {...form.field("comment")}
               label={text("grader.comment")}
-              rows={3}
+              rows={2}
+              isCompact
               value={comment}
               onChange={setComment}
             />
-            <Button type="submit" look="primary" isPending={isPending}>
-              {text("grading.saveNext")}
-            </Button>
-            <p className="faint quiz-keys">{text("grader.keys")}</p>
             <CommentLibrary feedback={comment} onAdd={(saved) => setComment(`${comment}\n${saved}`.trim())} />
+            {answer.equalAnswers > 0 && (
+              <Checkbox isSelected={gradesEqual} onChange={setGradesEqual}>
+                {text("equalAnswers.also", { count: answer.equalAnswers })} <kbd className="level-key">=</kbd>
+              </Checkbox>
+            )}
+            <GradeActions
+              startPoints={usesRubric ? (sumOf(criteria, chosen) * pointsMax) / (rubricMax || 1) : byPoints}
+              deducted={deducted}
+              pointsMax={pointsMax}
+              hasRubric={criteria.length > 0}
+              problem={<ErrorNotice error={decline.error ?? reopen.error} />}
+            >
+              {open && (
+                <Button
+                  isDisabled={reply.answer.trim() === ""}
+                  isPending={decline.isPending}
+                  onPress={() => void declineRequest(open).catch(() => undefined)}
+                >
+                  {text("regradeRequest.sayUnchanged")}
+                </Button>
+              )}
+              <Button type="submit" look="primary" isPending={isPending}>
+                {text(open ? "regradeRequest.sayChanged" : "grading.saveNext")}
+              </Button>
+            </GradeActions>
           </fieldset>
         </>
       )}
@@ -180,8 +244,19 @@ function Fields({ answer, onSaved, onReset }: Props & { readonly onReset: () => 
   );
 }
 
+/** The server grades a few in each command. */
+async function gradeEqualAnswers(input: CommandInput<"quizzes.gradeEqualAnswers">): Promise<void> {
+  let count = 0;
+  for (let left = 1; left > 0; ) {
+    const step = await command("quizzes.gradeEqualAnswers", input);
+    count += step.graded;
+    left = step.left;
+  }
+  toast(text("equalAnswers.done", { count }));
+}
+
 export function GradeLine({
-  grade: { points, levels, comment, graderName, gradedAt },
+  grade: { points, levels, deductions, comment, graderName, gradedAt },
 }: {
   readonly grade: Grade;
 }) {
@@ -193,6 +268,7 @@ export function GradeLine({
       {levels.map(({ criterionId, criterion, level }) => (
         <p key={criterionId}>{`${criterion}: ${level}`}</p>
       ))}
+      <DeductionList deductions={deductions} />
       {comment !== "" && <Markdown source={comment} />}
       <p className="faint">
         {graderName} · <DateTime at={gradedAt} />

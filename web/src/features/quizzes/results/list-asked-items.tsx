@@ -1,11 +1,14 @@
 /** The questions that students got, to grade or regrade one at a time. */
 
+import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
-import { usePages } from "../../../client/data.ts";
+import { usePages, useRead } from "../../../client/data.ts";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { GradingReport } from "../../../shared/grading/grading-report.tsx";
 import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
+import { Button } from "../../../ui/button.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemTitle } from "../../question-bank/item-title.tsx";
@@ -21,6 +24,8 @@ export function GradingPage() {
     ...useSectionFilter(quiz.courseId),
   });
   const job = list.data?.pages[0]?.job ?? null;
+  const mayManage = useRead("courses.getCourse", { courseId: quiz.courseId }).data?.mayManage === true;
+  const [reportId, setReportId] = useState<string | null>(null);
   return (
     <div className="stack">
       <SectionFilter courseId={quiz.courseId} />
@@ -46,6 +51,9 @@ export function GradingPage() {
                     <Badge tone="warm">{text("regrade.isEdited")}</Badge>
                   )}
                   <span className="row">
+                    {mayManage && item.gradedByHand > 0 && (
+                      <Button onPress={() => setReportId(item.itemId)}>{text("gradingReport.title")}</Button>
+                    )}
                     <Regrade item={item} />
                     {item.answers > 0 && (
                       <PlaceLink
@@ -64,6 +72,12 @@ export function GradingPage() {
           )
         }
       </Paged>
+      {reportId !== null && (
+        <GradingReport
+          part={{ activityId: quiz.quizId, partId: reportId }}
+          onClose={() => setReportId(null)}
+        />
+      )}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pointsOf } from "./grade-draft.ts";
+import { pointsOf } from "./chosen-levels.ts";
 
 test("points are numbers up to the assignment's, with a point or a comma and at most two decimals", () => {
   for (const [typed, points] of [

@@ -1,0 +1,87 @@
+/** Changes or deletes a deduction. New grades get it as it is now, and a job updates the others. */
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { CommandContext } from "#kernel/declare/operation.ts";
+import { changedBy, type FoundRow, versionField } from "#slices/courses/api.ts";
+import type { DeductionsTable } from "../grading/grading-tables.ts";
+import { type AssignmentsTables, operation } from "../tables.ts";
+import { appliedIn } from "./deducted.ts";
+import { deductionJob } from "./deduction-job.ts";
+import {
+  changesDeduction,
+  checkedDeduction,
+  Deduction,
+  deductionIdField,
+  deductionOf,
+  deductionPointsField,
+  deductionRows,
+  deductionsOf,
+  deductionTitleField,
+  partOf,
+} from "./deductions.ts";
+import { papersOf } from "./papers.ts";
+
+const SeenDeduction = z.strictObject({
+  deductionId: deductionIdField,
+  version: versionField("the deduction"),
+  uses: z.int().min(0).default(0).meta({ description: "How many grades have it, from `previewDeduction`." }),
+});
+
+type Context = CommandContext<
+  AssignmentsTables,
+  z.output<typeof SeenDeduction>,
+  undefined,
+  FoundRow<DeductionsTable>
+>;
+
+const refusals = { stale_version: "conflict", stale_preview: "conflict" } as const;
+
+/** Refuses unless the person saw what the change does, and has the grades updated once it's saved. */
+async function beginChange({ input, found: { row }, actor, tx, slices, now, enqueue }: Context) {
+  await deductionRows.requireVersion(tx, row, input.version);
+  const part = await partOf(tx, row);
+  const { papers, hundredthsMax } = await papersOf(tx, slices, part);
+  if (row.is_used) {
+    const graded = await papers.graded(tx, part, now);
+    if (graded.filter(({ deductions }) => appliedIn(deductions, row.id)).length !== input.uses)
+      throw new Refusal("stale_preview", "Check the preview of the grades that change, then try again.");
+    const job = { deductionId: row.id, activityId: row.activity_id, partId: row.part_id };
+    await enqueue(deductionJob, { ...job, by: changedBy(actor) }, { courseId: row.course_id });
+  }
+  return { part, hundredthsMax };
+}
+
+export const updateDeduction = operation({
+  name: "assignments.updateDeduction",
+  summary: "Changes a deduction, and every grade that has it.",
+  kind: "command",
+  leavesWorkAlone: true,
+  input: z.strictObject({ ...SeenDeduction.shape, title: deductionTitleField, points: deductionPointsField }),
+  output: Deduction,
+  policy: changesDeduction,
+  refusals,
+  async handle(context) {
+    const { input, found, tx } = context;
+    const { part, hundredthsMax } = await beginChange(context);
+    const others = (await deductionsOf(tx, part)).filter(({ id }) => id !== found.row.id);
+    const changes = checkedDeduction(input, { others, hundredthsMax });
+    return deductionOf(await deductionRows.update(context, found.row, changes));
+  },
+});
+
+export const deleteDeduction = operation({
+  name: "assignments.deleteDeduction",
+  summary: "Deletes a deduction, and gives its points back in every grade that has it.",
+  kind: "command",
+  leavesWorkAlone: true,
+  input: SeenDeduction,
+  output: z.object({ deductionId: z.string() }),
+  policy: changesDeduction,
+  refusals,
+  async handle(context) {
+    const { deductionId } = context.input;
+    await beginChange(context);
+    await context.tx.deleteFrom("deductions").where("id", "=", deductionId).execute();
+    return { deductionId };
+  },
+});

@@ -1,0 +1,55 @@
+/** Whether a grader gives fewer or more points than the others. Chance alone should rarely name anyone. */
+
+/** With fewer grades on either side, the spread is a guess. */
+const gradesMin = 8;
+/** Welch's t. It's stricter than the usual 2, because every grader of a team is tested. */
+const standardErrorsMin = 3;
+/** A smaller share of the maximum doesn't matter, however certain it is. */
+const differenceMin = 0.03;
+
+/** One grade, as a share of the maximum. */
+export interface GivenShare {
+  readonly graderId: string;
+  readonly share: number;
+}
+
+export interface GraderComparison {
+  readonly graderId: string;
+  readonly grades: number;
+  readonly mean: number;
+  /** From the mean of everyone else's grades. Null if no one else has graded. */
+  readonly difference: number | null;
+  readonly verdict: "harsher" | "milder" | "similar" | "too_few";
+}
+
+const meanOf = (shares: readonly number[]) => shares.reduce((sum, each) => sum + each, 0) / shares.length;
+
+function squaredErrorOf(shares: readonly number[]): number {
+  const mean = meanOf(shares);
+  return meanOf(shares.map((each) => (each - mean) ** 2)) / (shares.length - 1);
+}
+
+function verdictOf(own: readonly number[], others: readonly number[]): GraderComparison["verdict"] {
+  if (Math.min(own.length, others.length) < gradesMin) return "too_few";
+  const difference = meanOf(own) - meanOf(others);
+  const error = Math.sqrt(squaredErrorOf(own) + squaredErrorOf(others));
+  if (Math.abs(difference) < Math.max(differenceMin, standardErrorsMin * error)) return "similar";
+  return difference < 0 ? "harsher" : "milder";
+}
+
+/** Compares each grader with all others together. The lowest mean comes first. */
+export function compareGraders(given: readonly GivenShare[]): GraderComparison[] {
+  return [...Map.groupBy(given, ({ graderId }) => graderId)]
+    .map(([graderId, grades]) => {
+      const own = grades.map(({ share }) => share);
+      const others = given.flatMap((each) => (each.graderId === graderId ? [] : each.share));
+      return {
+        graderId,
+        grades: own.length,
+        mean: meanOf(own),
+        difference: others.length === 0 ? null : meanOf(own) - meanOf(others),
+        verdict: verdictOf(own, others),
+      };
+    })
+    .sort((one, other) => one.mean - other.mean || (one.graderId < other.graderId ? -1 : 1));
+}

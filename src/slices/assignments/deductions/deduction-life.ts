@@ -1,0 +1,40 @@
+/** Copies deductions with their activity, so that next term's graders start with the list. */
+import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
+import { nextVersion } from "#slices/courses/api.ts";
+import type { AssignmentsTables } from "../tables.ts";
+
+/** The part for the `course.parts` of a kind that is copied with `choice`. */
+export function deductionsPart({ kind, choice }: { readonly kind: string; readonly choice: string }) {
+  return coursePartFor<AssignmentsTables>()({
+    choice,
+    rowsEach: 1,
+    withActivity: "always",
+    async read({ db, courseId, only }) {
+      const ids = (await activitiesIn(db, [courseId], kind))
+        .map(({ id }) => id)
+        .filter((id) => only?.activityIds.includes(id) ?? true);
+      if (ids.length === 0) return [];
+      return db.selectFrom("deductions").selectAll().where("activity_id", "in", ids).orderBy("id").execute();
+    },
+    idOf: (row) => row.id,
+    async write({ tx, now, courseId, by, newIdOf, newIdIfCopied }, rows) {
+      for (const row of rows) {
+        const partId = row.part_id === "" ? "" : newIdIfCopied(row.part_id);
+        if (partId === null) continue;
+        await tx
+          .insertInto("deductions")
+          .values({
+            ...row,
+            id: newIdOf(row.id),
+            course_id: courseId,
+            activity_id: newIdOf(row.activity_id),
+            part_id: partId,
+            is_used: false,
+            ...nextVersion({ version: 0 }, by, now),
+          })
+          .execute();
+      }
+    },
+  });
+}

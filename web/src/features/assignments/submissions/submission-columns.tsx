@@ -1,0 +1,132 @@
+/** The columns of the list of submissions. */
+import type { SubmissionListLine } from "../../../client/contract.ts";
+import { pointsText } from "../../../shared/grading/points-text.ts";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { IconButton } from "../../../ui/button.tsx";
+import { Avatar, Badge, DateTime, type Tone } from "../../../ui/elements.tsx";
+import type { Column } from "../../../ui/table.tsx";
+import { text } from "../../../ui/text.ts";
+import "../../../shared/grading/grading-messages.ts";
+import "../../../shared/grading/team-messages.ts";
+
+const toneOf: Readonly<Partial<Record<SubmissionListLine["state"], Tone>>> = {
+  submitted: "warm",
+  one_grade: "warm",
+  to_agree: "warm",
+  graded: "accent",
+  released: "good",
+  entered: "good",
+};
+
+/** The most grades that can be released at the same time. */
+const chosenMax = 200;
+
+/** The column with the checkboxes. */
+export function choosing({
+  chosenIds,
+  onChange,
+}: {
+  readonly chosenIds: ReadonlySet<string>;
+  readonly onChange: (chosen: ReadonlySet<string>) => void;
+}): Column<SubmissionListLine> {
+  return {
+    title: text("grading.choose"),
+    cell: ({ submissionId, state, studentName }) =>
+      submissionId === null || (state !== "graded" && state !== "released") ? null : (
+        <input
+          type="checkbox"
+          aria-label={text("grading.chooseOne", { name: studentName })}
+          checked={chosenIds.has(submissionId)}
+          disabled={!chosenIds.has(submissionId) && chosenIds.size >= chosenMax}
+          onChange={({ currentTarget }) => {
+            const next = new Set(chosenIds);
+            if (currentTarget.checked) next.add(submissionId);
+            else next.delete(submissionId);
+            onChange(next);
+          }}
+        />
+      ),
+  };
+}
+
+/** The columns that every grader sees. */
+export function columnsOf({
+  courseId,
+  assignmentId,
+}: {
+  readonly courseId: string;
+  readonly assignmentId: string;
+}): readonly Column<SubmissionListLine>[] {
+  return [
+    {
+      title: text("grading.student"),
+      isLead: true,
+      cell: ({ studentName, submissionId, isEnrolled, members }) => (
+        <span className="row student-cell">
+          <Avatar name={studentName} />
+          <span>
+            {submissionId === null ? (
+              studentName
+            ) : (
+              <PlaceLink className="item-title" href={places.grade(courseId, assignmentId, submissionId)}>
+                {studentName}
+              </PlaceLink>
+            )}
+            {members > 1 && <span className="faint"> {text("grading.members", { count: members - 1 })}</span>}
+            {!isEnrolled && <span className="faint"> {text("grading.left")}</span>}
+          </span>
+        </span>
+      ),
+    },
+    {
+      title: text("grading.when"),
+      cell: ({ receivedAt, isLate }) =>
+        receivedAt === null ? (
+          "–"
+        ) : (
+          <span className="row">
+            <DateTime at={receivedAt} />
+            {isLate && <Badge tone="danger">{text("grading.late")}</Badge>}
+          </span>
+        ),
+    },
+    {
+      title: text("status"),
+      cell: ({ state, hasRegradeRequest, isRegrade }) => (
+        <span className="row">
+          <Badge {...(toneOf[state] ? { tone: toneOf[state] } : {})}>
+            {text(isRegrade && state === "submitted" ? "grading.regrade" : `grading.state.${state}`)}
+          </Badge>
+          {hasRegradeRequest && <Badge tone="danger">{text("grading.filter.regrade_request")}</Badge>}
+        </span>
+      ),
+    },
+    {
+      title: text("grading.points"),
+      align: "end",
+      cell: ({ points, pointsMax }) => (
+        <span className="number one-line">
+          {points === null
+            ? "–"
+            : text("grading.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) })}
+        </span>
+      ),
+    },
+  ];
+}
+
+/** The column with the button to submit for a student. */
+export function submitting(onPress: (line: SubmissionListLine) => void): Column<SubmissionListLine> {
+  return {
+    title: text("forStudent.column"),
+    align: "end",
+    cell: (line) =>
+      line.isEnrolled ? (
+        <IconButton
+          icon="upload"
+          label={text("forStudent.title", { name: line.studentName })}
+          onPress={() => onPress(line)}
+        />
+      ) : null,
+  };
+}

@@ -1,0 +1,55 @@
+/** The end of a grading form, always in sight: the total, the buttons and the keys. */
+import type { ReactNode } from "react";
+import { text } from "../../ui/text.ts";
+import { pointsText } from "./points-text.ts";
+import "./grading-messages.ts";
+import "./team-messages.ts";
+import "./grader.css";
+
+interface GradeActionsProps {
+  /** Before the deductions. Null while there are no points. */
+  readonly startPoints: number | null;
+  readonly deducted: number;
+  readonly pointsMax: number;
+  readonly hasRubric: boolean;
+  /** What has happened to the grade, such as "Saved". */
+  readonly status?: ReactNode;
+  /** Why it wasn't saved. */
+  readonly problem?: ReactNode;
+  /** The buttons. */
+  readonly children: ReactNode;
+}
+
+export function GradeActions(props: GradeActionsProps) {
+  const { startPoints, deducted, pointsMax, hasRubric, status, problem, children } = props;
+  const points = startPoints === null ? "–" : pointsText(Math.max(0, startPoints - deducted));
+  const keys = [
+    hasRubric ? (["1–9", "level"] as const) : (["0–9", "points"] as const),
+    ...(hasRubric ? [["0", "between"] as const] : []),
+    ["A–Z", "deduction"],
+    ["-", "newDeduction"],
+    ["/", "feedback"],
+    ["Enter", "save"],
+  ] as const;
+  return (
+    <div className="grade-actions">
+      {problem}
+      <div className="row row-apart">
+        <div role="status">
+          <strong className="number grade-total">
+            {text("grading.pointsOf", { points, max: pointsText(pointsMax) })}
+          </strong>{" "}
+          {status}
+        </div>
+        <div className="row">{children}</div>
+      </div>
+      <ul className="grade-keys faint" aria-label={text("gradeKey.title")}>
+        {keys.map(([key, name]) => (
+          <li key={name}>
+            <kbd className="level-key">{key}</kbd> {text(`gradeKey.${name}`)}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,133 @@
+/** Grading with the keyboard alone on a laptop's screen: levels, deductions, the next paper, and a regrade in a quiz. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import type { Page } from "playwright-core";
+import { say } from "../app-text.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+const laptop = { width: 1366, height: 768, scheme: "light" } as const;
+type Ids = Record<"assignmentId" | "submissionId" | "itemId" | "quizId" | "attemptId", string>;
+
+async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+async function addDeduction(page: Page, points: string, title: string): Promise<void> {
+  await page.getByText(say("deduction.none")).waitFor();
+  await press(page, "-");
+  await page.getByRole("dialog").waitFor();
+  await press(page, points, "Tab");
+  await page.keyboard.type(title);
+  await press(page, "Enter");
+  await page.getByRole("checkbox", { name: title, checked: true }).waitFor();
+}
+
+test("an assistant grades two papers with keys, and the instructor changes their deduction", async () => {
+  const { courseId } = demo;
+  const levels = [10, 7, 3, 0].map((points, at) => ({
+    title: ["Excellent", "Good", "Needs work", "Missing"][at],
+    description: "What work of this level is like.",
+    points,
+  }));
+  const { assignmentId } = await demo.call<Ids>("ines", "assignments.createAssignment", {
+    ...{ courseId, title: "Tides", pointsMax: 30, acceptsText: true, published: true },
+    rubric: { version: 0, criteria: ["Argument", "Evidence", "Writing"].map((title) => ({ title, levels })) },
+  });
+  for (const who of ["lena", "mira"] as const) {
+    await demo.call(who, "assignments.saveDraft", { assignmentId, text: "The Moon pulls.", version: 0 });
+    await demo.call(who, "assignments.submitDraft", { assignmentId, version: 1 });
+  }
+  const path = `/courses/${courseId}/assignments/${assignmentId}`;
+  const tomas = await demo.openAs("tomas", `${path}/grade`, laptop);
+  await addDeduction(tomas, "2", "Sign error");
+  await press(tomas, "1", "0", "8", "Enter", "2");
+  await tomas.getByText("23 of 30").waitFor();
+  const feedback = await tomas.getByRole("textbox", { name: say("grading.feedback") }).boundingBox();
+  const actions = await tomas.locator(".grade-actions").boundingBox();
+  assert.ok(feedback && actions && feedback.y < actions.y && actions.y + actions.height <= laptop.height + 1);
+  //SHOT tomas grade
+  await press(tomas, "Enter");
+  await tomas.getByRole("checkbox", { name: "Sign error", checked: false }).waitFor();
+  await press(tomas, "2", "2", "2", "a", "Enter");
+  await tomas.getByText(say("grading.saved"), { exact: true }).waitFor();
+
+  await demo.call("ines", "assignments.releaseGrades", { assignmentId });
+  const ines = await demo.openAs("ines", `${path}/submissions`, laptop);
+  await ines.getByRole("button", { name: say("moreActions") }).click();
+  //SHOT ines list
+  await ines.getByRole("menuitem", { name: say("gradingReport.title") }).click();
+  //SHOT ines report
+  await ines.getByRole("button", { name: say("deduction.edit", { title: "Sign error" }) }).click();
+  await ines.getByLabel(say("deduction.field.points")).fill("1");
+  await press(ines, "Enter");
+  await ines.getByText(say("rubric.releasedMoves", { count: 2 })).waitFor();
+  //SHOT ines preview
+  await ines.getByRole("button", { name: say("rubric.apply") }).click();
+  await ines.getByText(say("deduction.saved")).waitFor();
+  const lena = await demo.openAs("lena", path);
+  await lena
+    .getByRole("list", { name: say("deduction.title") })
+    .getByText("−1")
+    .waitFor();
+  //SHOT lena student
+
+  await ines.getByRole("button", { name: say("close"), exact: true }).click();
+  await ines.getByRole("button", { name: say("forStudent.title", { name: "Lena Fischer" }) }).click();
+  const file = { name: "tides.md", mimeType: "text/markdown", buffer: Buffer.from("# Tides\n") };
+  await ines.getByRole("dialog").locator('input[type="file"]').first().setInputFiles(file);
+  await ines.getByLabel(say("reason")).fill("It came by email.");
+  //SHOT ines forstudent
+  await ines.getByRole("button", { name: say("forStudent.submit"), exact: true }).click();
+  await lena.getByText("It came by email.").first().waitFor();
+});
+
+test("identical answers in a quiz get one grade, and a regrade request is accepted from To do", async () => {
+  const { courseId } = demo;
+  const content = { type: "essay", text: "Why are there two tides a day?" };
+  const { itemId } = await demo.call<Ids>("ines", "question-bank.createItem", { courseId, content });
+  const { quizId } = await demo.call<Ids>("ines", "quizzes.createQuiz", {
+    ...{ courseId, title: "Tide exam", published: true, parts: [{ slots: [{ itemId, points: 10 }] }] },
+  });
+  const path = `/courses/${courseId}/quizzes/${quizId}`;
+  let review = "";
+  for (const who of ["mira", "lena"] as const) {
+    const { attemptId } = await demo.call<Ids>(who, "quizzes.startAttempt", { quizId });
+    await demo.call(who, "quizzes.saveAnswer", {
+      attemptId,
+      position: 0,
+      sequence: 1,
+      response: { text: "The Moon." },
+    });
+    await demo.call(who, "quizzes.submitAttempt", { attemptId });
+    review = `${path}/attempts/${attemptId}`;
+  }
+  const tomas = await demo.openAs("tomas", `${path}/grade/${itemId}`, laptop);
+  await addDeduction(tomas, "4", "Only one bulge");
+  await press(tomas, "=");
+  //SHOT tomas quiz
+  await press(tomas, "Enter");
+  await tomas.getByText(say("grader.last")).waitFor();
+
+  const lena = await demo.openAs("lena", review);
+  await lena.getByText("Only one bulge").waitFor();
+  await lena.getByRole("button", { name: say("regradeRequest.ask") }).click();
+  await lena.getByLabel(say("regradeRequest.reason")).fill("I meant both.");
+  await lena.getByRole("button", { name: say("regradeRequest.send") }).click();
+  await lena.getByText(say("regradeRequest.mineWaiting")).waitFor();
+
+  await tomas.goto(`/courses/${courseId}`);
+  //SHOT tomas todo
+  await tomas.getByRole("link", { name: "Tide exam" }).first().click();
+  await tomas.getByRole("checkbox", { name: "Only one bulge", checked: true }).waitFor();
+  //SHOT tomas regrade
+  await press(tomas, "a", "Enter");
+  await lena.getByText(say("regradeRequest.changed")).waitFor();
+  //SHOT lena review
+});
