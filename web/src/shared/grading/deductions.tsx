@@ -86,7 +86,7 @@ export function Deductions({ part, chosenIds, onChange, isDisabled }: Deductions
                   onChange={() => toggle(deductionId)}
                 />
                 {key !== undefined && (
-                  <kbd className="level-key" aria-hidden="true">
+                  <kbd className="level-key">
                     {key}
                   </kbd>
                 )}
