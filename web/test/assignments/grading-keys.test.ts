@@ -52,7 +52,6 @@ test("an assistant grades two papers with keys, and the instructor changes their
   const feedback = await tomas.getByRole("textbox", { name: say("grading.feedback") }).boundingBox();
   const actions = await tomas.locator(".grade-actions").boundingBox();
   assert.ok(feedback && actions && feedback.y < actions.y && actions.y + actions.height <= laptop.height + 1);
-  //SHOT tomas grade
   await press(tomas, "Enter");
   await tomas.getByRole("checkbox", { name: "Sign error", checked: false }).waitFor();
   await press(tomas, "2", "2", "2", "a", "Enter");
@@ -61,14 +60,11 @@ test("an assistant grades two papers with keys, and the instructor changes their
   await demo.call("ines", "assignments.releaseGrades", { assignmentId });
   const ines = await demo.openAs("ines", `${path}/submissions`, laptop);
   await ines.getByRole("button", { name: say("moreActions") }).click();
-  //SHOT ines list
   await ines.getByRole("menuitem", { name: say("gradingReport.title") }).click();
-  //SHOT ines report
   await ines.getByRole("button", { name: say("deduction.edit", { title: "Sign error" }) }).click();
   await ines.getByLabel(say("deduction.field.points")).fill("1");
   await press(ines, "Enter");
   await ines.getByText(say("rubric.releasedMoves", { count: 2 })).waitFor();
-  //SHOT ines preview
   await ines.getByRole("button", { name: say("rubric.apply") }).click();
   await ines.getByText(say("deduction.saved")).waitFor();
   const lena = await demo.openAs("lena", path);
@@ -76,14 +72,12 @@ test("an assistant grades two papers with keys, and the instructor changes their
     .getByRole("list", { name: say("deduction.title") })
     .getByText("−1")
     .waitFor();
-  //SHOT lena student
 
-  await ines.getByRole("button", { name: say("close"), exact: true }).click();
+  await ines.getByRole("dialog").getByRole("button", { name: say("close") }).click();
   await ines.getByRole("button", { name: say("forStudent.title", { name: "Lena Fischer" }) }).click();
   const file = { name: "tides.md", mimeType: "text/markdown", buffer: Buffer.from("# Tides\n") };
   await ines.getByRole("dialog").locator('input[type="file"]').first().setInputFiles(file);
   await ines.getByLabel(say("reason")).fill("It came by email.");
-  //SHOT ines forstudent
   await ines.getByRole("button", { name: say("forStudent.submit"), exact: true }).click();
   await lena.getByText("It came by email.").first().waitFor();
 });
@@ -111,7 +105,6 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   const tomas = await demo.openAs("tomas", `${path}/grade/${itemId}`, laptop);
   await addDeduction(tomas, "4", "Only one bulge");
   await press(tomas, "=");
-  //SHOT tomas quiz
   await press(tomas, "Enter");
   await tomas.getByText(say("grader.last")).waitFor();
 
@@ -123,11 +116,8 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   await lena.getByText(say("regradeRequest.mineWaiting")).waitFor();
 
   await tomas.goto(`/courses/${courseId}`);
-  //SHOT tomas todo
   await tomas.getByRole("link", { name: "Tide exam" }).first().click();
   await tomas.getByRole("checkbox", { name: "Only one bulge", checked: true }).waitFor();
-  //SHOT tomas regrade
   await press(tomas, "a", "Enter");
   await lena.getByText(say("regradeRequest.changed")).waitFor();
-  //SHOT lena review
 });

@@ -49,6 +49,7 @@ eachCourse("deductions", [materialsSlice, assignmentsSlice], (built) => {
       ...given,
     });
   async function change(name: string, input: JsonObject) {
+    built().test.clock.advance(1_000);
     await must("instructor", name, input);
     await built().test.kernel.settle();
   }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { mayRequestRegrade } from "../regrade-requests/regrade-request.ts";
+import { mayRequestRegrade } from "../regrade-requests/regrade-rules.ts";
 import { placeFor, placesSeenBy, type TakenPlace } from "./two-graders.ts";
 
 const anyone = { first: [], second: [] };

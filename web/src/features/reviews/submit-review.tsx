@@ -12,6 +12,7 @@ import { toast } from "../../ui/toast.tsx";
 import { idOfTarget } from "../assignments/annotations/annotation.ts";
 import { useUnsentChanges } from "../assignments/annotations/unsent-changes.ts";
 import { type Review, roundPath } from "./round.ts";
+import { levelsInput } from "../../shared/grading/chosen-levels.ts";
 import "./messages.ts";
 
 const form = formFor("reviews.submitReview", ["comment"]);
@@ -35,10 +36,7 @@ export function ReviewForm({
   );
 
   async function submit(key: string) {
-    const levels = (rubric?.criteria ?? []).flatMap(({ criterionId }) => {
-      const chosen = draft.levels[criterionId];
-      return chosen === undefined ? [] : { criterionId, ...chosen };
-    });
+    const levels = levelsInput(rubric?.criteria ?? [], draft.levels);
     await run({ reviewId, comment: draft.feedback, levels }, key);
     settle();
     toast(text("peer.sent"));

@@ -28,7 +28,7 @@ export function GradeActions(props: GradeActionsProps) {
     ...(hasRubric ? [["0", "between"] as const] : []),
     ["A–Z", "deduction"],
     ["-", "newDeduction"],
-    ["/", "feedback"],
+    ["+", "feedback"],
     ["Enter", "save"],
   ] as const;
   return (

@@ -60,7 +60,7 @@ function Uses({ report: { deductions, grades }, onChange }: UsesProps) {
             <span>
               <strong className="number">{deductionText(points)}</strong> <bdi>{title}</bdi>
             </span>
-            <meter value={uses} max={grades || 1} aria-hidden="true" />
+            <span className="deduction-share" style={{ inlineSize: `${(100 * uses) / (grades || 1)}%` }} />
             <span className="number">{text("grading.submittedOf", { count: uses, total: grades })}</span>
             <IfOpen>
               <IconButton

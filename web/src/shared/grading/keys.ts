@@ -44,12 +44,12 @@ export function useShortcut(key: string, onPress: (() => void) | null): void {
 }
 
 /**
- * The keys of a grading form: digits go to its points if it has no rubric, "/" to its last text, and Enter saves.
+ * The keys of a grading form: digits go to its points if it has no rubric, "+" to its last text, and Enter saves.
  * Ctrl+Enter also saves from a text, and only goes on with Shift.
  */
 export function useGradeKeys(form: RefObject<HTMLElement | null>, onSave: (goesOn: boolean) => void): void {
   const all = (selector: string) => [...(form.current?.querySelectorAll<HTMLElement>(selector) ?? [])];
-  useShortcut("/", () => all(".editor :is([contenteditable], textarea)").at(-1)?.focus());
+  useShortcut("+", () => all(".editor :is([contenteditable], textarea)").at(-1)?.focus());
   useKeys((event) => {
     const [points] = all("[inputmode=decimal]");
     if (digitOf(event) !== null && all(".rubric-level").length === 0 && points instanceof HTMLInputElement) {

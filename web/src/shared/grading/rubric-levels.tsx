@@ -57,7 +57,8 @@ export function RubricLevels({ rubric, chosen, isRequired, onChange, adviceFor, 
     const level = criterion.levels[digit - 1];
     if (level === undefined) return;
     choose(criterion.criterionId, level.levelId);
-    focusAfter(at);
+    if (at < criteria.length - 1) focusAfter(at);
+    else groups()[at]?.querySelectorAll<HTMLElement>("[type=radio]")[digit - 1]?.focus();
   });
 
   const showsDescriptions = grader?.showsDescriptions ?? true;

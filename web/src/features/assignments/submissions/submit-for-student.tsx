@@ -41,6 +41,7 @@ export function SubmitForStudent({ assignment, line, onClose }: SubmitForStudent
         uploads={{ ...uploads, items: uploads.items.slice(-1) }}
         room={1}
         label={text("forStudent.file")}
+        hint={text("forStudent.fileHint")}
         showsDone
       />
       <TextField {...form.field("reason")} label={text("reason")} hint={text("forStudent.reasonHint")} />
