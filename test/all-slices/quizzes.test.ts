@@ -13,7 +13,7 @@ import { eachCourse } from "#slices/courses/testing.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 const planet = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
-const used = ["materials", "grades", "calendar", "question-bank", "quizzes", "progress"];
+const used = ["materials", "assignments", "grades", "calendar", "question-bank", "quizzes", "progress"];
 
 eachCourse(
   "quizzes",

@@ -116,6 +116,8 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
     const submission = await buildSubmission(built(), other);
     await buildSubmission(built(), other, { text: "Better.\n" });
     await buildGrade(built(), submission, { version: 2 });
+    const deduction = { activityId: other.assignmentId, title: "No units", points: 1 };
+    await must("assistant", "assignments.addDeduction", deduction);
   }
 
   async function inGroups(): Promise<void> {

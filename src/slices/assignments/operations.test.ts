@@ -296,6 +296,8 @@ const scenarios: readonly Row[] = [
         lateDueAt: null,
         levels: [],
         feedbackFiles: [],
+        deductions: [],
+        startPoints: 8.5,
       });
     },
   },

@@ -24,12 +24,7 @@ const answersPerCall = 20;
 function wordsOf({ response }: Pick<QuizAnswersTable, "response">): string | null {
   if (response === null || response.fileIds.length + response.optionIds.length + response.parts.length > 0)
     return null;
-  return (
-    response.text
-      .normalize("NFC")
-      .trim()
-      .replaceAll(/[ \t]+$/gm, "") || null
-  );
+  return response.text.normalize("NFC").trim() || null;
 }
 
 /** The ids of equal answers to the same question that no one has graded, other than the grader's own. */

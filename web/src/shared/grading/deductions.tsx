@@ -1,6 +1,7 @@
 /** The deductions that all graders of an assignment or question share. A letter applies one, and "-" adds one. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
+import { FormContext } from "react-aria-components/Form";
 import type { Deduction, ReadInput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -103,8 +104,11 @@ export function Deductions({ part, chosenIds, onChange, isDisabled }: Deductions
           );
         })}
       </ul>
-      {isAdding && <AddDeduction part={part} onAdded={toggle} onClose={() => setAdding(false)} />}
-      {changing && <ChangeDeduction deduction={changing} onClose={() => setChangingId(null)} />}
+      {/* React Aria would give them the handlers of the form around them. */}
+      <FormContext value={null}>
+        {isAdding && <AddDeduction part={part} onAdded={toggle} onClose={() => setAdding(false)} />}
+        {changing && <ChangeDeduction deduction={changing} onClose={() => setChangingId(null)} />}
+      </FormContext>
     </fieldset>
   );
 }
