@@ -73,7 +73,10 @@ test("an assistant grades two papers with keys, and the instructor changes their
     .getByText("−1")
     .waitFor();
 
-  await ines.getByRole("dialog").getByRole("button", { name: say("close") }).click();
+  await ines
+    .getByRole("dialog")
+    .getByRole("button", { name: say("close") })
+    .click();
   await ines.getByRole("button", { name: say("forStudent.title", { name: "Lena Fischer" }) }).click();
   const file = { name: "tides.md", mimeType: "text/markdown", buffer: Buffer.from("# Tides\n") };
   await ines.getByRole("dialog").locator('input[type="file"]').first().setInputFiles(file);
@@ -115,8 +118,12 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   await lena.getByRole("button", { name: say("regradeRequest.send") }).click();
   await lena.getByText(say("regradeRequest.mineWaiting")).waitFor();
 
-  await tomas.goto(`/courses/${courseId}`);
-  await tomas.getByRole("link", { name: "Tide exam" }).first().click();
+  await tomas.goto("/");
+  const toDo = tomas.getByRole("region", { name: say("today.waiting") });
+  await toDo.waitFor();
+  // The newest request can be among those that a long list holds back.
+  for (const showAll of await toDo.getByRole("button").all()) await showAll.click();
+  await toDo.getByRole("link", { name: "Tide exam" }).click();
   await tomas.getByRole("checkbox", { name: "Only one bulge", checked: true }).waitFor();
   await press(tomas, "a", "Enter");
   await lena.getByText(say("regradeRequest.changed")).waitFor();
