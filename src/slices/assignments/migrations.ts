@@ -508,7 +508,35 @@ export const migrations = [
     ]),
     { createIndex: "assignments_by_course", on: "assignments", columns: ["course_id"] },
   ]),
-  migration("assignments/0003-keep-on-time-grades", [
-    { addColumn: "on_time_hundredths", to: "grades", as: "integer" },
+  migration("assignments/0003-add-deductions", [
+    { addColumn: "staff_reason", to: "submission_attempts", as: "text" },
+    { addColumn: "staff_submitted_at", to: "submission_attempts", as: "integer" },
+    { addColumn: "deductions", to: "grades", as: "json" },
+    {
+      createTable: "deductions",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        activity_id: "text not null",
+        part_id: "text not null",
+        position: "integer not null",
+        title: "text not null",
+        hundredths: "integer not null",
+        is_used: "flag not null",
+        version: "integer not null",
+        updated_by: "text not null",
+        updated_at: "integer not null",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "deductions_by_part",
+      on: "deductions",
+      columns: ["activity_id", "part_id", "position"],
+      isUnique: true,
+    },
+    { createIndex: "deductions_by_course", on: "deductions", columns: ["course_id"] },
+    { addColumn: "deductions", to: "provisional_grades", as: "json" },
+    { addColumn: "deductions", to: "grade_changes", as: "json" },
   ]),
 ];

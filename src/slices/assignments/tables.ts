@@ -12,6 +12,7 @@ import {
   SubmissionKind,
   type Withdrawal,
 } from "./assignment/settings-schema.ts";
+import { Deducted } from "./deductions/deducted.ts";
 import { gradingTables } from "./grading/grading-tables.ts";
 import { Choice } from "./rubrics/rubric.ts";
 
@@ -158,9 +159,12 @@ export const assignmentsTables = declareTables({
       withdrawn_at: integer.orNull,
       /** When the student's device says it was queued offline. Only shown, and decides nothing. */
       queued_at: integer.orNull,
+      /** Why staff submitted it for the student, and when they did. Null if a student submitted it. */
+      staff_reason: text.orNull,
+      staff_submitted_at: integer.orNull,
     },
     key: ["submission_id", "attempt"],
-    personal: ["file_name", "submitted_by", "text_answer", "receipt_text"],
+    personal: ["file_name", "submitted_by", "text_answer", "receipt_text", "staff_reason"],
     person: { theirs: ["submitted_by"], shown: { by: "submissions" } },
   }),
 
@@ -239,6 +243,8 @@ export const assignmentsTables = declareTables({
       late_waived: flag,
       /** For a late revision: what the work had earned on time. It never gets less. */
       on_time_hundredths: integer.orNull,
+      /** Already taken off `raw_hundredths`. Null if there are none. */
+      deductions: json(Deducted).orNull,
     },
     key: ["submission_id", "student_id"],
     indexes: {
@@ -253,6 +259,7 @@ export const assignmentsTables = declareTables({
       "raw_hundredths",
       "on_time_hundredths",
       "levels",
+      "deductions",
       "feedback",
       "graded_by",
     ],

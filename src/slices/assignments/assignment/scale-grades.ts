@@ -25,8 +25,8 @@ export async function scaleGrades(
   const scaled = (hundredths: number) => Math.round((hundredths * hundredthsMax) / earlierMax);
   const reason = `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`;
   for (const grade of await tx.selectFrom("grades").selectAll().where("assignment_id", "=", id).execute()) {
-    const given = {
-      raw_hundredths: scaled(grade.raw_hundredths),
+    const { hundredths, deductions } = scaledPoints(givenPoints(grade), scaled);
+ const given = { raw_hundredths: hundredths, deductions,
       on_time_hundredths: grade.on_time_hundredths === null ? null : scaled(grade.on_time_hundredths),
     };
     const change = { ...given, points_hundredths: countedHundredths(given, grade.late_percent) };
@@ -42,17 +42,18 @@ export async function scaleGrades(
     );
     if (grade.released_at !== null) emit(gradeChanged, await gradeFacts(tx, grade));
   }
-  for (const { submission_id, grader_id, points_hundredths } of await tx
-    .selectFrom("provisional_grades")
-    .selectAll()
-    .where("assignment_id", "=", id)
-    .execute())
+  const provisional = await tx.selectFrom("provisional_grades").selectAll().where("assignment_id", "=", id).execute();
+  for (const { submission_id, grader_id, points_hundredths, ...grade } of provisional) {
+    const { hundredths, deductions } = scaledPoints({ hundredths: points_hundredths, deductions: grade.deductions }, scaled);
     await tx
       .updateTable("provisional_grades")
-      .set({ points_hundredths: scaled(points_hundredths) })
+      .set({ points_hundredths: hundredths, deductions })
       .where("submission_id", "=", submission_id)
       .where("grader_id", "=", grader_id)
       .execute();
+  }
+  for (const row of await tx.selectFrom("deductions").selectAll().where("activity_id", "=", id).execute())
+    await tx.updateTable("deductions").set({ hundredths: scaled(row.hundredths), ...nextVersion(row, by, now) }).where("id", "=", row.id).execute();
   // Graders who have a paper open must not save points out of the old maximum.
   await tx
     .updateTable("submissions")
