@@ -539,4 +539,7 @@ export const migrations = [
     { addColumn: "deductions", to: "provisional_grades", as: "json" },
     { addColumn: "deductions", to: "grade_changes", as: "json" },
   ]),
+  migration("assignments/0004-keep-on-time-grades", [
+    { addColumn: "on_time_hundredths", to: "grades", as: "integer" },
+  ]),
 ];

@@ -1,7 +1,9 @@
 /** Submissions as papers, for deductions and the grading report. */
+
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
+import { countedHundredths } from "../deadlines/late-policy.ts";
 import { afterChange, appliedIn, type DeductionChange } from "../deductions/deducted.ts";
 import { gradedPapers } from "../deductions/papers.ts";
 import { gradeChanged } from "../events.ts";
@@ -10,7 +12,7 @@ import { recordWork } from "../submissions/facts.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
 import { gradeFacts } from "./grade-facts.ts";
 import { markAsChanged } from "./grade-work.ts";
-import { addChange,  type GradeContext, givenPoints, gradesOf } from "./grade-writer.ts";
+import { addChange, type GradeContext, givenPoints, gradesOf } from "./grade-writer.ts";
 import { fromHundredths } from "./points.ts";
 import { nameView } from "./pseudonyms.ts";
 

@@ -1,4 +1,6 @@
 import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
+import { waitingRegradeRequests } from "#slices/activities/api.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { courseIdField, managesCourse, PersonName, studentIdsOf } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
@@ -40,10 +42,13 @@ export const getFinalGrades = operation({
     formerStudents: z
       .array(FormerStudent)
       .meta({ description: "Who is in the latest record, but has left the course since." }),
+    regradeRequests: z
+      .array(z.object({ title: z.string(), count: z.int(), path: pathField }).meta({ id: "UnansweredRegradeRequests" }))
+      .meta({ description: "Those without an answer, by assignment or quiz." }),
     job: jobField,
   }),
   policy: managesCourse,
-  async handle({ input: { courseId }, db }) {
+  async handle({ input: { courseId }, db, slices }) {
     const [newest] = await recordsOf(db, courseId).limit(1).execute();
     const records = await completeRecords(db, courseId).execute();
     const studentIds = await studentIdsOf(db, courseId);
@@ -71,6 +76,7 @@ export const getFinalGrades = operation({
         changedAt: row.changed_at,
       })),
       formerStudents: former.map((row) => ({ student: person(row.student_id), finalized: gradeIn(row) })),
+      regradeRequests: (await waitingRegradeRequests({ database: db, slices }, [courseId], () => true)).map(({ title, count, path }) => ({ title, count, path })),
       job: newest?.student_count === null ? await jobAbout(db, [recordFinalGrades], newest.id) : null,
     };
   },

@@ -11,6 +11,7 @@ import type {
   SubmittedWork,
 } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
+import { LateCost } from "../deadlines/late-cost.tsx";
 import { replaceDraft } from "../../../client/drafts.ts";
 import { useEditing } from "../../../client/live/editing.ts";
 import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
@@ -219,7 +220,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
       )}
       {found.latePercent > 0 && (
         <div className="stack-tight">
-          <p className="soft">{text("grading.lateCosts", { percent: waives ? 0 : found.latePercent })}</p>
+          <LateCost percent={waives ? 0 : found.latePercent} />
           <Checkbox
             isSelected={waives}
             onChange={(next) => {

@@ -1,6 +1,7 @@
 /** The list of what to look at before finalizing, each with the way to fix it. */
 import { useQueries } from "@tanstack/react-query";
 import { useMemo } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
 import { readQuery } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { percentText } from "../../../shared/numbers.ts";
@@ -19,17 +20,13 @@ export interface Check {
 }
 
 /** Undefined until everything has been checked. */
-export function useChecks(book: Book, rows: readonly Row[]): readonly Check[] | undefined {
+export function useChecks(book: Book, rows: readonly Row[], { regradeRequests }: ReadOutput<"grades.getFinalGrades">): readonly Check[] | undefined {
   const { courseId } = book.course;
   const activities = useActivities(courseId).data;
   const assignments = book.columns.flatMap(({ work, ...column }) =>
     work?.kind === "assignment" && column.counts ? { ...column, work } : [],
   );
-  const requests = useQueries({
-    queries: assignments.map(({ columnId }) =>
-      readQuery("assignments.listRegradeRequests", { assignmentId: columnId, state: "open" }),
-    ),
-  });
+  
   // With late days, deductions always follow today's dates.
   const deductions = useQueries({
     queries: (book.scheme.lateDays > 0 ? [] : assignments).map(({ columnId }) =>
@@ -37,7 +34,7 @@ export function useChecks(book: Book, rows: readonly Row[]): readonly Check[] | 
     ),
   });
   const ofColumns = useMemo(() => columnProblems(book, rows), [book, rows]);
-  if (activities === undefined || [...requests, ...deductions].some(({ data }) => data === undefined))
+  if (activities === undefined || deductions.some(({ data }) => data === undefined))
     return undefined;
 
   const drafts = activities.filter(
@@ -47,19 +44,15 @@ export function useChecks(book: Book, rows: readonly Row[]): readonly Check[] | 
       !book.columns.some(({ columnId }) => columnId === each.activityId),
   );
   const ofAssignments = assignments.flatMap(({ title, work }, at) => {
-    const [asked, outdated] = [requests[at]?.data?.items.length ?? 0, deductions[at]?.data?.changes ?? 0];
-    return [
-      ...(asked === 0
-        ? []
-        : [check("regrade", text("final.check.regrade", { title, count: asked }), work.gradingPath)]),
-      ...(outdated === 0 ? [] : [check("deduction", withCount(title, outdated), work.path)]),
-    ];
-  });
+    const outdated = deductions[at]?.data?.changes ?? 0;
+ return outdated === 0 ? [] : check("deduction", withCount(title, outdated), work.path);
+ });
   return [
     ...ofColumns.map((problem) =>
       check(problem.kind, withCount(problem.column.title, problem.count), pathOf(courseId, problem)),
     ),
-    ...ofAssignments,
+    ...regradeRequests.map(({ path, ...values }) => check("regrade", text("final.check.regrade", values), path)),
+...ofAssignments,
     ...drafts.map(({ title, path }) => check("draft", title, path)),
     ...schemeProblems(book).map(({ kind, title = "", percent = 0 }) =>
       check(

@@ -68,7 +68,7 @@ export function FinalGradesPage() {
 function Steps(props: Props) {
   const { book, rows, final } = props;
   const { letters } = book.scheme;
-  const checks = useChecks(book, rows);
+  const checks = useChecks(book, rows, final);
   const [open, setOpen] = useState<"curve" | "letters" | null>(null);
   const curved = book.columns.filter(({ curve }) => curve !== null).map(({ title }) => title);
   return (
