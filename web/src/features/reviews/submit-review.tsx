@@ -1,6 +1,7 @@
 /** The rubric and comment of a review. The browser keeps them until they're submitted. */
 import { useRouter } from "@tanstack/react-router";
 import { useCommand, useRead } from "../../client/data.ts";
+import { levelsInput } from "../../shared/grading/chosen-levels.ts";
 import { useGradeDraft } from "../../shared/grading/grade-draft.ts";
 import { RubricLevels } from "../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -12,7 +13,6 @@ import { toast } from "../../ui/toast.tsx";
 import { idOfTarget } from "../assignments/annotations/annotation.ts";
 import { useUnsentChanges } from "../assignments/annotations/unsent-changes.ts";
 import { type Review, roundPath } from "./round.ts";
-import { levelsInput } from "../../shared/grading/chosen-levels.ts";
 import "./messages.ts";
 
 const form = formFor("reviews.submitReview", ["comment"]);

@@ -86,11 +86,7 @@ export function Deductions({ part, chosenIds, onChange, isDisabled }: Deductions
                   checked={chosenIds.includes(deductionId)}
                   onChange={() => toggle(deductionId)}
                 />
-                {key !== undefined && (
-                  <kbd className="level-key">
-                    {key}
-                  </kbd>
-                )}
+                {key !== undefined && <kbd className="level-key">{key}</kbd>}
                 <strong className="number">{deductionText(points)}</strong> <bdi>{title}</bdi>
               </label>
               {(mayManage || !isUsed) && (
