@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
-import { waitingRegradeRequests } from "#slices/activities/api.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import { waitingRegradeRequests } from "#slices/activities/api.ts";
 import { courseIdField, managesCourse, PersonName, studentIdsOf } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { CourseGrade } from "../schema.ts";
@@ -43,7 +43,11 @@ export const getFinalGrades = operation({
       .array(FormerStudent)
       .meta({ description: "Who is in the latest record, but has left the course since." }),
     regradeRequests: z
-      .array(z.object({ title: z.string(), count: z.int(), path: pathField }).meta({ id: "UnansweredRegradeRequests" }))
+      .array(
+        z
+          .object({ title: z.string(), count: z.int(), path: pathField })
+          .meta({ id: "UnansweredRegradeRequests" }),
+      )
       .meta({ description: "Those without an answer, by assignment or quiz." }),
     job: jobField,
   }),
@@ -76,7 +80,9 @@ export const getFinalGrades = operation({
         changedAt: row.changed_at,
       })),
       formerStudents: former.map((row) => ({ student: person(row.student_id), finalized: gradeIn(row) })),
-      regradeRequests: (await waitingRegradeRequests({ database: db, slices }, [courseId], () => true)).map(({ title, count, path }) => ({ title, count, path })),
+      regradeRequests: (await waitingRegradeRequests({ database: db, slices }, [courseId], () => true)).map(
+        ({ title, count, path }) => ({ title, count, path }),
+      ),
       job: newest?.student_count === null ? await jobAbout(db, [recordFinalGrades], newest.id) : null,
     };
   },

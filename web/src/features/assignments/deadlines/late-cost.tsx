@@ -7,5 +7,9 @@ import "../../../shared/grading/grading-messages.ts";
 export function LateCost({ percent }: { readonly percent: number }) {
   const { courseId = "" } = useParams({ strict: false });
   const hasLateDays = (useRead("grades.getGradebook", { courseId }).data?.scheme.lateDays ?? 0) > 0;
-  return <p className="soft">{text(hasLateDays && percent > 0 ? "grading.lateCostsAtMost" : "grading.lateCosts", { percent })}</p>;
+  return (
+    <p className="soft">
+      {text(hasLateDays && percent > 0 ? "grading.lateCostsAtMost" : "grading.lateCosts", { percent })}
+    </p>
+  );
 }

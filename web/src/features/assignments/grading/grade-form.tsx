@@ -11,7 +11,6 @@ import type {
   SubmittedWork,
 } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
-import { LateCost } from "../deadlines/late-cost.tsx";
 import { replaceDraft } from "../../../client/drafts.ts";
 import { useEditing } from "../../../client/live/editing.ts";
 import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
@@ -39,6 +38,7 @@ import { limitOf } from "../../../ui/forms/form-for.ts";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { LateCost } from "../deadlines/late-cost.tsx";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
 import "../../../shared/grading/grading-messages.ts";

@@ -20,13 +20,17 @@ export interface Check {
 }
 
 /** Undefined until everything has been checked. */
-export function useChecks(book: Book, rows: readonly Row[], { regradeRequests }: ReadOutput<"grades.getFinalGrades">): readonly Check[] | undefined {
+export function useChecks(
+  book: Book,
+  rows: readonly Row[],
+  { regradeRequests }: ReadOutput<"grades.getFinalGrades">,
+): readonly Check[] | undefined {
   const { courseId } = book.course;
   const activities = useActivities(courseId).data;
   const assignments = book.columns.flatMap(({ work, ...column }) =>
     work?.kind === "assignment" && column.counts ? { ...column, work } : [],
   );
-  
+
   // With late days, deductions always follow today's dates.
   const deductions = useQueries({
     queries: (book.scheme.lateDays > 0 ? [] : assignments).map(({ columnId }) =>
@@ -34,8 +38,7 @@ export function useChecks(book: Book, rows: readonly Row[], { regradeRequests }:
     ),
   });
   const ofColumns = useMemo(() => columnProblems(book, rows), [book, rows]);
-  if (activities === undefined || deductions.some(({ data }) => data === undefined))
-    return undefined;
+  if (activities === undefined || deductions.some(({ data }) => data === undefined)) return undefined;
 
   const drafts = activities.filter(
     (each) =>
@@ -45,14 +48,16 @@ export function useChecks(book: Book, rows: readonly Row[], { regradeRequests }:
   );
   const ofAssignments = assignments.flatMap(({ title, work }, at) => {
     const outdated = deductions[at]?.data?.changes ?? 0;
- return outdated === 0 ? [] : check("deduction", withCount(title, outdated), work.path);
- });
+    return outdated === 0 ? [] : check("deduction", withCount(title, outdated), work.path);
+  });
   return [
     ...ofColumns.map((problem) =>
       check(problem.kind, withCount(problem.column.title, problem.count), pathOf(courseId, problem)),
     ),
-    ...regradeRequests.map(({ path, ...values }) => check("regrade", text("final.check.regrade", values), path)),
-...ofAssignments,
+    ...regradeRequests.map(({ path, ...values }) =>
+      check("regrade", text("final.check.regrade", values), path),
+    ),
+    ...ofAssignments,
     ...drafts.map(({ title, path }) => check("draft", title, path)),
     ...schemeProblems(book).map(({ kind, title = "", percent = 0 }) =>
       check(
