@@ -14,7 +14,7 @@ import {
 } from "#slices/activities/api.ts";
 import { gradeIn, overridesOf } from "./final/overrides.ts";
 import { isOwnColumn } from "./own-columns.ts";
-import type { GradeCell, GradeColumn, GradeTotal, GradingScheme } from "./schema.ts";
+import type { GradeCell, GradeColumn, GradeCurve, GradeTotal, GradingScheme } from "./schema.ts";
 import { categoryIn, loadScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 import type { BareCell } from "./totals/calculation.ts";
@@ -48,11 +48,21 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     dueAt: isDue(row.declared, row) ? dueAtOf(row) : null,
     posted: row.posted,
     counts: row.in_total,
-    curve: curves.find(({ column_id }) => column_id === row.id)?.curve ?? null,
+    curve: curveAt(
+      curves.find(({ column_id }) => column_id === row.id),
+      row.points_max_hundredths,
+    ),
     hidesNames: row.hides_names,
     work: isOwnColumn(row) ? null : { kind: row.kind, ...pathsOf(row.declared, row) },
   }));
   return { courseId, slices, scheme, activities, columns };
+}
+
+function curveAt(row: GradesTables["grade_curves"] | undefined, hundredthsMax: number): GradeCurve | null {
+  if (row === undefined) return null;
+  const { curve, hundredths_max: earlierMax } = row;
+  if (curve.method !== "add" || earlierMax === 0 || hundredthsMax === 0) return curve;
+  return { ...curve, amount: Math.round((100 * curve.amount * hundredthsMax) / earlierMax) / 100 };
 }
 
 /** The activity behind a column. Refuses if the gradebook has none with this id. */

@@ -54,13 +54,26 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
       await grade(essay, points);
       assert.equal(await pointsIn(essay), 8);
     }
+    const scheme = { method: "points", missing: "zero", showsTotal: true, letters: [], categories: [] };
+    await teach("grades.updateGradingScheme", {
+      courseId: built().course.courseId,
+      version: 1,
+      ...scheme,
+      lateDays: 3,
+    });
+    await grade(essay, 7);
+    assert.deepEqual(
+      [await pointsIn(essay), (await own()).lateDaysLeft],
+      [8, 3],
+      "no late day is wasted on it",
+    );
     await teach("activities.deleteActivity", { activityId: essay.assignmentId });
   });
 
   test("they're spent in the order of due dates, and come back after an extension or an excuse", async () => {
     const { courseId } = built().course;
     const scheme = { method: "points", missing: "zero", showsTotal: true, letters: [], categories: [] };
-    await teach("grades.updateGradingScheme", { courseId, version: 1, ...scheme, lateDays: 3 });
+    await teach("grades.updateGradingScheme", { courseId, version: 2, ...scheme, lateDays: 3 });
     const [first, second, third] = [await dueIn(hourMs), await dueIn(2 * hourMs), await dueIn(3 * hourMs)];
     built().test.clock.advance(dayMs + 4 * hourMs);
     assert.equal((await deskOf(built(), third).mine()).terms.latePercentNow, 0);
@@ -83,7 +96,7 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
     await teach("grades.setGradeCells", { courseId, cells: [excuse] });
     assert.deepEqual([await pointsIn(third), (await own()).lateDaysLeft], [10, 1]);
 
-    await teach("grades.updateGradingScheme", { courseId, version: 2, ...scheme, lateDaysEach: 1 });
+    await teach("grades.updateGradingScheme", { courseId, version: 3, ...scheme, lateDaysEach: 1 });
     assert.deepEqual([await pointsIn(third), (await own()).lateDaysLeft], [9, 2]);
   });
 });

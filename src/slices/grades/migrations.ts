@@ -183,7 +183,12 @@ export const migrations = [
     { addColumn: "hundredths_max", to: "grade_cells", as: "integer" },
     {
       createTable: "grade_curves",
-      columns: { course_id: "text not null", column_id: "text not null", curve: "json not null" },
+      columns: {
+        course_id: "text not null",
+        column_id: "text not null",
+        curve: "json not null",
+        hundredths_max: "integer not null",
+      },
       key: ["course_id", "column_id"],
     },
     {

@@ -205,8 +205,7 @@ export const GradeTotal = z
       description: "What the grades come to, if an instructor has overridden that. Otherwise null.",
     }),
     ifNothingMore: CourseGrade.meta({
-      description:
-        "The calculated grade if nothing more is submitted. What is owed counts as 0, and so does a weighted category without work.",
+      description: "The calculated grade if nothing more is submitted. What is owed counts as 0.",
     }),
   })
   .meta({ id: "GradeTotal" });

@@ -114,7 +114,13 @@ export const gradesTables = declareTables({
 
   /** The curve of a column. It changes no stored grade, so it can be removed again. */
   grade_curves: table({
-    columns: { course_id: text, column_id: text, curve: json(GradeCurve) },
+    columns: {
+      course_id: text,
+      column_id: text,
+      curve: json(GradeCurve),
+      /** The column's maximum when it was curved. Added points follow a later change of it. */
+      hundredths_max: integer,
+    },
     key: ["course_id", "column_id"],
     personal: [],
   }),

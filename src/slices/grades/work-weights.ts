@@ -4,6 +4,7 @@ import { categoryIn, loadScheme } from "./scheme.ts";
 
 export const gradebookWeights = instructorSettings(async ({ database }, courseId, work) => {
   const scheme = await loadScheme(database, courseId);
+  const { missing, letters, lateDays, lateDaysEach } = scheme;
   const categoryOf = categoryIn(scheme);
   return work
     .filter(({ graded }) => graded)
@@ -13,7 +14,7 @@ export const gradebookWeights = instructorSettings(async ({ database }, courseId
       return {
         id: row.id,
         title: row.title,
-        values: [row.posted, category?.dropLowest ?? 0, share, scheme.lateDays, scheme.lateDaysEach],
+        values: [row.posted, category?.dropLowest ?? 0, share, missing, letters, lateDays, lateDaysEach],
       };
     });
 });

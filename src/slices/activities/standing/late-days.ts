@@ -20,7 +20,7 @@ export interface Candidate {
   readonly work: LateWork;
 }
 
-/** The standings after late days, by activity. A day is only spent if it lowers the deduction. */
+/** The standings after late days, by activity. A day is only spent if it gains something. */
 export function spendLateDays(
   { days, daysEach }: LateDayRule,
   candidates: readonly Candidate[],
@@ -35,7 +35,9 @@ export function spendLateDays(
       const { standing, work } = candidate;
       const available = Math.min(left, daysEach ?? left);
       const most = standing.isExcused ? 0 : Math.min(available, work.days);
-      const spent = work.percentAfter(most) < work.percentAfter(0) ? most : 0;
+      // With a grade, its points decide: a revision may already be protected by what it earned on time.
+      const worthOf = (lateDays: number) => work.hundredthsAfter(lateDays) ?? -work.percentAfter(lateDays);
+      const spent = worthOf(most) > worthOf(0) ? most : 0;
       left -= spent;
       return { ...candidate, available, spent };
     });
@@ -59,7 +61,7 @@ export async function loadLateDays(
   studentIds: readonly string[],
 ): Promise<{ readonly related: readonly ActivityRow[]; apply(before: StandingIn): StandingIn }> {
   const kinds = kindsOf(slices);
-  const takesLateDays = (row: ActivityRow) => kinds.get(row.kind)?.lateWork !== undefined;
+  const takesLateDays = (row: ActivityRow) => row.in_total && kinds.get(row.kind)?.lateWork !== undefined;
   const courseIds = [...new Set(activities.filter(takesLateDays).map((row) => row.course_id))].sort();
   const rules = new Map(
     await gather(courseIds.length === 0 ? [] : gradebookFacts.of(slices), async ({ lateDayRules }) => [

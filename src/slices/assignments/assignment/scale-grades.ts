@@ -1,5 +1,6 @@
 /** Scales the grades of an assignment whose maximum changes, so that each keeps its percentage. */
 
+import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
@@ -9,9 +10,46 @@ import { scaledPoints } from "../deductions/deducted.ts";
 import { gradeChanged } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import { addChange, givenPoints } from "../grading/grade-writer.ts";
-import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+import { fromHundredths, toHundredths } from "../grading/points.ts";
+import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
 
-/** Each grade gets an entry in its history. Extra credit has no maximum, so it's never scaled. */
+export const scalesGradesField = z.boolean().optional().meta({
+  description:
+    "If the maximum changes: whether grades keep their percentage instead of their points. Only for instructors.",
+});
+
+type Scale = (hundredths: number) => number;
+
+/** Converts points to a new maximum. Null if there is nothing to scale. Extra credit has no maximum. */
+export function scaleBetween(earlierMax: number, hundredthsMax: number): Scale | null {
+  if (earlierMax === hundredthsMax || earlierMax === 0 || hundredthsMax === 0) return null;
+  return (hundredths) => Math.round((hundredths * hundredthsMax) / earlierMax);
+}
+
+/** Levels get their points from the rubric, so only points between them are scaled. */
+function scaledLevels(levels: GradesTable["levels"], scaled: Scale): GradesTable["levels"] {
+  return (
+    levels?.map((choice) =>
+      choice.points === undefined
+        ? choice
+        : { ...choice, points: fromHundredths(scaled(toHundredths(choice.points))) },
+    ) ?? null
+  );
+}
+
+/** The columns of a grade that change with the maximum. */
+export function scaledGrade(grade: GradesTable, scaled: Scale) {
+  const { hundredths, deductions } = scaledPoints(givenPoints(grade), scaled);
+  const given = {
+    raw_hundredths: hundredths,
+    deductions,
+    levels: scaledLevels(grade.levels, scaled),
+    on_time_hundredths: grade.on_time_hundredths === null ? null : scaled(grade.on_time_hundredths),
+  };
+  return { ...given, points_hundredths: countedHundredths(given, grade.late_percent) };
+}
+
+/** Each grade gets an entry in its history. */
 export async function scaleGrades(
   command: ActivityCommand,
   assignment: AssignmentsTable,
@@ -19,20 +57,15 @@ export async function scaleGrades(
 ): Promise<void> {
   const { actor, now, newId, emit } = command;
   const { id, points_max_hundredths: earlierMax } = assignment;
-  if (earlierMax === hundredthsMax || earlierMax === 0 || hundredthsMax === 0) return;
+  const scaled = scaleBetween(earlierMax, hundredthsMax);
+  if (scaled === null) return;
   if (!manages(command.found.access)) throw new Refusal("forbidden", "Only an instructor can scale grades.");
   const tx = tablesOf<AssignmentsTables>(command.tx);
   const by = changedBy(actor);
-  const scaled = (hundredths: number) => Math.round((hundredths * hundredthsMax) / earlierMax);
+
   const reason = `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`;
   for (const grade of await tx.selectFrom("grades").selectAll().where("assignment_id", "=", id).execute()) {
-    const { hundredths, deductions } = scaledPoints(givenPoints(grade), scaled);
-    const given = {
-      raw_hundredths: hundredths,
-      deductions,
-      on_time_hundredths: grade.on_time_hundredths === null ? null : scaled(grade.on_time_hundredths),
-    };
-    const change = { ...given, points_hundredths: countedHundredths(given, grade.late_percent) };
+    const change = scaledGrade(grade, scaled);
     await tx
       .updateTable("grades")
       .set(change)
@@ -57,7 +90,7 @@ export async function scaleGrades(
     );
     await tx
       .updateTable("provisional_grades")
-      .set({ points_hundredths: hundredths, deductions })
+      .set({ points_hundredths: hundredths, deductions, levels: scaledLevels(grade.levels, scaled) })
       .where("submission_id", "=", submission_id)
       .where("grader_id", "=", grader_id)
       .execute();

@@ -22,7 +22,7 @@ import { Assignment, assignmentIdField } from "../schema.ts";
 import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
-import { scaleGrades } from "./scale-grades.ts";
+import { scaleGrades, scalesGradesField } from "./scale-grades.ts";
 import { activityOf, columnsOf, settingsOf, withChanges } from "./settings.ts";
 import { changedSettingsFields, publishedField } from "./settings-schema.ts";
 
@@ -32,10 +32,7 @@ const Input = z.strictObject({
   assignTo: AssignTo.optional(),
   ...changedSettingsFields,
   published: publishedField.optional(),
-  scalesGrades: z.boolean().optional().meta({
-    description:
-      "If `pointsMax` changes: whether grades keep their percentage instead of their points. Only for instructors.",
-  }),
+  scalesGrades: scalesGradesField,
   rubric: rubricField,
   categoryId: categoryIdField,
 });

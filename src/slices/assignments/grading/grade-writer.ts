@@ -182,11 +182,12 @@ export async function putGrades(context: GradeContext, planned: PlannedGrade): P
   const late = await latenessOf(tx, assignment, work);
   const percent = planned.waivesLateness ? 0 : late.percent;
   const before = await gradesOf(tx, work.id);
-  const onTime = await earnedOnTime(tx, assignment, work);
+  // Waiving treats the revision as if it were on time, so the grader's points count even if they're lower.
+  const onTime = planned.waivesLateness ? undefined : await earnedOnTime(tx, assignment, work);
   for (const studentId of members) {
     const raw = planned.adjusted.get(studentId) ?? grade.hundredths;
     const earlier = before.get(studentId);
-    const given = { raw_hundredths: raw, on_time_hundredths: onTime.get(studentId) ?? null };
+    const given = { raw_hundredths: raw, on_time_hundredths: onTime?.get(studentId) ?? null };
     const row = {
       attempt: work.attempt,
       points_hundredths: countedHundredths(given, percent),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
+import { scaleGrades, scalesGradesField } from "../assignment/scale-grades.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { teachesAssignment } from "../policy.ts";
 import { operation } from "../tables.ts";
@@ -12,13 +13,15 @@ export const applyRubric = operation({
   name: "assignments.applyRubric",
   summary: "Applies a proposed rubric and updates the grades that used the previous one.",
   kind: "command",
-  input: z.strictObject(proposalFields),
+  input: z.strictObject({ ...proposalFields, scalesGrades: scalesGradesField }),
   output: Rubric,
   policy: teachesAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
-  async handle({ input, found, actor, tx, enqueue }) {
+  async handle(context) {
+    const { input, found, actor, tx, enqueue } = context;
     const { assignmentId, version } = input;
     const proposal = await requireProposal(tx, input);
+    if (input.scalesGrades) await scaleGrades(context, found.row, proposal.row.points_max_hundredths);
     await tx
       .updateTable("rubrics")
       .set({ state: "applying" })

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
+import { scaleBetween, scaledGrade, scalesGradesField } from "../assignment/scale-grades.ts";
 import { countedHundredths } from "../deadlines/late-policy.ts";
 import { givenPoints } from "../grading/grade-writer.ts";
 import { fromHundredths } from "../grading/points.ts";
@@ -8,6 +9,7 @@ import { nameView, withoutLateness } from "../grading/pseudonyms.ts";
 import { teachesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type GradesTable, operation } from "../tables.ts";
+import type { Move } from "./rubric.ts";
 import { moveGrade } from "./rubric.ts";
 import { choicesOf, rubricsInForce } from "./rubrics.ts";
 
@@ -35,12 +37,14 @@ export const previewRubric = operation({
   name: "assignments.previewRubric",
   summary: "Previews which grades a proposed rubric would change, and how.",
   kind: "read",
-  input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
+  input: z.strictObject({ assignmentId: assignmentIdField, scalesGrades: scalesGradesField, ...pageFields }),
   output: z
     .object({
       version: z
         .int()
         .meta({ description: "The version of the proposal. Send it when you apply the rubric." }),
+      pointsMaxBefore: z.number(),
+      pointsMax: z.number().meta({ description: "The assignment's maximum once the rubric is applied." }),
       moves: z.int(),
       regrades: z.int(),
       stays: z.int(),
@@ -50,24 +54,31 @@ export const previewRubric = operation({
     })
     .meta({ id: "RubricPreview" }),
   policy: teachesAssignment,
-  async handle({ input, db }) {
+  async handle({ input, found, db }) {
     const { assignmentId } = input;
     const { next } = await rubricsInForce(db, assignmentId);
     if (next === null) throw new Refusal("not_found", "There is no proposed change to this rubric.");
+    const [earlierMax, hundredthsMax] = [found.row.points_max_hundredths, next.row.points_max_hundredths];
+    const scaled = input.scalesGrades ? scaleBetween(earlierMax, hundredthsMax) : null;
     const rows = await db
       .selectFrom("grades")
       .selectAll()
       .where("assignment_id", "=", assignmentId)
-      .where("rubric_version", "is not", null)
+      .$if(earlierMax === hundredthsMax, (some) => some.where("rubric_version", "is not", null))
       .orderBy("submission_id")
       .orderBy("student_id")
       .execute();
-    const looked = rows.map((row) => ({
-      row,
-      move: moveGrade(next.criteria, { choices: choicesOf(row), ...givenPoints(row) }),
-    }));
-    const changed = looked.flatMap(({ row, move }) =>
-      move.outcome === "stays" ? [] : [{ row, move, outcome: move.outcome }],
+    const looked = rows.map((row) => {
+      const grade = scaled === null ? row : { ...row, ...scaledGrade(row, scaled) };
+      const move: Move =
+        row.rubric_version === null
+          ? { outcome: "stays", ...givenPoints(grade) }
+          : moveGrade(next.criteria, { choices: choicesOf(grade), ...givenPoints(grade) });
+      const hasMoved = move.hundredths !== null && move.hundredths !== row.raw_hundredths;
+      return { row, grade, move, outcome: hasMoved ? ("moves" as const) : move.outcome };
+    });
+    const changed = looked.flatMap(({ outcome, ...each }) =>
+      outcome === "stays" ? [] : [{ ...each, outcome }],
     );
     const regrades = changed.filter(({ outcome }) => outcome === "regrade").length;
     const from = input.cursor === undefined ? 0 : decodeCursor(input.cursor, ["integer"])[0];
@@ -82,7 +93,7 @@ export const previewRubric = operation({
       slice,
       input.limit,
       ({ at }) => [at + 1],
-      ({ row, move, outcome }) => ({
+      ({ row, grade, move, outcome }) => ({
         submissionId: row.submission_id,
         studentId: names.idOf(row.student_id),
         studentName: names.nameOf(row.student_id),
@@ -92,13 +103,18 @@ export const previewRubric = operation({
           move.hundredths === null
             ? null
             : fromHundredths(
-                countedHundredths({ ...seen(row), raw_hundredths: move.hundredths }, seen(row).late_percent),
+                countedHundredths(
+                  { ...seen(grade), raw_hundredths: move.hundredths },
+                  seen(row).late_percent,
+                ),
               ),
         isReleased: row.released_at !== null,
       }),
     );
     return {
       version: next.row.version,
+      pointsMaxBefore: fromHundredths(earlierMax),
+      pointsMax: fromHundredths(hundredthsMax),
       moves: changed.length - regrades,
       regrades,
       stays: rows.length - changed.length,

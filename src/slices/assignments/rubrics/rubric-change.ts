@@ -43,6 +43,14 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRub
   requireSound(criteria, options.takesPoints ? best : assignment.points_max_hundredths);
   if (best < assignment.points_max_hundredths) await requireNoGradeByPointsAbove(tx, assignment.id, best);
   const grades = await gradesByRubric(tx, assignment.id);
+  // A new maximum changes what grades without the rubric are worth, too.
+  const anyGrade = tx
+    .selectFrom("grades")
+    .select("submission_id")
+    .where("assignment_id", "=", assignment.id)
+    .limit(1);
+  const isProposal =
+    grades > 0 || (best !== assignment.points_max_hundredths && (await anyGrade.execute()).length > 0);
   const version = (await latestVersion(tx, assignment.id)) + 1;
   const row = {
     assignment_id: assignment.id,
@@ -50,16 +58,16 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRub
     course_id: assignment.course_id,
     criteria,
     points_max_hundredths: best,
-    state: grades === 0 ? "current" : "proposed",
+    state: isProposal ? "proposed" : "current",
     grades,
     grades_done: 0,
     made_by: options.by,
     made_at: options.now,
-    applied_at: grades === 0 ? options.now : null,
+    applied_at: isProposal ? null : options.now,
   } as const;
-  await retire(tx, assignment.id, grades === 0 ? ["current", "proposed"] : ["proposed"]);
+  await retire(tx, assignment.id, isProposal ? ["proposed"] : ["current", "proposed"]);
   await tx.insertInto("rubrics").values(row).execute();
-  if (grades === 0) await takePoints(tx, assignment, { best, by: options.by, now: options.now });
+  if (!isProposal) await takePoints(tx, assignment, { best, by: options.by, now: options.now });
   return { row, criteria };
 }
 

@@ -21,7 +21,10 @@ export const curveGradeColumn = operation({
   output: z.object({}),
   policy: managesCourse,
   async handle({ input: { courseId, columnId, curve }, tx, slices, emit }) {
-    requireColumn(await loadBook(tx, courseId, slices), columnId);
+    const { points_max_hundredths: hundredths_max } = requireColumn(
+      await loadBook(tx, courseId, slices),
+      columnId,
+    );
     if (curve?.method === "multiply" && (curve.amount <= 0 || curve.amount > factorMax))
       throw invalidField("curve.amount", `Enter a factor above 0 and up to ${factorMax}, such as 1.05.`);
     await tx
@@ -32,7 +35,7 @@ export const curveGradeColumn = operation({
     if (curve !== null)
       await tx
         .insertInto("grade_curves")
-        .values({ course_id: courseId, column_id: columnId, curve })
+        .values({ course_id: courseId, column_id: columnId, curve, hundredths_max })
         .execute();
     emit(columnUpdated, { columnId, courseId });
     return {};

@@ -57,6 +57,9 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     });
     const exam = await column("Exam");
     await enter(exam, 7.5);
+    const { scheme } = await call<{ scheme: object }>("getGradebook");
+    for (const change of [{ letters: [] }, { missing: "ignored" }, { lateDays: 9 }])
+      await assert.rejects(call("updateGradingScheme", { ...scheme, ...change }, "assistant"), /instructor/);
     await call("curveGradeColumn", { columnId: exam, curve: { method: "add", amount: 1, isCapped: true } });
     assert.deepEqual([cellIn(await own(), exam).points, (await own()).total.percent], [7.5, 85]);
     assert.match((await call<{ text: string }>("exportGradebook")).text, /,7\.5,8\.5,85,B,/);
@@ -103,7 +106,9 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     const columnId = await column("Oral");
     const cell = async (id = columnId) => cellIn(await row(), id);
     await enter(columnId, 8);
+    await call("curveGradeColumn", { columnId, curve: { method: "add", amount: 1, isCapped: true } });
     await call("updateGradeColumn", { columnId, pointsMax: 5, scalesGrades: true });
+    assert.equal((await cell()).curvedPoints, 4.5);
     assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);
     await call("updateGradeColumn", { columnId, pointsMax: 100 });
     assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, 5]);
@@ -116,6 +121,30 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     const change = { assignmentId, version, pointsMax: 5, scalesGrades: true };
     await built().test.must(built().people.instructor.token, "assignments.updateAssignment", change);
     assert.equal((await cell(assignmentId)).points, 4);
+
+    const teach = <Output>(name: string, input: object) =>
+      built().test.must<Output>(built().people.instructor.token, `assignments.${name}`, {
+        assignmentId,
+        ...input,
+      });
+    const criteria = [
+      {
+        title: "Argument",
+        levels: [
+          { title: "Good", points: 50 },
+          { title: "None", points: 0 },
+        ],
+      },
+    ];
+    const proposal = await teach<{ version: number }>("setRubric", {
+      version: 0,
+      criteria,
+      takesPoints: true,
+    });
+    const preview = await teach<{ items: { points: number }[] }>("previewRubric", { scalesGrades: true });
+    await teach("applyRubric", { version: proposal.version, scalesGrades: true });
+    await built().test.kernel.settle();
+    assert.deepEqual([preview.items[0]?.points, (await cell(assignmentId)).points], [40, 40]);
   });
 
   test("grades can't be finalized while work that counts is anonymous", async () => {

@@ -97,17 +97,6 @@ function percentIfNothingMore(
   rules: Rules,
   cells: readonly (Cell & { readonly isOwed: boolean })[],
 ): number | null {
-  const used = new Set(cells.map(({ categoryId }) => categoryId));
-  const toCome = (rules.method === "weighted" ? rules.categories : [])
-    .filter(({ categoryId }) => !used.has(categoryId))
-    .map(({ categoryId }) => ({
-      columnId: categoryId,
-      categoryId,
-      hundredthsMax: 1,
-      hundredths: 0,
-      isExcused: false,
-      isMissing: false,
-    }));
   const owed = cells.map((cell) => (cell.isOwed ? { ...cell, isMissing: true } : cell));
-  return totalOf({ ...rules, missing: "zero" }, [...owed, ...toCome]).percent;
+  return totalOf({ ...rules, missing: "zero" }, owed).percent;
 }
