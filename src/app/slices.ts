@@ -6,6 +6,7 @@ import { accessSlice } from "#slices/access/slice.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
 import { aiGradingSlice } from "#slices/ai-grading/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
+import { assistantsSlice } from "#slices/assistants/slice.ts";
 import { calendarSlice } from "#slices/calendar/slice.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
 import { clusterSlice } from "#slices/cluster/slice.ts";
@@ -83,6 +84,7 @@ const owners = [
   scormSlice,
   courseImportSlice,
   websitesSlice,
+  assistantsSlice,
 ] as const satisfies readonly Slice[];
 
 export const slices = [

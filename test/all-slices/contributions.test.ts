@@ -166,7 +166,16 @@ test("the web app has a label for every kind and tab, and declares the same kind
   const labels = webFiles("*/en/labels.json").flatMap((file) =>
     Object.keys(JSON.parse(readFileSync(file, "utf8"))),
   );
-  const notForTokens = ["sso", "webhooks", "system", "cluster", "language-models", "access", "observers"];
+  const notForTokens = [
+    "sso",
+    "webhooks",
+    "system",
+    "cluster",
+    "language-models",
+    "access",
+    "observers",
+    "assistants",
+  ];
   const needed = [
     ...product.flatMap(({ name }) => (notForTokens.includes(name) ? [] : [`tokens.area.${name}`])),
     ...product.filter((slice) => plansOf(slice).length > 0).map(({ name }) => `data.area.${name}`),

@@ -20,6 +20,7 @@ import { sampleImage } from "#slices/slides/fixtures.ts";
 import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 import { activityInputs } from "./matrix/activities.ts";
 import { aiGradingInputs } from "./matrix/ai-grading.ts";
+import { assistantInputs } from "./matrix/assistants.ts";
 import { bankInputs } from "./matrix/bank.ts";
 import { consentInputs } from "./matrix/consent.ts";
 import { gameInputs } from "./matrix/games.ts";
@@ -290,6 +291,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
   };
   const forum = await forumInputs(kernel, school, { courseId, replyId });
   const chat = await chatInputs(kernel, school, courseId);
+  const drafting = await assistantInputs(kernel, { courseId, materialId });
   const websites = await websiteInputs(kernel, courseId);
   const owned = {
     courses: {
@@ -699,9 +701,11 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     scorm: await scormInputs(kernel, student, courseId),
     websites: websites.inputs,
     "course-import": await courseImportInputs(kernel, instructor, courseId),
-    slides: await deckInputs(kernel, instructor, courseId),
+    assistants: drafting.assistants,
+    slides: { ...(await deckInputs(kernel, instructor, courseId)), ...drafting.slides },
     "question-bank": {
       ...(await generationInputs(kernel, instructor.token, { courseId, materialId })),
+      ...drafting.bank,
       ...(await itemFileInputs(kernel, instructor, courseId)),
       ...(await bankInputs(kernel, instructor.token, courseId)),
     },
@@ -712,7 +716,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     activities: activityInputs({ courseId, activityId: assignmentId, studentId: student.id, extensionId }),
     surveys: await surveyInputs(kernel, school, courseId),
     "live-classes": await classInputs(kernel, school, courseId),
-    practice: await practiceInputs(kernel, school, { courseId, materialId }),
+    practice: { ...(await practiceInputs(kernel, school, { courseId, materialId })), ...drafting.practice },
     skills: await skillInputs(kernel, school, courseId),
     // Last, because a student who turns off personalization stops the exports so far.
     predictions: await predictionInputs(kernel, school.admin.id),

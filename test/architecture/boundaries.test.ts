@@ -63,6 +63,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
     "consent",
   ],
   "question-bank": [
+    "assistants",
     "identity",
     "courses",
     "activities",
@@ -71,7 +72,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
     "search",
     "language-models",
   ],
-  slides: ["identity", "courses", "materials", "search", "language-models", "question-bank"],
+  slides: ["assistants", "identity", "courses", "materials", "search", "language-models", "question-bank"],
   quizzes: ["identity", "courses", "activities", "materials", "assignments", "question-bank"],
   games: ["identity", "courses", "activities", "question-bank", "quizzes"],
   "live-classes": ["identity", "courses", "activities", "materials", "calendar", "chat", "moderation"],
@@ -86,7 +87,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
     "predictions",
     "consent",
   ],
-  practice: ["courses", "activities", "materials", "search", "question-bank", "skills"],
+  practice: ["assistants", "courses", "activities", "materials", "search", "question-bank", "skills"],
   progress: ["identity", "courses", "activities", "observers", "predictions", "skills", "practice"],
   recommendations: ["identity", "courses", "activities", "search", "skills", "practice"],
   chat: ["identity", "courses", "moderation", "tutor", "consent"],
@@ -97,6 +98,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
   scorm: ["courses", "activities", "materials"],
   "course-import": ["identity", "courses", "activities", "materials", "grades", "question-bank"],
   websites: ["courses"],
+  assistants: ["courses", "materials", "search"],
   access: ["identity", "courses"],
 };
 

@@ -96,6 +96,7 @@ export async function pagesOf(
     { name: "sso-start", who: null, path: "/sso/start?provider=removed" },
     { name: "sso-finish", who: null, path: "/sso/finish#ended" },
     { name: "authorize-cli", who: null, path: "/oauth/authorize" },
+    { name: "authorize-assistant", who: "ines", path: await assistantRequest(demo) },
     { name: "forgot-password", who: null, path: "/forgot-password" },
     { name: "reset-password", who: null, path: "/reset-password#spent" },
     { name: "confirm-address", who: null, path: "/confirm-address#spent" },
@@ -285,4 +286,15 @@ async function libraryWebsite(demo: Demo): Promise<{ websiteId: string; pageId: 
   const { websiteId } = website;
   const pages = await demo.call<Listed<{ pageId: string }>>("ines", "websites.listWebPages", { websiteId });
   return { websiteId, pageId: pages.items[0]?.pageId ?? "" };
+}
+
+/** The address at which a hosted assistant asks to connect. */
+async function assistantRequest({ url }: Demo): Promise<string> {
+  const redirect = "https://helper.example/callback";
+  const body = JSON.stringify({ client_name: "Helper", redirect_uris: [redirect] });
+  const { client_id } = (await (await fetch(`${url}/oauth/register`, { method: "POST", body })).json()) as {
+    client_id: string;
+  };
+  const query = { client_id, redirect_uri: redirect, response_type: "code", code_challenge_method: "S256" };
+  return `/oauth/authorize?${new URLSearchParams(query)}`;
 }

@@ -1,5 +1,8 @@
 /** MCP over Streamable HTTP, on the port of the HTTP transport. */
-import type { FastifyInstance, FastifyRequest } from "fastify";
+
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { assistantOf } from "#kernel/declare/actor.ts";
+import { mcpMetadataPath, mcpPath } from "#kernel/declare/endpoint.ts";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { InputLimits } from "#kernel/run/input-limits.ts";
@@ -8,9 +11,8 @@ import { originOf } from "./origin.ts";
 import { clientLeft } from "./send-stream.ts";
 import type { SessionCookies } from "./session-cookie.ts";
 
-export const mcpPath = "/mcp";
 /** The SDK validates a tool's input before its policy is asked, so a message must be cheap to validate. */
-const inputLimits: InputLimits = { bytesMax: 256 * 1024, depthMax: 16, valuesMax: 1_000 };
+const inputLimits: InputLimits = { bytesMax: 256 * 1024, depthMax: 16, valuesMax: 3_000 };
 
 interface McpDependencies {
   readonly kernel: Kernel;
@@ -31,7 +33,13 @@ export function addMcp(app: FastifyInstance, dependencies: McpDependencies): voi
     return { actor, token };
   }
   const config = { inputLimits, screenBody: authenticate };
-  app.post(mcpPath, { compress: false, bodyLimit: inputLimits.bytesMax, config }, async (request, reply) => {
+  async function onSend(_request: FastifyRequest, reply: FastifyReply) {
+    const metadata = `${dependencies.publicUrl()}${mcpMetadataPath}`;
+    if (reply.statusCode === 401)
+      reply.header("www-authenticate", `Bearer realm="lyceum", resource_metadata="${metadata}"`);
+  }
+  const options = { compress: false, bodyLimit: inputLimits.bytesMax, config, onSend } as const;
+  app.post(mcpPath, options, async (request, reply) => {
     const { actor, token } = await authenticate(request);
     // A batch would count as one request for the rate limit. MCP dropped batches in its version 2025-06-18.
     if (Array.isArray(request.body)) throw new Refusal("invalid_input", "Send one message per request.");
@@ -43,6 +51,7 @@ export function addMcp(app: FastifyInstance, dependencies: McpDependencies): voi
       version,
       publicUrl: dependencies.publicUrl(),
       courseIds: actor.limits?.courseIds ?? [],
+      isAssistant: assistantOf(actor) !== undefined,
       run: runner(dependencies, { request, token, left }),
     };
     // The tools never change, so there is nothing to keep a connection open for.

@@ -23,6 +23,7 @@ export function mcpCommand(
           version,
           publicUrl: hands.server,
           courseIds: [],
+          isAssistant: false,
           run: ({ name, kind }, input, signal) =>
             kind === "stream" ? hands.collect(name, input, signal) : hands.call(name, input),
         });

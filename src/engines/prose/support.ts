@@ -62,3 +62,12 @@ export function sourceTextOf(passage: Prose): string {
   );
   return [passage.heading, ...lines].join("\n");
 }
+
+/** A poisoned material could make the model send students somewhere. */
+const address =
+  /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:https?:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./-]+\w/gi;
+
+/** Whether a text has a link or an address that its source lacks. */
+export function hasOtherAddress(text: string, source: string): boolean {
+  return (text.match(address) ?? []).some((each) => !source.includes(each));
+}

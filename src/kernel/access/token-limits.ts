@@ -13,18 +13,22 @@ import {
 /** The refusal code for limited tokens. */
 export const tokenLimited = "token_limited";
 
+/** What the limits look at, of an operation or a room. */
+export type Action = Pick<Operation, "name" | "kind" | "writes" | "policy" | "underView" | "forAssistants">;
+
+/** For whatever an AI assistant tries besides its tools. */
+export const notForAssistants = deny("An AI assistant can only read course content and write drafts.");
+
 /** The policy's decision, if the token's limits allow the operation at all. */
 export async function decideWithinLimits(
-  {
-    name,
-    kind,
-    writes,
-    policy,
-    underView,
-  }: Pick<Operation, "name" | "kind" | "writes" | "policy" | "underView">,
+  { name, kind, writes, policy, underView, forAssistants }: Action,
   question: Question<unknown>,
-  { readOnly, areas, courseIds }: TokenLimits,
+  { readOnly, areas, courseIds, assistant }: TokenLimits,
 ): Promise<Decision> {
+  if (assistant !== undefined)
+    return forAssistants
+      ? withinCourses(await policy.decide(question as Question<never>), courseIds)
+      : notForAssistants;
   if (writes && readOnly) return deny("This access token can only read.");
   // Who is signed in and the school's name, which every program needs first.
   const isCommonKnowledge = kind === "read" && underView === "open";
@@ -32,7 +36,10 @@ export async function decideWithinLimits(
   const denial = isCommonKnowledge ? null : denyOutside(areas, area);
   if (denial !== null) return denial;
   if (courseIds.length === 0 || isCommonKnowledge) return policy.decide(question as Question<never>);
-  const decision = await policy.decide(question as Question<never>);
+  return withinCourses(await policy.decide(question as Question<never>), courseIds);
+}
+
+function withinCourses(decision: Decision, courseIds: readonly string[]): Decision {
   return !decision.allowed || staysWithin(decision, courseIds)
     ? decision
     : deny("This access token only works for certain courses.");

@@ -7,7 +7,7 @@ import type { Actor } from "../declare/actor.ts";
 import type { Operation } from "../declare/operation.ts";
 import { type Decision, type Denial, denyForbidden, type Question, staysWithin } from "../declare/policy.ts";
 import { accessGuards, type GuardedQuestion } from "./guards.ts";
-import { decideWithinLimits } from "./token-limits.ts";
+import { type Action, decideWithinLimits } from "./token-limits.ts";
 
 /**
  * What an operation does in a view. `closed`: not allowed. `open`: a command that is still allowed, or a read without
@@ -15,8 +15,6 @@ import { decideWithinLimits } from "./token-limits.ts";
  * are allowed and commands aren't.
  */
 export type UnderView = "closed" | "open" | "narrowed";
-
-type Action = Pick<Operation, "name" | "kind" | "writes" | "policy" | "underView">;
 
 /** Whether the actor can do this: the policy's decision, within the limits of an access token, a view and the guards. */
 export async function decideOperation(operation: Action, question: GuardedQuestion): Promise<Decision> {

@@ -33,14 +33,29 @@ export interface Person {
   readonly limits?: TokenLimits;
 }
 
+/** An AI assistant that a person has connected, and what they let it read besides published materials. */
+export const Assistant = z.object({
+  name: z.string(),
+  readsUnpublished: z.boolean(),
+  readsExams: z.boolean(),
+});
+export type Assistant = z.output<typeof Assistant>;
+
 /** What an access token can be used for. An empty list means no limit. */
 export const TokenLimits = z.object({
   readOnly: z.boolean(),
   /** Names of slices: `grades`. */
   areas: z.array(z.string()).readonly(),
   courseIds: z.array(z.string()).readonly(),
+  /** With this, it can only call operations that are `forAssistants`, and only in `courseIds`. */
+  assistant: Assistant.optional(),
 });
 export type TokenLimits = z.output<typeof TokenLimits>;
+
+/** The AI assistant that acts for a person, if it is one. */
+export function assistantOf(actor: Actor): Assistant | undefined {
+  return actor.kind === "person" ? actor.limits?.assistant : undefined;
+}
 
 /** Whether a token's limits allow this course. */
 export function isWithinCourses(actor: Actor, courseId: string): boolean {

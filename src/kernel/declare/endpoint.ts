@@ -138,3 +138,7 @@ export function formPost(url: string, fields: Readonly<Record<string, string>>):
 export function escapeHtml(text: string): string {
   return text.replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }
+
+/** Where MCP is served, and the document that tells its clients where to sign in (RFC 9728). */
+export const mcpPath = "/mcp";
+export const mcpMetadataPath = `/.well-known/oauth-protected-resource${mcpPath}`;

@@ -161,6 +161,11 @@ export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType,
    * are `low` by default.
    */
   readonly priority?: Priority;
+  /**
+   * Makes it a tool of connected AI assistants, which can call nothing else. It must publish nothing, and return nothing
+   * from or about students.
+   */
+  readonly forAssistants?: true;
   /** Examples for the API reference. */
   readonly examples?: readonly { readonly summary: string; readonly input: z.input<Input> }[];
 }
@@ -283,6 +288,7 @@ export interface Operation {
   readonly grpcMethod: string | null;
   /** Makes the result for MCP from the output, or from all chunks. Null if it isn't offered there. */
   readonly toolResult: ((output: never) => object) | null;
+  readonly forAssistants: boolean;
   readonly strong: (input: never) => boolean;
   readonly queue: string | null;
   readonly leavesWorkAlone: boolean;
@@ -385,6 +391,7 @@ export function operationFor<Tables>() {
       toolResult:
         (spec.kind === "stream" ? spec.tool?.bind(spec) : undefined) ??
         (spec.kind === "read" && spec.tool ? (output: object) => output : null),
+      forAssistants: spec.kind !== "stream" && spec.forAssistants === true,
       heavy: spec.kind === "read" && spec.cost === "heavy",
       priority: spec.priority ?? (canWait ? "low" : "normal"),
       leavesWorkAlone: spec.kind === "command" && spec.leavesWorkAlone === true,

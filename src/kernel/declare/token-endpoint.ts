@@ -7,10 +7,11 @@ export interface IssuedToken {
   readonly access_token: string;
   /** Seconds. */
   readonly expires_in: number;
+  readonly refresh_token?: string;
   readonly scope?: string;
 }
 
-/** RFC 6749 §5.2. */
+/** RFC 6749 §5.2, and RFC 8707 for the last. */
 const oauthErrors = [
   "invalid_request",
   "invalid_client",
@@ -18,6 +19,7 @@ const oauthErrors = [
   "unauthorized_client",
   "unsupported_grant_type",
   "invalid_scope",
+  "invalid_target",
 ] as const;
 type OauthError = (typeof oauthErrors)[number];
 

@@ -159,7 +159,14 @@ export class Rights {
           restoredCopy.demandOpen({ whileClosed: null }, actor);
           // Being in a room changes things, so views and read-only tokens are refused as for a command.
           const { name, policy } = room;
-          const command = { name, policy, kind: "command", writes: true, underView: null } as const;
+          const command = {
+            name,
+            policy,
+            kind: "command",
+            writes: true,
+            underView: null,
+            forAssistants: false,
+          } as const;
           const question = { actor, input: { id }, database, now, slices };
           const decision = await decideOperation(command, question);
           if (!decision.allowed) throw refusalOfDecision(decision);

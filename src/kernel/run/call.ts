@@ -12,14 +12,14 @@ import { OutcomeUnknown } from "#engines/errors.ts";
 import type { Database, ReadOptions } from "#engines/store/port.ts";
 import { startSpan } from "#engines/telemetry/spans.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
-import { tokenLimited } from "../access/token-limits.ts";
+import { notForAssistants, tokenLimited } from "../access/token-limits.ts";
 import { isView, readOnly } from "../access/view.ts";
 import { asFinal, throughFailover } from "../cluster/failover.ts";
 import type { ForwardedCall } from "../cluster/forwarded-call.ts";
 import type { Leadership } from "../cluster/leadership.ts";
 import type { Readiness } from "../cluster/readiness.ts";
 import type { CommandRouter } from "../cluster/router.ts";
-import { type Actor, actorKey, anonymous } from "../declare/actor.ts";
+import { type Actor, actorKey, anonymous, assistantOf } from "../declare/actor.ts";
 import type { ClusterStatus } from "../declare/cluster-status.ts";
 import { asRefusal, Refusal, toFailure } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
@@ -281,6 +281,7 @@ export async function whoIs(dependencies: CallDependencies, token: string | null
 export async function whoUploads(dependencies: CallDependencies, token: string | null): Promise<Actor> {
   const actor = await whoIs(dependencies, token);
   if (isView(actor)) throw refusalOfDecision(readOnly);
+  if (assistantOf(actor) !== undefined) throw refusalOfDecision(notForAssistants);
   if (actor.kind === "person" && actor.limits?.readOnly === true)
     throw new Refusal(tokenLimited, "This access token can only read.", { kind: "forbidden" });
   return actor;

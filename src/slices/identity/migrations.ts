@@ -371,4 +371,8 @@ export const migrations = [
     { createIndex: "people_by_name", on: "people", columns: ["name_key", "id"] },
     { createIndex: "people_by_merged_into", on: "people", columns: ["merged_into"] },
   ]),
+  migration("identity/0002-connect-assistants", [
+    { addColumn: "allows_assistants", to: "school", as: "flag not null default 1" },
+    { addColumn: "rotation", to: "access_tokens", as: "integer not null default 0" },
+  ]),
 ];

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { cleanAddress, cleanLine } from "#base/folding.ts";
-import { schoolRoles } from "#kernel/declare/actor.ts";
+import { Assistant, schoolRoles } from "#kernel/declare/actor.ts";
 import { languageField } from "#kernel/declare/language-field.ts";
 import { Branding } from "./school/branding.ts";
 
@@ -115,6 +115,7 @@ export const School = z
     isSetUp: z.boolean(),
     isDemo: z.boolean(),
     instructorsCreateCourses: z.boolean().meta({ description: "Whether instructors may create courses." }),
+    allowsAssistants: z.boolean().meta({ description: "Whether instructors may connect AI assistants." }),
     twoStepRequiredFor: twoStepRequirementField,
     demoAccounts: z.array(
       z
@@ -243,6 +244,9 @@ export const AccessToken = z
     readOnly: tokenLimitFields.readOnly,
     areas: z.array(z.string()),
     courseIds: z.array(z.string()),
+    assistant: Assistant.meta({ id: "ConnectedAssistant" })
+      .nullable()
+      .meta({ description: "Null unless it belongs to an AI assistant." }),
   })
   .meta({ id: "AccessToken" });
 export type AccessToken = z.output<typeof AccessToken>;

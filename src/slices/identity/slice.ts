@@ -22,6 +22,8 @@ import { reissueInvitation } from "./invitations/reissue-invitation.ts";
 import { forgetMails } from "./mail/forget-mails.ts";
 import { sendMail } from "./mail/send-mail.ts";
 import { migrations } from "./migrations.ts";
+import { authorizeAssistantWith, checkAssistantWith } from "./oauth/assistants/authorize-assistant.ts";
+import { issueAssistantTokens } from "./oauth/assistants/issue-assistant-tokens.ts";
 import { authorizeCli } from "./oauth/authorize-cli.ts";
 import { oauthEndpoints } from "./oauth/endpoints.ts";
 import { issueClientToken } from "./oauth/issue-client-token.ts";
@@ -181,6 +183,9 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       issueClientToken,
       authorizeCli,
       redeemCliCode,
+      checkAssistantWith(coursesTaughtBy),
+      authorizeAssistantWith(coursesTaughtBy),
+      issueAssistantTokens,
       unlockPrivateData,
     ],
     endpoints: [...oauthEndpoints, demoReady],

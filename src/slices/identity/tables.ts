@@ -51,6 +51,8 @@ export const identityTables = declareTables({
       missing_demo_courses: json(z.array(MissingDemoCourse)).orNull,
       /** The IP addresses and CIDR ranges on campus. Null until an admin sets them. */
       networks: textList.orNull,
+      /** Whether people can connect AI assistants. */
+      allows_assistants: flag.withDefault(true),
     },
     key: ["id"],
     personal: [],

@@ -265,4 +265,13 @@ export const migrations = [
       key: ["sha256"],
     },
   ]),
+  migration("materials/0005-quotes-students", [
+    { addColumn: "quotes_students", to: "materials", as: "flag not null default 0" },
+    {
+      // The notes of live classes so far, also in copied courses: by their title, or by what only they write.
+      moveRows: `update materials set quotes_students = 1 where kind = 'page' and (title like 'Notes: %' or id in
+        (select material_id from material_page_texts
+          where text like '%answered)*%' or text like '%## Chat\n%' or text like '%[The whiteboard of the class]%'))`,
+    },
+  ]),
 ];

@@ -61,6 +61,8 @@ export const materialsTables = declareTables({
       released_at: integer.orNull,
       /** Whether students could open this revision before the material was last changed. */
       revision_shown: integer.as<WasShown>().withDefault(0),
+      /** Whether it was made with what students said, as the notes of a live class are. Edits and copies keep it. */
+      quotes_students: flag.withDefault(false),
     },
     key: ["id"],
     indexes: {

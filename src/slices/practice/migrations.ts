@@ -144,4 +144,21 @@ export const migrations = [
       key: ["person_id"],
     },
   ]),
+  migration("practice/0002-card-drafts", [
+    {
+      createTable: "practice_card_drafts",
+      columns: {
+        course_id: "text not null",
+        id: "text not null",
+        term: "text not null",
+        definition: "text not null",
+        quote: "text not null",
+        material_id: "text not null",
+        heading: "text not null",
+        place: "text not null",
+        assistant: "text not null",
+      },
+      key: ["course_id", "id"],
+    },
+  ]),
 ];

@@ -9,6 +9,7 @@ import { getCards } from "./flashcards/get-cards.ts";
 import { reviewCard } from "./flashcards/review-card.ts";
 import { getOverview } from "./get-overview.ts";
 import { approveTerms } from "./guide/approve-terms.ts";
+import { draftCards, listCardDrafts, reviewCardDraft } from "./guide/card-drafts.ts";
 import { reviewedGuide } from "./guide/decisions.ts";
 import { dismissReports } from "./guide/dismiss-reports.ts";
 import { getGuide } from "./guide/get-guide.ts";
@@ -56,6 +57,9 @@ export const practiceSlice = {
     getGuideReview,
     saveTerm,
     approveTerms,
+    draftCards,
+    listCardDrafts,
+    reviewCardDraft,
     reportProblem,
     dismissReports,
   ],

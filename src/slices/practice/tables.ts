@@ -81,6 +81,26 @@ export const practiceTables = declareTables({
     personal: [],
   }),
 
+  /** A flashcard from an AI assistant. Nothing reads it but its review, which deletes it. */
+  practice_card_drafts: table({
+    columns: {
+      course_id: text,
+      /** The id that its term would get. */
+      id: text,
+      term: text,
+      definition: text,
+      /** The words that support it, and where they are. */
+      quote: text,
+      material_id: text,
+      heading: text,
+      place: text,
+      /** What the assistant calls itself. */
+      assistant: text,
+    },
+    key: ["course_id", "id"],
+    personal: [],
+  }),
+
   /** A student has said that something is wrong with a card or question. */
   practice_reports: table({
     columns: {

@@ -13,6 +13,7 @@ import { listItemVersions } from "./bank/list-item-versions.ts";
 import { listItems } from "./bank/list-items.ts";
 import { organizeItems } from "./bank/organize-items.ts";
 import { portableQuestions } from "./bank/portable.ts";
+import { readQuestions } from "./bank/read-questions.ts";
 import { restoreItemVersion } from "./bank/restore-item-version.ts";
 import { tryItem } from "./bank/try-item.ts";
 import { updateItem } from "./bank/update-item.ts";
@@ -21,6 +22,7 @@ import { checkItemExport } from "./exports/check-item-export.ts";
 import { exportItemPackage } from "./exports/export-item-package.ts";
 import { exportItems } from "./exports/export-items.ts";
 import { deleteGeneration } from "./generation/delete-generation.ts";
+import { draftQuestions } from "./generation/draft-questions.ts";
 import { generateItems } from "./generation/generate-items.ts";
 import { dropOldDrafts } from "./generation/generations.ts";
 import { getGeneration } from "./generation/get-generation.ts";
@@ -59,6 +61,8 @@ export const questionBankSlice = {
     addItemImage,
     getItemImages,
     tryItem,
+    readQuestions,
+    draftQuestions,
     generateItems,
     getGeneration,
     listGenerations,

@@ -15,4 +15,4 @@ export {
   stillReadable,
 } from "./retrieve.ts";
 export { allowedSources, similarSources } from "./similar-sources.ts";
-export { type IndexedPassage, passagesOfSources, StillReading } from "./source-passages.ts";
+export { type IndexedPassage, passageIdOf, passagesOfSources, StillReading } from "./source-passages.ts";

@@ -1,4 +1,5 @@
 /** The text of chosen things, for jobs that write questions or slides from it. */
+import { hash } from "node:crypto";
 import { NotYet } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { readableOf, type Search, versionsOf } from "./access.ts";
@@ -59,4 +60,9 @@ export async function passagesOfSources(
         passages.push({ sourceId: source.sourceId, title: found.title, place, heading, text, markdown });
   }
   return passages;
+}
+
+/** The same on every node, as long as the text doesn't change. */
+export function passageIdOf({ text }: IndexedPassage): string {
+  return hash("sha256", text, "base64url").slice(0, 12);
 }

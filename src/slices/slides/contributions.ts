@@ -18,7 +18,7 @@ const decksWith = (database: Database, ids: readonly string[]) =>
     .where("removed_at", "is", null)
     .execute();
 
-const deck: Subject = {
+export const deckSubject: Subject = {
   kind: "deck",
   path: ({ courseId, id }) => `/courses/${courseId}/slides/${id}`,
   async seenBy({ database, actor }, ids) {
@@ -35,7 +35,7 @@ const deck: Subject = {
 
 export const slidesThings: readonly ThingKind[] = [
   {
-    kind: deck.kind,
+    kind: deckSubject.kind,
     named: async (database, ids) =>
       new Map((await decksWith(database, ids)).map(({ id, ...named }) => [id, named])),
   },
@@ -51,7 +51,7 @@ const occasion = ({ courseId, deckId, personId, runId }: WritingEnded) => ({
 export const slidesContributions = [
   notification({
     kind: "deck_written",
-    about: deck,
+    about: deckSubject,
     when: on([deckWritten], occasion),
     mail: "digest",
     line: (title) => `Your slides are ready: ${title}`,
@@ -59,7 +59,7 @@ export const slidesContributions = [
   }),
   notification({
     kind: "deck_failed",
-    about: deck,
+    about: deckSubject,
     when: on([deckFailed], occasion),
     mail: "digest",
     line: (title) => `Your slides couldn't be written: ${title}`,

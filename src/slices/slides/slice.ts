@@ -1,9 +1,11 @@
 /** Everything that belongs to the slides slice. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { slidesContributions, slidesThings } from "./contributions.ts";
 import { slidesLife } from "./course-life.ts";
 import { slidesParts } from "./course-parts.ts";
 import { createDeck } from "./deck/create-deck.ts";
+import { draftDeck } from "./deck/draft-deck.ts";
 import { getDeck } from "./deck/get-deck.ts";
 import { listDecks } from "./deck/list-decks.ts";
 import { purgeJob, removeDeck } from "./deck/remove-deck.ts";
@@ -34,6 +36,7 @@ export const slidesSlice = {
   summary: "Slide decks from materials, an outline or a prompt.",
   operations: [
     createDeck,
+    draftDeck,
     listDecks,
     getDeck,
     updateDeck,

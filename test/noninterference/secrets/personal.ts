@@ -51,6 +51,14 @@ export const personalSecrets = [
     const termId = await buildCard(test, courseId, materialId, { id: "hidden" });
     await teacher.does("practice.saveTerm", { termId, term: "Whale", definition: text() });
   }),
+  secret("a drafted flashcard", staff, async ({ teacher, test, courseId, text }) => {
+    const source = "Whales breathe air through a blowhole.";
+    const { materialId = "" } = await teacher.does("materials.createPage", { ...page, text: source });
+    await test.kernel.settle();
+    const { passageId = "" } = await teacher.does("assistants.readMaterial", { courseId, materialId });
+    const card = { passageIds: [passageId], source, term: "Blowhole", definition: text() };
+    await teacher.does("practice.draftCards", { courseId, cards: [card] });
+  }),
   secret("a student's account and settings", ["admin", "student"], ({ student, maybe, text }) =>
     maybe(async () => {
       await student.does("identity.createAccessToken", { name: text() });

@@ -3,12 +3,17 @@
  * Then come a sealed token, `~`, and the last four characters of the id to recognize it by. They stay the same each
  * time the token is created, although the seal differs.
  */
+
 import type { Selectable } from "kysely";
+import { cleanLine } from "#base/folding.ts";
+import { privateDataLocked } from "#kernel/access/view.ts";
 import type { TokenLimits } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
+import { personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import { accessTokenRevoked } from "../events.ts";
-import type { AccessToken } from "../schema.ts";
+import { type AccessToken, accessTokensPerPersonMax } from "../schema.ts";
 import type { AccessTokensTable, IdentityTables } from "../tables.ts";
 
 const prefix = "lyc_";
@@ -18,6 +23,51 @@ const noLimits: TokenLimits = { readOnly: false, areas: [], courseIds: [] };
 export function limitsColumn({ readOnly, areas, courseIds }: TokenLimits): TokenLimits | null {
   if (!readOnly && areas.length === 0 && courseIds.length === 0) return null;
   return { readOnly, areas: [...new Set(areas)], courseIds: [...new Set(courseIds)] };
+}
+
+/** Adds a token with the rights of the actor's session. Can refuse with `too_many_access_tokens`. */
+export async function insertAccessToken(
+  {
+    actor,
+    tx,
+    now,
+    newId,
+  }: Pick<CommandContext<IdentityTables, unknown, unknown>, "actor" | "tx" | "now" | "newId">,
+  { name, expiresAt, limits }: Pick<AccessToken, "name" | "expiresAt"> & Pick<AccessTokensTable, "limits">,
+): Promise<AccessTokensTable> {
+  const { personId, scope, isLocked } = personOf(actor);
+  if (isLocked) throw refusalOfDecision(privateDataLocked);
+  await tx
+    .deleteFrom("access_tokens")
+    .where("person_id", "=", personId)
+    .where("expires_at", "<=", now)
+    .execute();
+  const mine = await tx
+    .selectFrom("access_tokens")
+    .select("revoked_at")
+    .where("person_id", "=", personId)
+    .execute();
+  if (mine.filter((row) => row.revoked_at === null).length >= accessTokensPerPersonMax)
+    throw new Refusal(
+      "too_many_access_tokens",
+      `You have ${accessTokensPerPersonMax} access tokens. Revoke one you no longer use.`,
+    );
+  const id = newId();
+  const row: AccessTokensTable = {
+    id,
+    person_id: personId,
+    name: cleanLine(name),
+    scope,
+    last_four: lastFourOf(id),
+    created_at: now,
+    expires_at: expiresAt,
+    revoked_at: null,
+    seen_at: null,
+    limits,
+    rotation: 0,
+  };
+  await tx.insertInto("access_tokens").values(row).execute();
+  return row;
 }
 
 /** The last four characters of the token with this id. */
@@ -74,8 +124,8 @@ export function accessTokenOfRow(row: Selectable<AccessTokensTable>): AccessToke
 }
 
 function limitsOf({ limits }: Pick<AccessTokensTable, "limits">) {
-  const { readOnly, areas, courseIds } = limits ?? noLimits;
-  return { readOnly, areas: [...areas], courseIds: [...courseIds] };
+  const { readOnly, areas, courseIds, assistant = null } = limits ?? noLimits;
+  return { readOnly, areas: [...areas], courseIds: [...courseIds], assistant };
 }
 
 /** Ends the access tokens of `personId`. Returns how many. */

@@ -1,22 +1,13 @@
 import { z } from "zod";
-import { cleanLine } from "#base/folding.ts";
 import { dayMs } from "#base/time-units.ts";
-import { privateDataLocked } from "#kernel/access/view.ts";
-import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { signedInThemselves } from "../policy.ts";
-import {
-  AccessToken,
-  accessTokenDaysMax,
-  accessTokensPerPersonMax,
-  nameField,
-  tokenLimitFields,
-} from "../schema.ts";
-import { type AccessTokensTable, operation } from "../tables.ts";
+import { AccessToken, accessTokenDaysMax, nameField, tokenLimitFields } from "../schema.ts";
+import { operation } from "../tables.ts";
 import {
   accessTokenOfRow,
-  lastFourOf,
+  insertAccessToken,
   limitsColumn,
   sealAccessToken,
   sealClientSecret,
@@ -61,43 +52,18 @@ export const createAccessToken = operation({
     },
   ],
   prepare: requireKnownLimits,
-  async handle({ input, actor, tx, now, newId }) {
+  async handle(context) {
+    const { input, now } = context;
     const expiresAt = input.expiresAt ?? now + input.expiresInDays * dayMs;
     if (expiresAt <= now) throw invalidField("expiresAt", "Choose a time in the future.");
     if (expiresAt > now + accessTokenDaysMax * dayMs)
       throw invalidField("expiresAt", `A token can be valid for at most ${accessTokenDaysMax} days.`);
-    const { personId, scope, isLocked } = personOf(actor);
-    if (isLocked) throw refusalOfDecision(privateDataLocked);
-    await tx
-      .deleteFrom("access_tokens")
-      .where("person_id", "=", personId)
-      .where("expires_at", "<=", now)
-      .execute();
-    const mine = await tx
-      .selectFrom("access_tokens")
-      .select("revoked_at")
-      .where("person_id", "=", personId)
-      .execute();
-    if (mine.filter((row) => row.revoked_at === null).length >= accessTokensPerPersonMax)
-      throw new Refusal(
-        "too_many_access_tokens",
-        `You have ${accessTokensPerPersonMax} access tokens. Revoke one you no longer use.`,
-      );
-    const id = newId();
-    const row: AccessTokensTable = {
-      id,
-      person_id: personId,
-      name: cleanLine(input.name),
-      scope,
-      last_four: lastFourOf(id),
-      created_at: now,
-      expires_at: expiresAt,
-      revoked_at: null,
-      seen_at: null,
+    const row = await insertAccessToken(context, {
+      name: input.name,
+      expiresAt,
       limits: limitsColumn(input),
-    };
-    await tx.insertInto("access_tokens").values(row).execute();
-    return { accessToken: accessTokenOfRow(row), clientId: input.oauthClient ? id : null };
+    });
+    return { accessToken: accessTokenOfRow(row), clientId: input.oauthClient ? row.id : null };
   },
   secrets: {
     secret: ({ output: { clientId, accessToken }, services }) =>

@@ -6,9 +6,15 @@ import { insertChallenge } from "../sessions/challenges.ts";
 import { recentSignInRefusals, requireRecentSignIn } from "../sessions/recent-sign-in.ts";
 import { operation } from "../tables.ts";
 
-/** The only client of the authorization code grant. It's public, so it has no secret. */
+/** The command line is a public client, so it has no secret. */
 export const cliClientId = "lyceum-cli";
 const codeMs = 5 * minuteMs;
+
+export const codeChallengeField = z
+  .string()
+  .length(43)
+  .regex(/^[\w-]+$/)
+  .meta({ description: "PKCE, with the method S256." });
 
 /** Creates an authorization code for the command line on your own computer (RFC 8252 §7.3). */
 export const authorizeCli = operation({
@@ -21,11 +27,7 @@ export const authorizeCli = operation({
       .string()
       .max(40)
       .regex(/^http:\/\/127\.0\.0\.1:\d{1,5}\/callback$/, "The code can only be sent to this computer."),
-    codeChallenge: z
-      .string()
-      .length(43)
-      .regex(/^[\w-]+$/)
-      .meta({ description: "PKCE, with the method S256." }),
+    codeChallenge: codeChallengeField,
   }),
   output: z
     .object({

@@ -2,6 +2,7 @@
 
 import { dayMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { prepared } from "#kernel/declare/prepared.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import type { IdentityTables, SchoolTable } from "../tables.ts";
@@ -17,6 +18,12 @@ const theSchool = prepared<IdentityTables>()((db) =>
 export async function findSchool(database: Database): Promise<SchoolTable | null> {
   const [school] = await theSchool(database, {});
   return school ?? null;
+}
+
+/** Refuses while the school has turned AI assistants off. Their connections work again once it's turned on. */
+export async function requireAssistantsAllowed(database: Database): Promise<void> {
+  if ((await findSchool(database))?.allows_assistants !== true)
+    throw new Refusal("forbidden", "Your school has turned off AI assistants.");
 }
 
 /** The token in the link that the server prints while the school has no admin. */

@@ -21,6 +21,7 @@ export const updateSchool = operation({
     version: z.int().meta({ description: "The version that `getSchool` returned." }),
     name: nameField.optional(),
     instructorsCreateCourses: z.boolean().optional(),
+    allowsAssistants: z.boolean().optional(),
     timeZone: timeZoneField.optional(),
     language: languageField.optional(),
     twoStepRequiredFor: twoStepRequirementField.optional(),
@@ -30,6 +31,7 @@ export const updateSchool = operation({
   output: z.object({
     name: z.string(),
     instructorsCreateCourses: z.boolean(),
+    allowsAssistants: z.boolean(),
     version: z.int(),
     timeZone: z.string(),
     language: languageField,
@@ -67,6 +69,7 @@ export const updateSchool = operation({
       .set({
         name,
         instructors_create_courses: instructorsCreateCourses,
+        allows_assistants: input.allowsAssistants,
         time_zone: timeZone,
         two_step_required_for: twoStepRequiredFor,
         question_bytes_max: input.questionBytesMax,
@@ -85,6 +88,7 @@ export const updateSchool = operation({
     return {
       name,
       instructorsCreateCourses,
+      allowsAssistants: saved.allows_assistants,
       version,
       timeZone,
       language,

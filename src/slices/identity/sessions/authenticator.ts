@@ -1,9 +1,11 @@
 /** Turns a token into an actor. The seal is opened outside of transactions, and the row is read inside each. */
+
 import type { JsonObject } from "#base/json.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Authenticator } from "#kernel/access/authenticator.ts";
 import {
   type Actor,
+  assistantOf,
   type Person,
   previewedStudentId,
   type SchoolRole,
@@ -14,6 +16,7 @@ import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import { lastFourOf, looksLikeAccessToken, splitAccessToken } from "../access-tokens/access-tokens.ts";
 import { holds, rolesInScope } from "../policy.ts";
+import { requireAssistantsAllowed } from "../school/school.ts";
 import type { IdentityTables } from "../tables.ts";
 
 /**
@@ -37,8 +40,11 @@ export function createAuthenticator(tokens: TokenSealer): Authenticator {
 export const actorOfSession: Authenticator["actorOf"] = async (database, { sessionId }, now) => {
   // Nearly all calls come from people's sessions, so these come first and usually take a single query.
   const rows = await bySession(database, { id: sessionId });
-  if (rows.length === 0)
-    return actorOfToken(await byAccessToken(database, { id: sessionId }), { sessionId, now });
+  if (rows.length === 0) {
+    const program = actorOfToken(await byAccessToken(database, { id: sessionId }), { sessionId, now });
+    if (assistantOf(program) !== undefined) await requireAssistantsAllowed(database);
+    return program;
+  }
   const [row] = rows;
   if (row === undefined || !holds(row, now)) throw invalid("This session has ended. Sign in again.");
   const actor: Person = {

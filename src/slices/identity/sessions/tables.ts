@@ -63,6 +63,8 @@ export const signInTables = {
       seen_at: integer.orNull,
       /** Null if it has none. */
       limits: json(TokenLimits).orNull,
+      /** How often an AI assistant has been given tokens. Only its newest code or refresh token has this number. */
+      rotation: integer.withDefault(0),
     },
     key: ["id"],
     indexes: { access_tokens_by_person: ["person_id", "id"] },

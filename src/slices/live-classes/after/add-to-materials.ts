@@ -82,6 +82,7 @@ export const addToMaterials = operation({
         moduleId: input.moduleId,
         published: input.published,
         title: `Notes: ${row.title}`,
+        quotesStudents: true,
         image: board ?? null,
         text: (boardImageId) =>
           writeNotes(

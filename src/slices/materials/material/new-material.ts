@@ -35,6 +35,7 @@ export interface NewMaterial {
   readonly description: string;
   readonly published: boolean;
   readonly content: RevisionColumns;
+  readonly quotesStudents?: boolean;
 }
 
 type Context = Pick<
@@ -73,6 +74,7 @@ export async function addMaterial(context: Context, options: NewMaterial): Promi
     revised_by: by,
     revised_at: now,
     revision_shown: 0,
+    quotes_students: options.quotesStudents ?? false,
     publish_at: null,
     available_from: null,
     available_until: null,

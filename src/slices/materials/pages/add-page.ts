@@ -9,6 +9,8 @@ import { titleLengthMax } from "../schema.ts";
 import type { MaterialsTables } from "../tables.ts";
 
 export interface NewPage extends Pick<NewMaterial, "courseId" | "moduleId" | "title" | "published"> {
+  /** Whether it has anything that students wrote. Then AI assistants can't read it. */
+  readonly quotesStudents: boolean;
   /** A file that is already stored, and counted toward the course's storage. */
   readonly image: FileColumns | null;
   /** Returns the Markdown, at most `pageTextLengthMax` characters. It can show the image with `image:ID`. */

@@ -6,7 +6,8 @@ import { materialIdsField, openMaterials } from "#slices/materials/api.ts";
 import { editsBank } from "../policy.ts";
 import { categoryLengthMax } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { countMax, generationsMax, runningMax } from "./schema.ts";
+import { requireRoomForSet } from "./generations.ts";
+import { countMax, runningMax } from "./schema.ts";
 import { writeDrafts } from "./write-drafts.ts";
 
 /** Starts a job. Follow it with `getGeneration`. */
@@ -35,16 +36,7 @@ export const generateItems = operation({
     const materials = await openMaterials(tx, actor, { materialIds, now });
     if (materialIds.some((id) => materials.get(id)?.courseId !== courseId))
       throw invalidField("materialIds", "One of these materials isn't in this course.");
-    const others = await tx
-      .selectFrom("item_generations")
-      .select("job_id")
-      .where("course_id", "=", courseId)
-      .execute();
-    if (others.length >= generationsMax)
-      throw new Refusal(
-        "too_many_generations",
-        `A course can have ${generationsMax} sets of drafts. Delete one first.`,
-      );
+    const others = await requireRoomForSet(tx, courseId);
     if (others.filter(({ job_id }) => job_id !== null).length >= runningMax)
       throw new Refusal(
         "too_many_generations",

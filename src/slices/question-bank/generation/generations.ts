@@ -1,10 +1,12 @@
 /** Reads, changes and deletes the rows of generations. */
+
 import type { Kysely } from "kysely";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { withdrawJob } from "#kernel/jobs/job-admin.ts";
 import type { QuestionBankTables } from "../tables.ts";
-import { generationRetentionMs } from "./schema.ts";
+import { generationRetentionMs, generationsMax } from "./schema.ts";
 import type { ItemGenerationsTable } from "./tables.ts";
 
 type Db = Kysely<QuestionBankTables>;
@@ -23,6 +25,21 @@ export function draftsOf(db: Db, generationId: string) {
 /** In any state. */
 export async function countDrafts(db: Db, generationId: string): Promise<number> {
   return (await draftsOf(db, generationId).select("id").execute()).length;
+}
+
+/** Refuses if the course has too many generations. Returns their jobs. */
+export async function requireRoomForSet(tx: Db, courseId: string) {
+  const others = await tx
+    .selectFrom("item_generations")
+    .select("job_id")
+    .where("course_id", "=", courseId)
+    .execute();
+  if (others.length >= generationsMax)
+    throw new Refusal(
+      "too_many_generations",
+      `A course can have ${generationsMax} sets of drafts. Delete one first.`,
+    );
+  return others;
 }
 
 /** Any change keeps a generation for longer. */

@@ -8,7 +8,7 @@ import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { draftsWritten } from "../events.ts";
 import type { QuestionBankTables } from "../tables.ts";
 
-const generationSubject: Subject = {
+export const generationSubject: Subject = {
   kind: "generation",
   path: ({ courseId, id }) => `/courses/${courseId}/question-bank/generate/${id}`,
   async seenBy({ database, actor }, ids) {

@@ -112,9 +112,9 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
 });
 
 /** The bank, what was decided in other generations, and all of this one. */
-async function askedBefore(
+export async function askedBefore(
   db: Kysely<QuestionBankTables>,
-  { id, course_id }: ItemGenerationsTable,
+  { id, course_id }: Pick<ItemGenerationsTable, "id" | "course_id">,
 ): Promise<Asked[]> {
   const items = await db
     .selectFrom("items")
@@ -140,7 +140,8 @@ async function askedBefore(
   ];
 }
 
-function columnsOf(question: Question, row: ItemGenerationsTable) {
+/** A question as a draft stores it. */
+export function columnsOf(question: Question, row: Pick<ItemGenerationsTable, "course_id" | "title">) {
   const { text, key, quote } = question;
   const { sourceId, title, heading, place, markdown } = question.passage;
   const path = placeAddress(materialSubject.path({ courseId: row.course_id, id: sourceId }), place, quote);

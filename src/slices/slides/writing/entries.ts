@@ -1,10 +1,12 @@
 /** Makes the entries of an outline, for code and for a model. */
+
 import type { IndexedPassage } from "#slices/search/api.ts";
+import { passageIdOf } from "#slices/search/api.ts";
 import { OutlineEntry } from "../content/outline.ts";
 import { altLengthMax, captionLengthMax, type SlideKind, titleLengthMax } from "../content/slide.ts";
 import { slideOfBrief } from "./briefs.ts";
 import type { Figure } from "./figures.ts";
-import { clipped, passageIdOf, passagesPerSlideMax } from "./writer.ts";
+import { clipped, passagesPerSlideMax } from "./writer.ts";
 
 /** None if it wouldn't make a slide. The passages that it cites must come first. */
 export function entryOf(

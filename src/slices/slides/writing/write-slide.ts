@@ -8,6 +8,7 @@ import { focusOn, taughtTermsOf } from "#engines/prose/focus.ts";
 import { statementsOf } from "#engines/prose/statements.ts";
 import { shareIn, termsOf } from "#engines/prose/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
+import { passageIdOf } from "#slices/search/api.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import { captionLengthMax, listedPoints, Slide, type SlideKind, type SlideRepair } from "../content/slide.ts";
 import { needs, slideOfBrief } from "./briefs.ts";
@@ -15,14 +16,7 @@ import { formats, shortenPoints, writeBrief } from "./by-model.ts";
 import { briefsFor, quizIn } from "./extracts.ts";
 import { needsFigure } from "./figures.ts";
 import { claimsOf, withSources } from "./sources.ts";
-import {
-  clipped,
-  guideTermsOf,
-  passageIdOf,
-  passagesPerSlideMax,
-  type Writer,
-  whyModelFailed,
-} from "./writer.ts";
+import { clipped, guideTermsOf, passagesPerSlideMax, type Writer, whyModelFailed } from "./writer.ts";
 
 export interface WrittenSlide {
   readonly slide: Slide;
@@ -166,7 +160,11 @@ function wishesOf({ prompt }: Writer, { brief, shown, wish }: Plan): string {
     .join("\n");
 }
 
-function warningsAbout(unsupported: readonly string[], { passages }: Writer): SlideRepair[] {
+/** Tells the instructor about statements that have no source. */
+export function warningsAbout(
+  unsupported: readonly string[],
+  { passages }: Pick<Writer, "passages">,
+): SlideRepair[] {
   if (unsupported.length === 0) return [];
   const quoted = unsupported
     .slice(0, 5)

@@ -1,5 +1,4 @@
 /** What outlines and slides are written with. Nothing in this folder knows the database. */
-import { hash } from "node:crypto";
 import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
 import { keyTermsOf } from "#engines/guide/key-terms.ts";
 import type { CourseTerm, GuideReview } from "#slices/question-bank/api.ts";
@@ -27,11 +26,6 @@ export async function guideTermsOf({
 }: Pick<Writer, "passages" | "review">): Promise<readonly CourseTerm[]> {
   const found = await keyTermsOf(passages);
   return review?.terms(found) ?? found;
-}
-
-/** The same on every node, as long as the text doesn't change. */
-export function passageIdOf({ text }: IndexedPassage): string {
-  return hash("sha256", text, "base64url").slice(0, 12);
 }
 
 /** Tells the instructor why the model's work is missing. Other errors are thrown. */

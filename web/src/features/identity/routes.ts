@@ -33,7 +33,7 @@ export const identityRoutes = [
   createRoute({
     getParentRoute: () => root,
     path: "oauth/authorize",
-    component: lazyRouteComponent(() => import("./oauth/authorize-cli.tsx"), "AuthorizeCliPage"),
+    component: lazyRouteComponent(() => import("./oauth/authorize.tsx"), "AuthorizePage"),
   }),
   createRoute({
     getParentRoute: () => column,

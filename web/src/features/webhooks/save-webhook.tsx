@@ -26,7 +26,10 @@ export interface WebhookDialogProps {
 const newToken = "new";
 
 export function WebhookDialog({ webhook, events, onSecret, onClose }: WebhookDialogProps) {
-  const tokens = useRead("identity.listAccessTokens", { limit: 100 }).data?.items ?? [];
+  const tokens =
+    useRead("identity.listAccessTokens", { limit: 100 }).data?.items.filter(
+      ({ assistant }) => assistant === null,
+    ) ?? [];
   const createToken = useCommand("identity.createAccessToken");
   const create = useCommand("webhooks.createWebhook");
   const update = useCommand("webhooks.updateWebhook");

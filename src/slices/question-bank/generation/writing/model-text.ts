@@ -1,5 +1,7 @@
 /** Tidies what a chat model wrote. */
+
 import { cleanLine, withoutHidden } from "#base/folding.ts";
+import { hasOtherAddress } from "#engines/prose/support.ts";
 
 /** Without characters that can't be seen or stored. */
 export function visibleText(text: string): string {
@@ -28,12 +30,7 @@ const needsSource =
   /\b(?:(?:according to|based on) the (?:given |provided )?(?:text|source)|th(?:e|is) (?:passage|excerpt)|in the (?:figure|diagram)|(?:figure|table) \d+)\b/i;
 /** Models write the key first, so their own list gives it away. */
 export const listsOptions = /(?:^|\s)\(?A[.)] .{0,300}\s\(?B[.)] /s;
-/** A poisoned material could make the model send students somewhere. */
-const address =
-  /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:https?:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./-]+\w/gi;
-
 /** Whether a question needs a text or figure that students don't see, or any of its texts has an address that the source lacks. */
 export function pointsElsewhere([question = "", ...others]: readonly string[], source: string): boolean {
-  const addresses = [question, ...others].join(" ").match(address) ?? [];
-  return needsSource.test(question) || addresses.some((each) => !source.includes(each));
+  return needsSource.test(question) || hasOtherAddress([question, ...others].join(" "), source);
 }

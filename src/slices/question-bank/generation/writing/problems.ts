@@ -19,7 +19,7 @@ const sectionCharactersMax = 18_000;
 const tokensPerProblem = 500;
 const listedMax = 20;
 
-const Problem = z.object({
+export const Problem = z.object({
   source: z.string().max(1_000),
   question: z.string().max(1_500),
   explanation: z.string().max(1_500),
@@ -83,7 +83,8 @@ export async function writeProblems(
   return problems.map((problem) => checked(problem, section, source));
 }
 
-function checked(
+/** The question with the words that support its key, or what is wrong with it. */
+export function checked(
   problem: z.output<typeof Problem>,
   section: readonly IndexedPassage[],
   source: string,

@@ -51,16 +51,12 @@ export async function* writeQuestions(
 
 async function* byModel(chat: ChatModel, writing: Writing, order: Order): AsyncGenerator<Outcome, void> {
   const calls = await callsFor(chat, writing, order);
-  const repeats = await repeatsAmong(writing.asked);
-  const isParaphrase = paraphrasesIn(writing);
-
+  const isNew = await newAmong(writing);
   async function outcomeOf(question: Question | Flaw): Promise<Outcome> {
     if (typeof question === "string") return { kind: "dropped", flaw: question };
-    if (repeats.has(question) || (await isParaphrase(question))) return { kind: "dropped", flaw: "repeated" };
-    repeats.add(question);
+    if (!(await isNew(question))) return { kind: "dropped", flaw: "repeated" };
     return { kind: "question", question, model: chat.name };
   }
-
   for (let tries = 0, drops = 0; tries < order.count * triesPerQuestion && drops < dropsInRowMax; tries++) {
     const written = await calls[tries % calls.length]?.().catch((error) => [outcomeOfFailure(error)]);
     for (const each of written ?? []) {
@@ -95,7 +91,18 @@ function outcomeOfFailure(error: unknown): Outcome {
   return { kind: "modelLost", reason: error.kind === "not_allowed" ? "limit_reached" : "down" };
 }
 
-function paraphrasesIn({ asked, embedder }: Writing) {
+/** Returns a function that is false for a repeated question. Add each one that you keep to `asked`. */
+export async function newAmong(writing: Pick<Writing, "asked" | "embedder">) {
+  const repeats = await repeatsAmong(writing.asked);
+  const isParaphrase = paraphrasesIn(writing);
+  return async (question: Question): Promise<boolean> => {
+    if (repeats.has(question) || (await isParaphrase(question))) return false;
+    repeats.add(question);
+    return true;
+  };
+}
+
+function paraphrasesIn({ asked, embedder }: Pick<Writing, "asked" | "embedder">) {
   const vectors = new Map<Asked, Float32Array | undefined>();
   return async (question: Question): Promise<boolean> => {
     const others = asked.slice(-comparedMax);

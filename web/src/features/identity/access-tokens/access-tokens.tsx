@@ -72,14 +72,17 @@ export function AccessTokensSection() {
 }
 
 /** Empty if the token can do everything that its owner can. */
-function TokenLimits({ token: { readOnly, areas, courseIds } }: { readonly token: AccessToken }) {
+function TokenLimits({ token: { readOnly, areas, courseIds, assistant } }: { readonly token: AccessToken }) {
   const named = areas.map((area) => labelOf(`tokens.area.${area}`));
   const limits = [
+    ...(assistant === null ? [] : [text("assistant.label")]),
     ...(readOnly ? [text("tokens.readOnly")] : []),
     ...(areas.length === 0
       ? []
       : [text("tokens.onlyAreas", { areas: new Intl.ListFormat(locale).format(named) })]),
     ...(courseIds.length === 0 ? [] : [text("tokens.onlyCourses", { count: courseIds.length })]),
+    ...(assistant?.readsUnpublished ? [text("assistant.unpublished")] : []),
+    ...(assistant?.readsExams ? [text("assistant.exams")] : []),
   ];
   return limits.length === 0 ? null : <p className="soft">{limits.join(" · ")}</p>;
 }

@@ -31,7 +31,9 @@ export function AuthorizeCliPage() {
   useEffect(() => (isValid ? load() : undefined), [isValid, load]);
 
   function answer(result: Readonly<Record<string, string>>) {
-    location.replace(`${redirectUri}?${new URLSearchParams({ ...result, state: query.get("state") ?? "" })}`);
+    location.replace(
+      `${redirectUri}?${new URLSearchParams({ ...result, state: query.get("state") ?? "", iss: location.origin })}`,
+    );
   }
 
   async function allow() {

@@ -89,6 +89,7 @@ function Settings({ school, onReload }: SettingsProps) {
   const [start, setStart] = useState(school);
   const [name, setName] = useState(school.name);
   const [mayCreate, setMayCreate] = useState(school.instructorsCreateCourses);
+  const [assistants, setAssistants] = useState(school.allowsAssistants);
   const [twoStep, setTwoStep] = useState(school.twoStepRequiredFor);
   const [timeZone, setTimeZone] = useState(school.timeZone);
   const [language, setLanguage] = useState(school.language);
@@ -97,6 +98,7 @@ function Settings({ school, onReload }: SettingsProps) {
   const isChanged =
     name !== start.name ||
     mayCreate !== start.instructorsCreateCourses ||
+    assistants !== start.allowsAssistants ||
     timeZone !== start.timeZone ||
     language !== start.language ||
     twoStep !== start.twoStepRequiredFor ||
@@ -111,6 +113,7 @@ function Settings({ school, onReload }: SettingsProps) {
         version: hasSameSettings(school, start) ? Math.max(school.version, start.version) : start.version,
         ...(name === start.name ? {} : { name }),
         ...(mayCreate === start.instructorsCreateCourses ? {} : { instructorsCreateCourses: mayCreate }),
+        ...(assistants === start.allowsAssistants ? {} : { allowsAssistants: assistants }),
         ...(timeZone === start.timeZone ? {} : { timeZone }),
         ...(language === start.language ? {} : { language }),
         ...(twoStep === start.twoStepRequiredFor ? {} : { twoStepRequiredFor: twoStep }),
@@ -135,6 +138,7 @@ function Settings({ school, onReload }: SettingsProps) {
     if (!keepMine || name === start.name) setName(school.name);
     if (!keepMine || mayCreate === start.instructorsCreateCourses)
       setMayCreate(school.instructorsCreateCourses);
+    if (!keepMine || assistants === start.allowsAssistants) setAssistants(school.allowsAssistants);
     if (!keepMine || timeZone === start.timeZone) setTimeZone(school.timeZone);
     if (!keepMine || language === start.language) setLanguage(school.language);
     if (!keepMine || twoStep === start.twoStepRequiredFor) setTwoStep(school.twoStepRequiredFor);
@@ -176,6 +180,9 @@ function Settings({ school, onReload }: SettingsProps) {
               />
               <Checkbox isSelected={mayCreate} onChange={setMayCreate}>
                 {text("school.instructorsCreate")}
+              </Checkbox>
+              <Checkbox isSelected={assistants} onChange={setAssistants}>
+                {text("school.assistants")}
               </Checkbox>
               <Select
                 label={text("school.language")}
@@ -219,6 +226,7 @@ function hasSameSettings(one: School, other: School): boolean {
   const fields = [
     "name",
     "instructorsCreateCourses",
+    "allowsAssistants",
     "timeZone",
     "language",
     "twoStepRequiredFor",

@@ -1,4 +1,5 @@
 /** The instructor's study guide: what students have reported, and a module's topics to review. */
+
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
@@ -13,6 +14,7 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { RemovedSkills } from "../../skills/map/set-skill-removed.tsx";
 import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
+import { CardDrafts } from "./card-drafts.tsx";
 import { TermDialog } from "./dialogs.tsx";
 import { type GuideAddress, GuideHead } from "./guide-elements.tsx";
 import { ReviewedTopic } from "./reviewed-topic.tsx";
@@ -55,6 +57,7 @@ function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseM
           </ul>
         </section>
       )}
+      <CardDrafts />
       <GuideHead guide={guide} lead={text(waiting.length > 0 ? "guide.reviewLead" : "guide.editsStay")}>
         <IfOpen>
           <Button icon="plus" onPress={() => setAdding(true)}>
