@@ -176,8 +176,8 @@ test("drafts are checked, name their sources, and reach no student before their 
 
 test("it reads unpublished materials and exam questions only by choice, and never the notes of a class", async (context) => {
   for (const [text, quiz] of [
-    ["Warm-up", { graded: false }],
-    ["Final", { graded: true }],
+    ["Warm-up", { isGraded: false }],
+    ["Final", { isGraded: true }],
     ["Unused", null],
   ] as const) {
     const { itemId } = await teach("question-bank.createItem", {
@@ -257,7 +257,7 @@ test("its token can call its tools in its courses, and nothing else on any trans
     (await client.listTools()).tools.map(({ name }) => name),
     allowed,
   );
-  assert.equal(await refusalOf(token(), "assistants.listMaterials", { courseId: otherId }), "token_limited");
+  assert.equal(await refusalOf(token(), "assistants.listMaterials", { courseId: otherId }), "not_found");
   const headers = { authorization: `Bearer ${token()}` };
   assert.equal((await fetch(`${url}/api/v1/identity/who-am-i`, { headers })).status, 403);
   await assert.rejects(kernel.kernel.identify(token()), /only read course content/);

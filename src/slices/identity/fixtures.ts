@@ -65,6 +65,7 @@ export async function buildSchool(
         id: schoolId,
         name: "Lindenhof School",
         instructors_create_courses: true,
+        allows_assistants: true,
         demo: false,
         time_zone: "Europe/Vienna",
         set_up_at: now,
@@ -242,6 +243,14 @@ export const matrixInputs = {
     personId: student.id,
   }),
   "identity.issueClientToken": () => ({ clientId: "any", clientSecret: "any", scopes: [] }),
+  "identity.checkAssistant": () => ({ clientId: "client", redirectUri: "https://helper.example/" }),
+  "identity.authorizeAssistant": () => ({
+    clientId: "client",
+    redirectUri: "https://helper.example/",
+    codeChallenge: "c".repeat(43),
+    courseIds: ["course"],
+  }),
+  "identity.issueAssistantTokens": () => ({ accessTokenId: "token", clientHash: "hash", rotation: 0 }),
   "identity.authorizeCli": () => ({
     redirectUri: "http://127.0.0.1:1/callback",
     codeChallenge: "a".repeat(43),

@@ -56,6 +56,7 @@ const scenarios: readonly Scenario[] = [
         isSetUp: true,
         isDemo: false,
         instructorsCreateCourses: true,
+        allowsAssistants: true,
         twoStepRequiredFor: "nobody",
         demoAccounts: [],
         missingDemoCourses: [],
@@ -145,6 +146,7 @@ const scenarios: readonly Scenario[] = [
       assert.deepEqual(output, {
         name: "Lindenhof School",
         instructorsCreateCourses: false,
+        allowsAssistants: true,
         version: 2,
         timeZone: "Europe/Vienna",
         language: "en",
@@ -963,6 +965,9 @@ const scenarios: readonly Scenario[] = [
   ...themselvesOnly("identity.authorizeCli"),
   { operation: "identity.issueClientToken", as: "admin", outcome: "forbidden" },
   { operation: "identity.redeemCliCode", as: "admin", outcome: "forbidden" },
+  ...themselvesOnly("identity.checkAssistant"),
+  ...themselvesOnly("identity.authorizeAssistant"),
+  { operation: "identity.issueAssistantTokens", as: "admin", outcome: "forbidden" },
 ];
 
 test("every operation of the slice has scenarios", () => {

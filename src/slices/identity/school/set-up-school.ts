@@ -65,6 +65,7 @@ export const setUpSchool = operation({
         id: schoolId,
         name: cleanLine(input.schoolName),
         instructors_create_courses: true,
+        allows_assistants: true,
         demo: false,
         time_zone: facts.timeZone,
         language: input.language,
