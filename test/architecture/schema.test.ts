@@ -85,6 +85,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "review_files.file_name": "always submission, its number and its ending",
   "skills.title": "course content",
   "practice_extracts.place": "its place in a material",
+  "practice_card_drafts.place": "its place in a material",
   "chat_rooms.name": "what a room is called",
   "live_class_files.file_name": "course content",
   "surveys.description": "course content",

@@ -244,13 +244,17 @@ export const matrixInputs = {
   }),
   "identity.issueClientToken": () => ({ clientId: "any", clientSecret: "any", scopes: [] }),
   "identity.checkAssistant": () => ({ clientId: "client", redirectUri: "https://helper.example/" }),
-  "identity.authorizeAssistant": () => ({
+  "identity.authorizeAssistant": ({ student }) => ({
     clientId: "client",
     redirectUri: "https://helper.example/",
     codeChallenge: "c".repeat(43),
-    courseIds: ["course"],
+    courseIds: [student.id],
   }),
-  "identity.issueAssistantTokens": () => ({ accessTokenId: "token", clientHash: "hash", rotation: 0 }),
+  "identity.issueAssistantTokens": ({ student }) => ({
+    accessTokenId: student.id,
+    clientHash: "any",
+    rotation: 0,
+  }),
   "identity.authorizeCli": () => ({
     redirectUri: "http://127.0.0.1:1/callback",
     codeChallenge: "a".repeat(43),

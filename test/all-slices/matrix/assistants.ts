@@ -10,7 +10,7 @@ export async function assistantInputs(
   { courseId, materialId }: Readonly<Record<"courseId" | "materialId", string>>,
 ) {
   const card = { term: "Organ", definition: "A group of tissues." };
-  const draftId = "organ";
+  const draftId = kernel.kernel.newId(kernel.clock.now());
   await kernel.kernel.store.write(({ database }) =>
     tablesOf<PracticeTables>(database)
       .insertInto("practice_card_drafts")
