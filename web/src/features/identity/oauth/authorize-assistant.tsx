@@ -73,7 +73,7 @@ function Choices({ assistant: { name, host, issuer, courses } }: { readonly assi
           <Notice tone="warm">
             {host === null ? text("assistant.toComputer") : text("assistant.toHost", { host })}
           </Notice>
-          <fieldset className="stack-tight">
+          <fieldset className="bare stack-tight">
             <legend className="field-label">{text("assistant.courses")}</legend>
             {courses.map(({ id, code, title, term }) => (
               <Checkbox
@@ -87,7 +87,7 @@ function Choices({ assistant: { name, host, issuer, courses } }: { readonly assi
               </Checkbox>
             ))}
           </fieldset>
-          <fieldset className="stack-tight">
+          <fieldset className="bare stack-tight">
             <legend className="field-label">{text("assistant.alsoReads")}</legend>
             <Checkbox isSelected={readsUnpublished} onChange={setReadsUnpublished}>
               {text("assistant.unpublished")}
