@@ -11,7 +11,7 @@ import { operation } from "../../tables.ts";
 
 const connectionMs = 90 * dayMs;
 
-/** What a code or a refresh token stands for. */
+/** What is sealed into a code or a refresh token. */
 export const Grant = z.object({ accessTokenId: idField, clientHash: z.string().max(64), rotation: z.int() });
 
 /** For a code or refresh token that no longer works. */
