@@ -8,29 +8,43 @@ import {
   type ChatRequest,
   type Complete,
   type Completion,
+  contextTokensDefault,
   ModelFailure,
 } from "./port.ts";
 
+/** What is known about a model. Unless it says otherwise, one that sees photos sees slides too. */
+export type AboutModel = Pick<ChatModel, "name" | "seesImages"> &
+  Partial<Pick<ChatModel, "seesSlides" | "contextTokens">>;
+
 /** The model that features use. */
-export function chatModel(adapter: Complete, about: Pick<ChatModel, "name" | "seesImages">): ChatModel {
-  async function* stream({ signal, onQueued, ...completion }: ChatRequest & Completion) {
-    const messages = about.seesImages ? completion.messages : completion.messages.map(withoutImages);
+export function chatModel(
+  adapter: Complete,
+  { name, seesImages, seesSlides = seesImages, contextTokens = contextTokensDefault }: AboutModel,
+): ChatModel {
+  const withSeenImages = (message: ChatMessage): ChatMessage =>
+    message.role === "user" && message.images !== undefined
+      ? { ...message, images: message.images.filter(({ isSlide }) => (isSlide ? seesSlides : seesImages)) }
+      : message;
+  async function* stream({ signal, onQueued, mayBeCut: _, ...completion }: ChatRequest & Completion) {
+    const messages = completion.messages.map(withSeenImages);
     for await (const chunk of adapter({ ...completion, messages }, signal)) {
       if (chunk.type === "queued") onQueued?.(chunk.place);
       yield chunk;
     }
   }
   return {
-    name: about.name,
-    seesImages: about.seesImages,
+    name,
+    seesImages,
+    seesSlides,
+    contextTokens,
     stream,
-    text: (request) => textOf(stream(request)),
+    text: (request) => textOf(stream(request), request.mayBeCut),
     async object({ schema, onRepair, ...completion }) {
       const jsonSchema = jsonSchemaOf(schema, withoutTextLimit);
       // Servers enforce a schema without showing it to the model, and some ignore it.
       const system = `${completion.system}\n\nReply with JSON only, following this schema:\n${JSON.stringify(jsonSchemaOf(schema))}`;
       const ask = (messages: readonly ChatMessage[]) =>
-        textOf(stream({ ...completion, system, messages, jsonSchema }));
+        textOf(stream({ ...completion, system, messages, jsonSchema }), true);
       const text = await ask(completion.messages);
       const first = schema.safeParse(jsonIn(text));
       if (first.success) return first.data;
@@ -68,13 +82,13 @@ function withoutTextLimit(part: Part): void {
   delete part.maxLength;
 }
 
-function withoutImages(message: ChatMessage): ChatMessage {
-  return message.role === "user" ? { role: "user", text: message.text } : message;
-}
-
-async function textOf(chunks: AsyncIterable<ChatChunk>): Promise<string> {
+async function textOf(chunks: AsyncIterable<ChatChunk>, mayBeCut = false): Promise<string> {
   let text = "";
-  for await (const chunk of chunks) if (chunk.type === "text") text += chunk.text;
+  for await (const chunk of chunks) {
+    if (chunk.type === "text") text += chunk.text;
+    if (chunk.type === "end" && chunk.isTruncated && !mayBeCut)
+      throw new ModelFailure("cut_off", "The answer reached its limit.");
+  }
   return text;
 }
 

@@ -4,11 +4,15 @@ import type { JsonObject } from "#base/json.ts";
 
 export interface ChatModel {
   readonly name: string;
-  /** If false, images are left out of requests. */
+  /** Whether it gets people's photos. If false, they are left out of requests. A hosted model never does. */
   readonly seesImages: boolean;
-  /** The answer in chunks. The last one is `end`. Throws `ModelFailure`, or the reason of `signal`. */
+  /** Whether it gets images that are marked `isSlide`. A hosted model can. */
+  readonly seesSlides: boolean;
+  /** How many tokens a request and its answer can have together. A longer request can fail with `too_long`. */
+  readonly contextTokens: number;
+  /** The answer in chunks. The last one is `end`, which says whether the answer is whole. Throws `ModelFailure`, or the reason of `signal`. */
   stream(request: ChatRequest): AsyncGenerator<ChatChunk, void>;
-  /** The whole text of the answer. Throws like `stream`. */
+  /** The whole text of the answer. Throws like `stream`, and `cut_off` if it reached `tokensMax` (see `mayBeCut`). */
   text(request: ChatRequest): Promise<string>;
   /** An answer that fits `schema`. If it doesn't, the model gets one chance to repair it. Throws like `stream`. */
   object<Value>(
@@ -23,6 +27,8 @@ export interface ChatRequest extends Omit<Completion, "jsonSchema" | "caller"> {
   readonly signal: AbortSignal;
   /** Gets the `place` of each `queued` chunk. */
   readonly onQueued?: (place: number) => void;
+  /** For `text`, if the start of an answer is enough, such as a "yes" that goes on. Never for what people read. */
+  readonly mayBeCut?: boolean;
 }
 
 /** One call to a model, as plain JSON, so that it can go to another process or machine. */
@@ -31,8 +37,10 @@ export interface Completion {
   readonly prompt?: string;
   readonly system: string;
   readonly messages: readonly ChatMessage[];
-  /** The longest answer. */
+  /** The longest answer. Thoughts get their own room. */
   readonly tokensMax: number;
+  /** How much a reasoning model should think first. Default: `low`. */
+  readonly thinking?: Thinking;
   /** Default: 0. */
   readonly temperature?: number;
   readonly tools?: readonly ChatTool[];
@@ -40,6 +48,9 @@ export interface Completion {
   /** Without it, the call gets no `queued` chunks. */
   readonly caller?: Caller;
 }
+
+/** `none` is for choices and rewording, `low` for explaining, and `high` for work that nobody waits for. */
+export type Thinking = "none" | "low" | "high";
 
 /** What the model's queue needs to know about a call. */
 export interface Caller {
@@ -59,6 +70,8 @@ export type ChatMessage =
 export interface ChatImage {
   readonly mediaType: string;
   readonly base64: string;
+  /** A picture from the course's materials, and not somebody's photo. */
+  readonly isSlide?: boolean;
 }
 
 export interface ChatTool {
@@ -93,6 +106,9 @@ export type ChatChunk =
 /** What an adapter does: one call, streamed. It stops when `signal` is aborted. */
 export type Complete = (completion: Completion, signal: AbortSignal) => AsyncGenerator<ChatChunk, void>;
 
+/** The window of a model that we know nothing about. It's Ollama's default. */
+export const contextTokensDefault = 4_096;
+
 /** What a reasoning model can use for its thoughts, in addition to `tokensMax`. */
 export const thoughtTokensMax = 2_000;
 
@@ -103,6 +119,7 @@ const failureMessages = {
   unauthorized: "The server didn't accept the key.",
   rejected: "The server rejected the request.",
   cut_off: "The answer was cut off.",
+  too_long: "The request is too long for the model.",
   endless: "The model didn't stop writing.",
   malformed: "The answer couldn't be read.",
   not_allowed: "The school's limits or settings don't allow this request.",

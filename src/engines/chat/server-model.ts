@@ -1,7 +1,7 @@
 /** A model without a school, for tests and the evaluation. Features get theirs from `slices/language-models/api.ts`. */
 import { type Clock, systemClock } from "#base/clock.ts";
 import { Breaker } from "./breaker.ts";
-import { chatModel } from "./chat-model.ts";
+import { type AboutModel, chatModel } from "./chat-model.ts";
 import { firstChunkMsDefault, guarded } from "./guard.ts";
 import { type OpenAiServer, openAiAdapter } from "./openai.ts";
 import type { ChatModel } from "./port.ts";
@@ -12,9 +12,9 @@ export function serverModel(
   {
     clock = systemClock,
     firstChunkMs = firstChunkMsDefault,
-    seesImages = false,
-  }: { clock?: Clock; firstChunkMs?: number; seesImages?: boolean } = {},
+    ...about
+  }: { clock?: Clock; firstChunkMs?: number } & Partial<AboutModel> = {},
 ): ChatModel {
   const complete = guarded(openAiAdapter(server), { clock, breaker: new Breaker(clock), firstChunkMs });
-  return chatModel(complete, { name: server.model, seesImages });
+  return chatModel(complete, { name: server.model, seesImages: false, ...about });
 }
