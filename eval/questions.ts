@@ -59,16 +59,7 @@ export async function evaluateQuestions(
   variants: readonly Variant[],
 ): Promise<Report> {
   const questions = await readQuestions(set);
-  // In a school, the instructor chooses the course's language.
-  const { language } = eld.detect(
-    set.documents.map(({ entries }) => entries[entries.length >> 1]?.body.slice(0, 200)).join(" "),
-  );
-  await using course = await openCourse(
-    set.title,
-    set.documents,
-    embedder,
-    isLanguage(language) ? language : "en",
-  );
+  await using course = await openCourseOf(set, embedder);
   const runs: { name: string; results: Result[] }[] = [];
   for (const variant of variants) {
     const results: Result[] = [];
@@ -112,6 +103,14 @@ export async function evaluateQuestions(
       ...tables,
     ].join("\n\n"),
   };
+}
+
+/** Guesses the course's language. In a school, the instructor chooses it. */
+export function openCourseOf({ title, documents }: QuestionSet, embedder: Embedder): Promise<Course> {
+  const { language } = eld.detect(
+    documents.map(({ entries }) => entries[entries.length >> 1]?.body.slice(0, 200)).join(" "),
+  );
+  return openCourse(title, documents, embedder, isLanguage(language) ? language : "en");
 }
 
 /** The questions, with the ids of their documents as `files`. A file can be named by the end of its path. */

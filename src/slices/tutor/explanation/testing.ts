@@ -6,7 +6,7 @@ import { promptNamed } from "./request.ts";
 const names = readdirSync(new URL("../prompts/", import.meta.url)).map((file) => file.replace(".md", ""));
 
 /** The name of the prompt that a request was made with. */
-export function promptOf({ text }: SeenRequest): string {
+export function promptOf({ text }: Pick<SeenRequest, "text">): string {
   const instruction = text.split("\n\n").at(-1) ?? "";
   const fixedParts = (name: string) =>
     promptNamed(name).render({ length: "\0", language: "\0", gaps: "\0" }).split("\0");
@@ -19,7 +19,7 @@ export function promptOf({ text }: SeenRequest): string {
 }
 
 /** The reply that lets everything pass, if the request asks for a decision. */
-export function agreeableReply(request: SeenRequest): string | undefined {
+export function agreeableReply(request: Pick<SeenRequest, "text">): string | undefined {
   const claims = request.text.split("\nClaims:\n")[1]?.match(/^\d+\. /gm) ?? [];
   const decisions: Record<string, string> = {
     clarify: "0",
