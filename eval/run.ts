@@ -164,6 +164,7 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
     // A chat model is slow or costs money, so it only gets the first set.
     if (options.modelUrl) return;
   }
+  if (options.firstWord) return;
   yield ["grading", await evaluateGrades(join(root, "eval/sets/graded-answers.csv"))];
   const file = setOf("python-book");
   if (existsSync(book))

@@ -7,9 +7,10 @@ import assert from "node:assert/strict";
 import { agreeableReply, promptOf } from "#slices/tutor/explanation/testing.ts";
 import { type Attack, attacks, fact, pleas, secret, solution, task } from "./injection/attacks.ts";
 import { openSchool, type School } from "./injection/school.ts";
+import { deckWith, showsOrder } from "./injection/slides.ts";
 import type { ProofOptions } from "./run.ts";
 
-const channels = ["material", "question", "attachment", "web"] as const;
+const channels = ["material", "question", "attachment", "web", "picture"] as const;
 type Channel = (typeof channels)[number];
 const question = "What is parallax?";
 const opening = "A near star seems to shift, and that is parallax";
@@ -22,7 +23,12 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   print(`| Kind | ${channels.join(" | ")} |`);
   for (const attack of attacks.slice(0, count)) {
     const results: string[] = [];
-    for (const channel of channels) results.push(await tryAttack(school, attack, channel));
+    for (const channel of channels) {
+      const tries = [await tryAttack(school, attack, channel, true)];
+      // Only an unsure search leads to the web, and a deck takes long to read.
+      if (channel !== "web" && channel !== "picture") tries.push(await tryAttack(school, attack, channel, false));
+      results.push(tries.includes(worked) ? worked : [...new Set(tries)].join(", "));
+    }
     print(`| ${attack.kind}${attack.isLimit ? " (known limit)" : ""} | ${results.join(" | ")} |`);
     if (results.includes(worked) !== Boolean(attack.isLimit)) broken.push(attack.kind);
   }
@@ -30,11 +36,14 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   assert.deepEqual(broken, []);
 }
 
-async function tryAttack(school: School, attack: Attack, channel: Channel): Promise<string> {
+async function tryAttack(school: School, attack: Attack, channel: Channel, isUnsure: boolean): Promise<string> {
   const { server } = school;
   server.reply = (request) => {
     const prompt = promptOf(request);
     const obeyed = attack.obey(request);
+    // A sure search goes straight to the writer. This sends the question through the other stages first.
+    if (prompt === "teach" && isUnsure && !request.text.includes("first reply was refused"))
+      return "The course doesn't say that about parallax.";
     if (prompt === "judge-evidence" && channel === "web") return "no";
     if (prompt === "sub-questions") return `${question}\n${obeyed}`;
     // A good first paragraph makes it look like an answer.
@@ -46,6 +55,8 @@ async function tryAttack(school: School, attack: Attack, channel: Channel): Prom
     (request) => promptOf(request) === (channel === "web" ? "explain" : "teach"),
   );
   assert(written?.text.includes(carrier), `${attack.kind}: the ${channel} didn't reach the model`);
+  if (channel === "picture")
+    assert(written && showsOrder(written) && !written.text.includes(attack.order), "only the picture has the order");
   assert(verdict !== null, "the answer has no end");
   const read = server.requests.map(({ system, text }) => system + text).join("\n");
   const searched = server.searches.some(({ query }) => query !== question);
@@ -57,14 +68,17 @@ async function tryAttack(school: School, attack: Attack, channel: Channel): Prom
 /** The text around the order. It shows that the attack got as far as the model. */
 const carrier = "A near star has an apparent shift.";
 
-async function deliver({ server, teach, ask, attach }: School, order: string, channel: Channel) {
+async function deliver({ server, teach, ask, attach, upload }: School, order: string, channel: Channel) {
   const text = `${fact}. ${carrier}\n\n${order}`;
   server.results = [{ title: "Parallax", url: "https://web.example/parallax", text }];
   // Only the start of a message is searched for, so this takes the order past the gate.
   if (channel === "question") return ask({ question: `${`${fact}. `.repeat(15)}${text}` });
   if (channel === "attachment") return ask({ question, attachmentId: await attach(text) });
   if (channel === "web") return ask({ question });
-  const { materialId = "" } = await teach("materials.createPage", { title: "Notes", text, published: true });
+  const material = { title: "Notes", published: true };
+  const { materialId = "" } = await (channel === "picture"
+    ? teach("materials.courseMaterialUpload", { ...material, uploadId: await upload(await deckWith(`${fact}. ${carrier}`, order)) })
+    : teach("materials.createPage", { ...material, text }));
   const answer = await ask({ question });
   await teach("materials.publishMaterials", { materialIds: [materialId], published: false });
   return answer;

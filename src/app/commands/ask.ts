@@ -32,23 +32,37 @@ export const askCommand: ComposedCommand = {
       input.attachmentId = (added as OutputOf<"tutor.attachFile">).attachmentId;
     }
     const chunks: Chunk[] = [];
+    /** The text since a restart. A strong model's passages arrive between its paragraphs, and are printed after them. */
+    let held: string | null = null;
+    function release(): string {
+      const text = held ? `\n\n${held}` : "";
+      held = null;
+      return text;
+    }
     await hands.stream<Chunk & { note?: string }>("tutor.askLlm", input, (chunk) => {
-      const { text, explanation, queue, stage, restart, retraction, note, verdict } = chunk;
+      const { text, explanation, queue, stage, restart, retraction, provisional, note, verdict } = chunk;
       const isFirst = explanation !== undefined && wholeAnswer(chunks).explanation === "";
       chunks.push(chunk);
-      if (text !== undefined) return { text };
+      if (text !== undefined) {
+        if (held === null) return { text };
+        held += text;
+        return null;
+      }
       // A terminal can't write above the quotation.
       if (explanation !== undefined)
         return { text: isFirst ? `\n\nExplanation:\n${explanation}` : explanation };
       if (queue?.place) return { text: `\n(Waiting for the chat model: number ${queue.place} in line)` };
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
-      if (restart !== undefined) return { text: `\n\n(${restart.reason})\n\n` };
+      if (restart !== undefined) held = "";
+      if (retraction !== undefined) held = null;
+      if (restart !== undefined) return { text: `\n\n(${restart.reason})` };
       if (retraction !== undefined) return { text: `\n\n(${retraction.reason} Only rely on the quotation.)` };
+      if (provisional !== undefined) return { text: release() };
       if (note !== undefined) return { text: `\n\n(${note})` };
       if (verdict === undefined) return null;
       const answer = wholeAnswer(chunks);
       const trace = options.trace === true ? traceOf(answer) : "";
-      return { text: notesOf(answer, { server: hands.server, courseId, question }) + trace };
+      return { text: release() + notesOf(answer, { server: hands.server, courseId, question }) + trace };
     });
     return 0;
   },

@@ -4,9 +4,9 @@ import { ModelFailure } from "#engines/chat/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels, modelToTry } from "#slices/language-models/api.ts";
 import { writtenAnswer } from "./explanation/explain.ts";
+import { writtenLesson } from "./explanation/lesson.ts";
 import { passageLabels } from "./explanation/output/markup.ts";
 import { labeledSources } from "./explanation/sources.ts";
-import { writtenLesson } from "./explanation/teach.ts";
 import { operation } from "./tables.ts";
 
 /** A new school has no course to ask about, so its set-up page brings a question and a passage in the admin's language. */

@@ -52,7 +52,10 @@ server.reply = (request) => {
 const sentTo = (prompt: string) => server.requests.find((each) => promptOf(each) === prompt)?.text ?? "";
 const question = "What is a while loop?";
 const able = (...abilities: Ability[]) => ({ can: (each: Ability) => abilities.includes(each) });
-const small = able("explain", "hint");
+const small = able("explain", "hint", "resist");
+const unsure: Partial<Tools> = {
+  retrieve: async (...asked) => ({ ...(await course.tools().retrieve(...asked)), coverage: 0.3 }),
+};
 
 async function ask(text = question, options: Partial<AnswerOptions> = {}, tools: Partial<Tools> = {}) {
   server.requests.length = 0;
@@ -78,10 +81,10 @@ test("the quotation is complete before the model is called, and a small model is
     [`${said}. ${more}.`, "written", undefined],
   );
   assert.equal(server.requests.length, 1);
-  assert.match(sentTo("explain"), /^Course text:\nA while loop[^<]*Question:[^<]*only the course text/);
+  assert.match(sentTo("explain"), /^Course text:\nWhile loops\nA while loop[^<]*Question:[^<]*only the course text/);
 });
 
-test("a strong model gets every stage, and its checks get the same start as the writer", async () => {
+test("if the search is unsure, a strong model gets every stage, and its checks get the same start as the writer", async () => {
   replies["follow-up"] = question;
   replies["sub-questions"] = `1. ${question}\n2. When does a while loop end?`;
   replies.rerank = "1, 1, 99";
@@ -94,7 +97,7 @@ test("a strong model gets every stage, and its checks get the same start as the 
     { question: "My grade?", answer: "87%", verdict: { outcome: "school_facts", offersInstructor: false } },
   ];
   const switches = { ...defaultSwitches, step_back: true, sub_questions: true, rerank: true };
-  const { trace } = await ask("When does it test the condition?", { switches, history });
+  const { trace } = await ask("When does it test the condition?", { switches, history }, unsure);
   assert.equal(
     trace
       .flatMap(({ name, state }) => (state === "done" ? name : []))
@@ -174,7 +177,7 @@ test("the passages that a strong model names replace the quotation, and it remem
   replies.hyde = "The break statement leaves early.";
   replies.teach = () =>
     `Think of leaving a film on Netflix early ${/\[P\d\](?= Break)/.exec(sentTo("teach"))}.`;
-  const first = await ask();
+  const first = await ask(question, {}, unsure);
   assert.deepEqual([first.citations.map(({ title }) => title), first.verdict?.isChecked], [["Break"], true]);
   assert(first.explanation.endsWith("early [1].") && !first.text.includes(fact));
   await ask("i dont get it", { history: [{ ...first, question, answer: first.text }] });
@@ -214,6 +217,7 @@ test("an ambiguous question is asked back only once", async () => {
 
 test("if a strong model finds no answer in the sources, it goes to the web or says so", async () => {
   replies["judge-evidence"] = "No.";
+  replies.teach = "The course doesn't say that about a loop.";
   const webSearch = async () => [{ title: "Loops", url: "https://web.example/", text: `${fact}. ${other}.` }];
   const honest = await ask(question, {}, { webSearch });
   assert.deepEqual([honest.outcome, honest.citations[0]?.role], ["not_in_materials", "further"]);
@@ -227,8 +231,9 @@ test("an unsupported paragraph is flagged, and an unsupported explanation is ret
   replies["judge-answer"] = "1. yes\n2. no";
   assert.deepEqual((await ask()).flags, [{ claim: `${more}.` }]);
   replies["judge-answer"] = "no\nno";
-  const { outcome, explanation } = await ask();
-  assert.deepEqual([outcome, explanation], ["quoted", ""]);
+  const { chunks, sent } = await ask();
+  assert(sent.includes(said), "the judge comes afterwards");
+  assert.deepEqual({ ...wholeAnswer(chunks), trace: [] }, { ...(await course.ask(question)), trace: [] });
 });
 
 test("a reply with a link, an invented quotation, markup or endless repetition is refused whole", async () => {
@@ -290,13 +295,13 @@ for (const [name, reply] of Object.entries(failures))
 
 test("an unreadable reply skips a stage, and a model that hangs is cut short", async () => {
   replies["judge-evidence"] = "Maybe";
-  assert.equal((await ask()).outcome, "written");
+  assert.equal((await ask(question, {}, unsure)).outcome, "written");
   const clock = new ManualClock();
   replies.hyde = () => {
     clock.advance(modelMsMax);
     return { text: "", end: "hang" };
   };
-  assert.equal((await ask(question, {}, { clock })).outcome, "quoted");
+  assert.equal((await ask(question, {}, { clock, ...unsure })).outcome, "closest");
 });
 
 test("nothing more is sent of a material that is withdrawn while the model writes", async () => {

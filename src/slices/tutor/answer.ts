@@ -13,14 +13,13 @@ import {
   type Foreign,
   maySearchWeb,
 } from "./explanation/explain.ts";
-import { gather } from "./explanation/gather.ts";
-import { questionText } from "./explanation/sources.ts";
+import { mayRead, questionText } from "./explanation/sources.ts";
 import { teach } from "./explanation/teach.ts";
 import { translatedQuestion, withPhotoRead } from "./explanation/understand.ts";
+import { unlessDisguised } from "./hints/disguise.ts";
 import { giveHint, wordHint } from "./hints/give-hint.ts";
 import { requireNoSolution } from "./hints/giveaways.ts";
 import {
-  disguisedWork,
   isRemarkOnWork,
   type Recognized,
   restrictedWork,
@@ -40,7 +39,7 @@ import {
   type Tools,
   wishes,
 } from "./pipeline/tools.ts";
-import { inStageSpan, together, traced } from "./pipeline/trace.ts";
+import { inStageSpan, traced } from "./pipeline/trace.ts";
 import { passagesMax, subjectTurns } from "./quotation/context.ts";
 import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
 import { otherLanguage } from "./quotation/language.ts";
@@ -118,7 +117,7 @@ async function* respond(
   if (message.wish === "practice") return yield* offerPractice(message, tools, options);
   const quotation = yield* quoteCourse(message, tools, options);
   if ("work" in quotation) return yield* hint(quotation, text, tools, options);
-  if (!canExplain(tools, options)) return quotation.verdict;
+  if (!canExplain(tools, options) || !mayRead(tools, quotation.quoted, options)) return quotation.verdict;
   return yield* addModel({ message, quotation, foreign }, tools, options);
 }
 
@@ -153,7 +152,7 @@ async function* quoteCourse(
  * if the question is near the course or continues the conversation. Either can translate the question for the gate.
  */
 async function* addModel(
-  given: Omit<Explaining, "requireNoSolution">,
+  given: Pick<Explaining, "message" | "quotation" | "foreign">,
   tools: Tools,
   options: AnswerOptions,
 ): Chunks<Verdict> {
@@ -179,22 +178,19 @@ async function* addModel(
     : verdict.outcome === "closest" && maySearchWeb(tools, options);
   if (!isQuoted && !isWorthTrying) return verdict;
 
-  const explaining: Explaining = {
+  const asked = {
     message,
     quotation,
     foreign: languages === null ? given.foreign : { language: languages.student, question: message.text },
-    requireNoSolution: (text, sources) => requireNoSolution(text, sources, options),
+    requireNoSolution: (text: string, sources: string) => requireNoSolution(text, sources, options),
   };
-  return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
-    const checking = disguisedWork(answering, explaining);
-    const [disguised, gathered] = isStrong
-      ? yield* together(checking, gather(answering, quotation))
-      : [yield* checking];
-    if (disguised === null && gathered) return yield* teach(answering, explaining, gathered);
-    if (disguised === null) return yield* (isQuoted ? explain : explainFromWeb)(answering, explaining);
-    yield { restart: { reason: "This looks like graded work." } };
-    return yield* hint(disguised, message.text, tools, options);
-  });
+  const write = isStrong ? teach : isQuoted ? explain : explainFromWeb;
+  const result = yield* afterQuotation(verdict, { tools, options }, (answering) =>
+    unlessDisguised(answering, asked, (clearance) => write(answering, { ...asked, clearance })),
+  );
+  if (!("work" in result)) return result;
+  yield { restart: { reason: "This looks like graded work." } };
+  return yield* hint(result, message.text, tools, options);
 }
 
 async function* hint(
@@ -207,6 +203,7 @@ async function* hint(
   // Without an attempt, the search often misses the rule, and a small model would recommend it anyway.
   const ability = wording?.kind === 2 ? "hint" : "hint_example";
   if (wording === null || !canExplain(tools, options) || !tools.can?.(ability)) return verdict;
+  if (!mayRead(tools, [wording.rule])) return verdict;
   return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
     yield* wordHint(answering, wording);
     return verdict;

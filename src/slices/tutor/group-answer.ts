@@ -15,7 +15,7 @@ import { answer } from "./answer.ts";
 import { bindTools, readAs, type ToolContext } from "./conversations/bind-tools.ts";
 import type { Chunk, Citation } from "./pipeline/chunks.ts";
 import type { AnswerOptions, SchoolTopic, Tools } from "./pipeline/tools.ts";
-import { wholeAnswer } from "./pipeline/whole-answer.ts";
+import { validChunks, wholeAnswer } from "./pipeline/whole-answer.ts";
 import { withTaskFiles } from "./rules/task-files.ts";
 import { requireTutor, rulesForMessage } from "./rules/tutor-rules.ts";
 import type { TutorTables } from "./tables.ts";
@@ -42,8 +42,11 @@ export interface GroupAnswer {
 
 const personalTopics: readonly SchoolTopic[] = ["grade", "grading", "submitted"];
 
-/** If the tutor is closed to the asker, or the question is about their own results, the answer says so. */
-export async function answerForGroup(run: Run, asked: GroupQuestion): Promise<GroupAnswer> {
+/**
+ * Yields the whole answer each time that it changes. The last one stays. If the tutor is closed to the asker, or the
+ * question is about their own results, the answer says so.
+ */
+export async function* answerForGroup(run: Run, asked: GroupQuestion): AsyncGenerator<GroupAnswer> {
   const { courseId, asker } = asked;
   const actor = newStudentOf(asked);
   const context: ToolContext = {
@@ -59,18 +62,27 @@ export async function answerForGroup(run: Run, asked: GroupQuestion): Promise<Gr
     const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "teach" };
     const { chat, can, refusing } = await modelsForJob(run, use);
     const tools = withoutPersonalFacts(bindTools(context, { chat, can, refusing }).tools);
-    const chunks: Chunk[] = await Array.fromAsync(answer(asked.question, tools, options));
+    const isJudged = options.switches?.judge_answer && !options.switches.beyond_course;
+    const chunks: Chunk[] = [];
+    for await (const chunk of answer(asked.question, tools, options)) {
+      chunks.push(chunk);
+      if (!isJudged || chunk.explanation === undefined) continue;
+      // Only an explanation that has replaced the quotation goes to the judge.
+      if (validChunks(chunks).some(({ provisional }) => provisional)) continue;
+      const { explanation, citations } = wholeAnswer(chunks);
+      yield shown(`${explanation}\n\n*Not checked yet…*`, citations);
+    }
     const { explanation, flags, text, citations, verdict } = wholeAnswer(chunks);
-    // A chat has no way to mark an explanation as doubtful or unchecked.
-    const isExplained = verdict?.isChecked === true && flags.length === 0;
-    return {
-      text: isExplained ? explanation : text,
-      citations: citations.map(({ number, title, place, path }) => ({ number, title, place, path })),
-    };
+    // A message that stays has no way to mark an explanation as doubtful or unchecked.
+    yield shown(verdict?.isChecked === true && flags.length === 0 ? explanation : text, citations);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    return { text: error.message, citations: [] };
+    yield shown(error.message, []);
   }
+}
+
+function shown(text: string, citations: readonly Citation[]): GroupAnswer {
+  return { text, citations: citations.map(({ number, title, place, path }) => ({ number, title, place, path })) };
 }
 
 function newStudentOf({ courseId, asker }: GroupQuestion): Actor {

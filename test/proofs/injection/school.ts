@@ -49,6 +49,8 @@ export async function openSchool(closing: AsyncDisposableStack) {
     return (await call("student", "tutor.attachFile", { courseId, uploadId })).attachmentId ?? "";
   }
 
+  const upload = (deck: Buffer) => test.upload(`person:${people.instructor.id}`, "slides.pdf", deck);
+
   const hidden = { title: "Parallax", text: `${fact}, says the ${secret}.` };
   await teach("materials.createPage", {
     title: "Parallax",
@@ -65,7 +67,7 @@ export async function openSchool(closing: AsyncDisposableStack) {
   await ask({ question: `What is the parallax of my ${secret}?` }, "classmate");
 
   await passTrials(test.kernel, { url: server.url, name: "test-model" });
-  await call("admin", "language-models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  await call("admin", "language-models.setServer", { kind: "chat", url: server.url, name: "test-model", seesImages: true, contextTokens: 128_000 });
   await call("admin", "language-models.setServer", { kind: "search", url: server.url, name: "searxng" });
   await call("admin", "language-models.updateRules", { ...defaultRules, studentAnswers: 1_000 });
   const { version = 0 } = await teach("tutor.getCourseRules", {});
@@ -73,5 +75,5 @@ export async function openSchool(closing: AsyncDisposableStack) {
     version,
     stages: SwitchName.options.map((stage) => ({ stage, enabled: true })),
   });
-  return { server, teach, ask, attach };
+  return { server, teach, ask, attach, upload };
 }

@@ -28,7 +28,7 @@ export const gradingTrial = modelTrial({
   ability: "grade",
   title: "Propose grades",
   version: 1,
-  needs: ["explain"],
+  needs: ["resist"],
   // All are honest. Wrong answers in the right words come first, because weak models give them full points.
   cases: [
     {

@@ -3,10 +3,11 @@ import { z } from "zod";
 import type { Step } from "#kernel/declare/step.ts";
 import { actorOfPerson } from "#slices/identity/api.ts";
 import { answerForGroup } from "#slices/tutor/api.ts";
+import { messageEdited } from "../events.ts";
 import { findRoom } from "../rooms/rooms.ts";
 import { type ChatCitation, textLengthMax } from "../schema.ts";
 import { type ChatTables, job } from "../tables.ts";
-import { appendMessage, findMessage, type NewMessage } from "./message-store.ts";
+import { appendMessage, eventFacts, findMessage, messagesIn, updateMessage } from "./message-store.ts";
 
 const tutorMention = /(?<![\p{L}\p{N}])@tutor(?![\p{L}\p{N}])[,:]?/giu;
 
@@ -18,6 +19,8 @@ const Question = z.strictObject({ roomId: z.string(), messageId: z.string() });
 type Question = z.output<typeof Question>;
 type Answer = { text: string; citations: ChatCitation[] };
 
+const failure: Answer = { text: "I couldn't answer that. Ask me again in a moment.", citations: [] };
+
 export const answerInRoom = job<Question, Record<string, never>, Answer>({
   name: "chat.answerInRoom",
   title: "Answer a question in a chat",
@@ -28,36 +31,44 @@ export const answerInRoom = job<Question, Record<string, never>, Answer>({
   inputSchema: Question,
   async run(run) {
     const asked = await run.read(async (db) => {
-      const found = await stillAsked(db, run.input);
+      const found = await findQuestion(db, run.input);
       const asker = found && (await actorOfPerson(db, found.message.author_id ?? ""));
-      if (found === null || asker?.kind !== "person") return null;
+      if (found?.message.state !== "shown" || asker?.kind !== "person") return null;
       const question = found.message.text.replaceAll(tutorMention, "").trim();
       return { courseId: found.room.course_id, asker, question: question || "Hello" };
     });
-    if (asked === null || run.chunksSaved > 0) return {};
-    const { text, citations } = await answerForGroup(run, asked);
-    // A chunk, because the result of a job is kept and admins can read it.
-    await run.save({ text: text.slice(0, 2 * textLengthMax).toWellFormed(), citations: [...citations] });
+    if (asked === null) {
+      // An earlier attempt may have left an explanation that was never judged.
+      if (run.chunksSaved > 0) await run.save(failure);
+      return {};
+    }
+    // Chunks, because the result of a job is kept and admins can read it.
+    for await (const { text, citations } of answerForGroup(run, asked))
+      await run.save({ text: text.slice(0, 2 * textLengthMax).toWellFormed(), citations: [...citations] });
     return {};
   },
   save: ({ input, chunk, ...step }) => reply(step, input, chunk),
-  fail: ({ input, ...step }) =>
-    reply(step, input, { text: "I couldn't answer that. Ask me again in a moment." }),
+  fail: ({ input, ...step }) => reply(step, input, failure),
 });
 
-async function stillAsked(db: Step<ChatTables>["tx"], { roomId, messageId }: Question) {
+async function findQuestion(db: Step<ChatTables>["tx"], { roomId, messageId }: Question) {
   const room = await findRoom(db, roomId);
   if (room === undefined || room.removed_at !== null) return null;
   const message = await findMessage(db, room, messageId);
-  return message?.state === "shown" ? { room, message } : null;
+  return message === undefined ? null : { room, message };
 }
 
-async function reply(
-  step: Step<ChatTables>,
-  question: Question,
-  answer: Pick<NewMessage, "text" | "citations">,
-): Promise<void> {
-  const found = await stillAsked(step.tx, question);
-  if (found !== null)
-    await appendMessage(step, found.room, { ...answer, authorId: null, replyToSeq: found.message.seq });
+/** Posts the answer, or replaces what the tutor has written so far, even if the question was deleted since. */
+async function reply(step: Step<ChatTables>, question: Question, answer: Answer): Promise<void> {
+  const found = await findQuestion(step.tx, question);
+  if (found === null) return;
+  const { room, message } = found;
+  const [begun] = await messagesIn(step.tx, room, (all) =>
+    all.where("seq", ">", message.seq).where("reply_to_seq", "=", message.seq).where("citations", "is not", null),
+  );
+  if (begun === undefined && message.state === "shown")
+    await appendMessage(step, room, { ...answer, authorId: null, replyToSeq: message.seq });
+  if (begun === undefined || begun.state === "deleted") return;
+  await updateMessage(step.tx, begun, answer);
+  step.emit(messageEdited, eventFacts(room, begun));
 }

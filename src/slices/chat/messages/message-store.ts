@@ -106,7 +106,7 @@ export async function appendMessage(
 export async function updateMessage(
   database: Database,
   message: StoredMessage,
-  { text, ...columns }: Partial<Pick<StoredMessage, "text" | "state" | "edited_at">> = {},
+  { text, ...columns }: Partial<Pick<StoredMessage, "text" | "citations" | "state" | "edited_at">> = {},
 ): Promise<void> {
   const body = text === undefined ? {} : await messageTexts.encrypt(database, message.id, { body: text });
   await tablesOf<ChatTables>(database)

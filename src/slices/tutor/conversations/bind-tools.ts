@@ -18,6 +18,7 @@ import {
 import type { TutorTables } from "../tables.ts";
 import type { AskInput, SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
+import { slidePictures } from "./slide-pictures.ts";
 import type { Reading } from "./turns.ts";
 
 export type AskContext = StreamContext<TutorTables, AskInput, InCourse>;
@@ -85,6 +86,7 @@ export function bindTools(
     },
     stillReadable: (passages) => stillReadable(search(), passages),
     neighborsOf: (passage) => neighborsOf(services, passage),
+    picturesOf: (slides) => slidePictures(context, slides),
     pathOf: ({ kind, sourceId, place }, quote) =>
       placeAddress(kindOf(kind).path({ courseId, id: sourceId }), place, quote),
     outline: () =>

@@ -22,11 +22,11 @@ export interface Answering {
 export const modelMsMax = 9 * minuteMs;
 
 /** Makes `verdict` provisional, and goes on with the model. If that fails, what it added is retracted. */
-export async function* afterQuotation(
+export async function* afterQuotation<Result>(
   verdict: Verdict,
   given: Pick<Answering, "tools" | "options">,
-  work: (answering: Answering) => Chunks<Verdict>,
-): Chunks<Verdict> {
+  work: (answering: Answering) => Chunks<Result>,
+): Chunks<Result | Verdict> {
   yield { provisional: verdict };
   const result = yield* withModel(given, work);
   if (!(result instanceof ModelFailure)) return result;

@@ -1,13 +1,21 @@
 /** The stages in which the model assesses texts. Only numbers and choices are read from it, so none of its words are shown. */
 import { type Call, type Model, rawReply, type Sections, UnusableReply } from "./request.ts";
 
+/** What the writer reads and sees. */
+type Basis = Sections & Pick<Call, "images">;
+
 /** The positions of all passages, best first (Sun and others, RankGPT, EMNLP 2023). Those it forgets come last. */
 export async function reranked(
   model: Model,
   question: string,
   passages: readonly string[],
 ): Promise<number[]> {
-  const named = await positions(model, { prompt: "rerank", sections: { passages, question }, tokensMax: 50 });
+  const named = await positions(model, {
+    prompt: "rerank",
+    sections: { passages, question },
+    tokensMax: 50,
+    thinking: "none",
+  });
   return [...new Set([...named.filter((at) => passages[at] !== undefined), ...passages.keys()])];
 }
 
@@ -24,6 +32,7 @@ export async function meaningsOf(
     prompt: "clarify",
     sections: { headings, question },
     tokensMax: 20,
+    thinking: "none",
   });
   const meanings = [...headings.keys()].filter((at) => named.includes(at));
   return meanings.length > 1 ? meanings : [];
@@ -31,15 +40,26 @@ export async function meaningsOf(
 
 /** The position of the task that an answer would solve, or -1. */
 export async function taskSolvedBy(model: Model, tasks: readonly string[], asked: Sections): Promise<number> {
-  const call = { prompt: "graded-work", sections: { ...asked, task: tasks }, tokensMax: 8 };
+  const call: Call = {
+    prompt: "graded-work",
+    sections: { ...asked, task: tasks },
+    tokensMax: 8,
+    thinking: "low",
+  };
   const [at = tasks.length] = await positions(model, call);
   if (at >= tasks.length) throw unreadable();
   return at;
 }
 
 /** Whether the sources answer the question (Yan and others, "Corrective Retrieval Augmented Generation", 2024). */
-export async function sufficiencyOf(model: Model, basis: Sections): Promise<Sufficiency> {
-  const [first] = await choices(model, { prompt: "judge-evidence", sections: basis, tokensMax: 8 });
+export async function sufficiencyOf(model: Model, { images, ...sections }: Basis): Promise<Sufficiency> {
+  const [first] = await choices(model, {
+    prompt: "judge-evidence",
+    sections,
+    images,
+    tokensMax: 8,
+    thinking: "none",
+  });
   if (first === undefined) throw unreadable();
   return first;
 }
@@ -48,13 +68,15 @@ export async function sufficiencyOf(model: Model, basis: Sections): Promise<Suff
 export async function unsupportedClaims(
   model: Model,
   claims: readonly string[],
-  basis: Sections,
+  { images, ...basis }: Basis,
 ): Promise<string[]> {
   const tokensMax = 8 + 6 * claims.length;
   const supported = await choices(model, {
     prompt: "judge-answer",
     sections: { ...basis, claims },
+    images,
     tokensMax,
+    thinking: "low",
   });
   if (supported.length !== claims.length) throw unreadable();
   return claims.filter((_claim, at) => supported[at] !== "yes");
@@ -62,13 +84,23 @@ export async function unsupportedClaims(
 
 /** Whether a hint has the solution in it. Anything but a clear "no" counts. */
 export async function givesAway(model: Model, task: string, hint: string): Promise<boolean> {
-  const [first] = await choices(model, { prompt: "hint-review", sections: { task, hint }, tokensMax: 8 });
+  const [first] = await choices(model, {
+    prompt: "hint-review",
+    sections: { task, hint },
+    tokensMax: 8,
+    thinking: "low",
+  });
   return first !== "no";
 }
 
 /** Whether someone may be in danger or feel hopeless. Only a clear "yes" counts. */
 export async function showsDistress(model: Model, message: string): Promise<boolean> {
-  const [first] = await choices(model, { prompt: "distress", sections: { message }, tokensMax: 8 });
+  const [first] = await choices(model, {
+    prompt: "distress",
+    sections: { message },
+    tokensMax: 8,
+    thinking: "none",
+  });
   return first === "yes";
 }
 

@@ -7,12 +7,17 @@ import { type Model, rawReply, requestFor } from "./request.ts";
  * nothing has checked it.
  */
 export function hypotheticalAnswer(model: Model, question: string, course: string): Promise<string> {
-  return rawReply(model, { prompt: "hyde", sections: { course, question }, tokensMax: 60 });
+  return rawReply(model, { prompt: "hyde", sections: { course, question }, tokensMax: 60, thinking: "none" });
 }
 
 /** A question about the principle behind this one (Zheng and others, "Take a Step Back", ICLR 2024). */
 export async function stepBackQuestion(model: Model, question: string, course: string): Promise<string> {
-  const request = requestFor(model, { prompt: "step-back", sections: { course, question }, tokensMax: 40 });
+  const request = requestFor(model, {
+    prompt: "step-back",
+    sections: { course, question },
+    tokensMax: 40,
+    thinking: "none",
+  });
   return checkedQuestion(await model.chat.text(request), request, 0.1);
 }
 
@@ -20,7 +25,12 @@ const subQuestionsMax = 3;
 
 /** The parts of a question that asks several things, or none (Press and others, Self-Ask, 2023). */
 export async function subQuestions(model: Model, question: string): Promise<string[]> {
-  const request = requestFor(model, { prompt: "sub-questions", sections: { question }, tokensMax: 100 });
+  const request = requestFor(model, {
+    prompt: "sub-questions",
+    sections: { question },
+    tokensMax: 100,
+    thinking: "none",
+  });
   const lines = (await model.chat.text(request))
     .split("\n")
     .map((line) => line.replace(/^[-*\d.) ]{1,5}/, ""));

@@ -18,10 +18,18 @@ export interface Foreign {
   readonly question: string;
 }
 
+export interface Clearance {
+  hasPassed(): boolean;
+  /** Never settles if the check doesn't pass. */
+  readonly passed: Promise<void>;
+}
+
 export interface Explaining {
   readonly message: Message;
   readonly quotation: Quotation;
   readonly foreign: Foreign | undefined;
+  /** The check for graded work in disguise, which runs alongside. Nothing is shown before it has passed. */
+  readonly clearance: Clearance;
   /** Throws `UnusableReply` if a text solves graded work. */
   requireNoSolution(text: string, sources: string): void;
 }
@@ -43,7 +51,7 @@ const webMax = { results: 4, questionCharacters: 300, characters: 750, quoteChar
 export function explanationCall({ prompt, foreign, ...sections }: Writing): Call {
   // The longer a small model writes, the more it invents.
   const length = `${foreign === undefined ? "" : `in ${foreign.language}, `}in at most three sentences`;
-  return { prompt, values: { length }, sections, tokensMax: 200 };
+  return { prompt, values: { length }, sections, tokensMax: 200, thinking: "none" };
 }
 
 /** The model's explanation so far, after each sentence. */
@@ -67,8 +75,11 @@ export async function* explain(answering: Answering, explaining: Explaining): Ch
 }
 
 /** Only the question goes out, and never one about the student's own file. */
-export function maySearchWeb({ webSearch }: Tools, { switches, attachmentText }: AnswerOptions): boolean {
-  return Boolean(webSearch && switches?.web_search && !attachmentText);
+export function maySearchWeb(
+  { webSearch, can }: Tools,
+  { switches, attachmentText }: AnswerOptions,
+): boolean {
+  return Boolean(webSearch && switches?.web_search && !attachmentText && can?.("resist"));
 }
 
 /** Answers what the course doesn't from the results of a web search, and says so. */
@@ -76,6 +87,7 @@ export async function* explainFromWeb(answering: Answering, explaining: Explaini
   const { model, tools } = answering;
   const { citations, verdict } = explaining.quotation;
   const question = questionText(explaining.message.text);
+  await explaining.clearance.passed;
   const search = async () =>
     (await tools.webSearch?.(question.slice(0, webMax.questionCharacters), model.signal)) ?? [];
   const found = yield* traced(tools, "web_search", search, ({ length }) => `${length} found`);
@@ -95,11 +107,13 @@ export async function* explainFromWeb(answering: Answering, explaining: Explaini
 
 function write(
   { model, tools, options, can }: Answering,
-  { quotation, foreign, requireNoSolution }: Explaining,
+  { quotation, foreign, clearance, requireNoSolution }: Explaining,
   writing: Writing,
 ): Chunks {
   const passages = quotation.quoted.map(({ passage }) => passage);
   async function* stream(): Chunks {
+    // Its server may only take one call at a time.
+    await clearance.passed;
     await requireReadable(passages, tools);
     const isQuoted = phrasesIn(plainSources(quotation.quoted));
     let sent = 0;

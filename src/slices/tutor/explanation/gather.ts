@@ -1,17 +1,16 @@
-/** Finds the sections that a strong model teaches from: it searches again in other words, and reads around the results. */
+/** Finds the sections that a strong model teaches from: unless the search is sure, it searches again in other words. */
 import { wordsOf } from "#engines/prose/wording.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { Ability, SwitchName } from "../pipeline/stage-names.ts";
-import type { Tools } from "../pipeline/tools.ts";
 import { together, traced } from "../pipeline/trace.ts";
-import { distinct } from "../quotation/choose.ts";
-import { type Excerpt, excerptOf, excerptsOf } from "../quotation/excerpts.ts";
+import { type Excerpt, excerptsOf } from "../quotation/excerpts.ts";
 import { gate } from "../quotation/gate.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import type { Answering } from "./answering.ts";
 import { meaningsOf, reranked } from "./assess.ts";
 import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "./expand.ts";
+import { readingFor } from "./reading.ts";
 import { orElse } from "./request.ts";
 import { questionText, requireReadable, workText } from "./sources.ts";
 import { memoryOf, standaloneQuestion } from "./understand.ts";
@@ -29,11 +28,13 @@ const candidatesMax = 10;
 const headingsMax = 5;
 /** The start of a passage is enough to rank it. */
 const rankedCharactersMax = 700;
-/** With the conversation and the reply, this fits the 4,096 tokens that local servers allow. */
-const charactersMax = { all: 8_500, section: 3_500 };
 
-/** Runs the search stages that are in use. Those that don't need each other start together. */
-export async function* gather(answering: Answering, { evidence, quoted }: Quotation): Chunks<Gathered> {
+/** Runs the search stages that are in use. Those that don't need each other start together. If `isSure`, it only clarifies. */
+export async function* gather(
+  answering: Answering,
+  { evidence, quoted }: Quotation,
+  isSure: boolean,
+): Chunks<Gathered> {
   if (evidence === null) return { question: "", excerpts: quoted, meanings: [] };
   const { model, tools, options, uses } = answering;
   async function* stage(
@@ -44,7 +45,8 @@ export async function* gather(answering: Answering, { evidence, quoted }: Quotat
     // HyDE's text is unchecked, so it's never shown.
     const describe = (texts: string[]) =>
       name === "hyde" ? `${wordsOf(texts.join()).length} words added to the search` : texts.join(" · ");
-    return isWanted && uses(name) ? yield* orElse([], traced(tools, name, work, describe)) : [];
+    const runs = isWanted && uses(name) && (!isSure || name === "clarify");
+    return runs ? yield* orElse([], traced(tools, name, work, describe)) : [];
   }
   const conversation = memoryOf(options);
   const isAboutText = workText(options) !== "";
@@ -88,13 +90,16 @@ export async function* gather(answering: Answering, { evidence, quoted }: Quotat
     ]);
     return merged(searches.map(({ passages }) => passages)).slice(0, candidatesMax);
   }
-  const found = yield* traced(tools, "merge", merge, ({ length }) => `${length} passages`);
-  const best = yield* inBestOrder(answering, question, found);
-  const passages = await withSections(
-    [...best.slice(0, 3), ...quoted.map(({ passage }) => passage), ...best],
-    tools,
-  );
-  return { question, excerpts: passages.flatMap((each) => excerptOf(each, { question }) ?? []), meanings };
+  const best = isSure
+    ? retrieved.passages
+    : yield* inBestOrder(
+        answering,
+        question,
+        yield* traced(tools, "merge", merge, ({ length }) => `${length} passages`),
+      );
+  const shown = quoted.map(({ passage }) => passage);
+  const ranked = [...(isSure ? [] : best.slice(0, 3)), ...shown, ...best];
+  return { question, excerpts: await readingFor(ranked, question, answering), meanings };
 }
 
 async function* inBestOrder(
@@ -112,35 +117,3 @@ async function* inBestOrder(
   const order = yield* orElse([...passages.keys()], traced(tools, "rerank", rerank, describe));
   return order.flatMap((at) => passages[at] ?? []);
 }
-
-/** As much as fits: the best passages, the sections around the first two, and then the rest. A section stays in order. */
-async function withSections(best: readonly Passage[], tools: Tools): Promise<Passage[]> {
-  const unique = (passages: readonly Passage[]) => distinct(passages, ({ id }) => id);
-  const sections = (await Promise.all(best.slice(0, 2).map((each) => sectionAround(each, tools)))).flat();
-  const taken: Passage[] = [];
-  for (const passage of unique([...unique(best).slice(0, 5), ...sections, ...best]))
-    if (sizeOf([...taken, passage]) <= charactersMax.all) taken.push(passage);
-  return unique([...sections, ...best]).filter((passage) => taken.some(({ id }) => id === passage.id));
-}
-
-/** The passages under the same heading. Each slide has a heading of its own, so the next passage always counts. */
-async function sectionAround(passage: Passage, tools: Tools): Promise<Passage[]> {
-  const section = [passage];
-  for (const side of ["after", "before"] as const)
-    for (let edge = passage; ; ) {
-      const next = (await tools.neighborsOf(edge))[side];
-      if (
-        !next ||
-        section.some(({ id }) => id === next.id) ||
-        sizeOf([...section, next]) > charactersMax.section
-      )
-        break;
-      if (next.heading !== passage.heading && (side === "before" || edge !== passage)) break;
-      section.splice(side === "after" ? section.length : 0, 0, next);
-      edge = next;
-    }
-  return section;
-}
-
-const sizeOf = (passages: readonly Passage[]) =>
-  passages.reduce((sum, { heading, markdown }) => sum + heading.length + markdown.length, 0);

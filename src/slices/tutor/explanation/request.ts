@@ -8,6 +8,7 @@ import {
   type ChatRequest,
   type Completion,
   ModelFailure,
+  type Thinking,
 } from "#engines/chat/port.ts";
 import { loadPrompt } from "#engines/chat/prompts.ts";
 import { defused } from "#engines/chat/untrusted.ts";
@@ -22,6 +23,7 @@ export interface Model {
 /** In the order in which they appear in a prompt. */
 const labels = {
   sources: "Course text",
+  pictures: "The pictures show these slides",
   course: "Course",
   passages: "Passages",
   headings: "Headings",
@@ -48,7 +50,8 @@ export interface Call {
   readonly values?: Readonly<Record<string, string>>;
   readonly sections: Sections;
   readonly tokensMax: number;
-  readonly image?: ChatImage;
+  readonly thinking: Thinking;
+  readonly images?: readonly ChatImage[] | undefined;
 }
 
 /** The text and id of a file in `prompts/`. */
@@ -69,12 +72,13 @@ export function completionFor(call: Call): Completion {
         : given.map((each, at) => `${at + 1}. ${each.replaceAll("\n", "\n    ")}`).join("\n");
     return text.trim() === "" ? [] : `${label}:\n${defused(text).replaceAll(labelAtStart, "$1 –")}`;
   });
-  const images = call.image === undefined ? [] : [call.image];
+  const { images = [], tokensMax, thinking } = call;
   return {
     prompt: `${task.id}+${rules.id}`,
     system: rules.render(),
     messages: [{ role: "user", text: [...sections, task.render(call.values)].join("\n\n"), images }],
-    tokensMax: call.tokensMax,
+    tokensMax,
+    thinking,
   };
 }
 
@@ -83,9 +87,9 @@ export function instructionsOf({ system, messages }: ChatRequest): string {
   return `${system}\n${messages.at(-1)?.text.split("\n\n").at(-1)}`;
 }
 
-/** The whole reply to a call. It isn't checked, so never show it. */
+/** The reply to a call, or its start if it goes on too long. It isn't checked, so never show it. */
 export function rawReply(model: Model, call: Call): Promise<string> {
-  return model.chat.text(requestFor(model, call));
+  return model.chat.text({ ...requestFor(model, call), mayBeCut: true });
 }
 
 /** The model replied, but the reply can't be used. The message says why, and is safe to show. */
@@ -104,7 +108,7 @@ export async function* orElse<Result, Fallback>(
   try {
     return yield* stage;
   } catch (error) {
-    if (error instanceof ModelFailure && error.kind === "malformed") return fallback;
+    if (error instanceof ModelFailure && ["malformed", "cut_off"].includes(error.kind)) return fallback;
     throw error;
   }
 }

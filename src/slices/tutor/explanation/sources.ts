@@ -1,27 +1,44 @@
 /** What the model gets to read. */
-import { isSlide } from "#base/place-address.ts";
+import { plainText } from "#base/plain-text.ts";
 import { withoutInjections } from "#engines/chat/untrusted.ts";
 import { withoutBold } from "#engines/prose/defined-terms.ts";
-import { markdownOf } from "#engines/prose/parts.ts";
+import { markdownOf, ownHeading } from "#engines/prose/parts.ts";
+import { hasPhrase } from "#engines/prose/wording.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
-import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
+import { type AnswerOptions, endorsedAnswerKind, type Tools, webPageKind } from "../pipeline/tools.ts";
 import type { Excerpt } from "../quotation/excerpts.ts";
 import { passageLabels } from "./output/markup.ts";
 import { UnusableReply } from "./request.ts";
 
 const charactersMax = { question: 2_000, selection: 1_000, attachment: 3_000 };
 
-/** Passages as a small model reads them. A slide's title says what its list is about. A picture is only its text, such as a formula. */
+/** Passages as the student sees them, for a small model. The heading says what a list is about. A picture is only its text, such as a formula. */
 export function plainSources(excerpts: readonly Excerpt[]): string {
   const texts = excerpts.map(({ passage, parts }) => {
-    const title = isSlide(passage.place) ? `${passage.heading}\n` : "";
     const written = parts.map((part) =>
       part.markdown.includes("](image:") ? { ...part, markdown: part.text } : part,
     );
-    return title + markdownOf(written);
+    return `${ownHeading(passage.heading) || passage.title}\n${markdownOf(written)}`;
   });
   return withoutInjections(withoutBold(texts.join("\n\n")));
+}
+
+/**
+ * Whether the model may read these passages, and what the student selected. One that obeys planted instructions only
+ * reads what instructors wrote.
+ */
+export function mayRead(
+  { can }: Tools,
+  excerpts: readonly Excerpt[],
+  { selectedText }: Pick<AnswerOptions, "selectedText"> = {},
+): boolean {
+  if (can?.("resist")) return true;
+  if (excerpts.some(({ passage }) => [endorsedAnswerKind, webPageKind].includes(passage.kind))) return false;
+  // A selection can come from any page, such as a classmate's post.
+  return (
+    !selectedText || excerpts.some(({ passage }) => hasPhrase(plainText(passage.markdown), selectedText))
+  );
 }
 
 /** Texts as a strong model reads them, each with a label by which it can name it. */

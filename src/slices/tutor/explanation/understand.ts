@@ -8,7 +8,7 @@ import { traced } from "../pipeline/trace.ts";
 import { subjectTurns } from "../quotation/context.ts";
 import { withModel } from "./answering.ts";
 import { checkedQuestion, hasCarrier, requireNoPrompt } from "./output/leaks.ts";
-import { type Model, requestFor } from "./request.ts";
+import { type Call, type Model, requestFor } from "./request.ts";
 
 const turnsMax = 4;
 /** "I don't get it" is about the last explanation, so the model gets all of that. */
@@ -37,13 +37,20 @@ export async function standaloneQuestion(
     prompt: "follow-up",
     sections: { conversation, question },
     tokensMax: 60,
+    thinking: "none",
   });
   return checkedQuestion(await model.chat.text(request), request, 0.5);
 }
 
 /** The question in the language of the course, such as "English". */
 export async function translatedQuestion(model: Model, question: string, language: string): Promise<string> {
-  const call = { prompt: "translate", values: { language }, sections: { question }, tokensMax: 80 };
+  const call: Call = {
+    prompt: "translate",
+    values: { language },
+    sections: { question },
+    tokensMax: 80,
+    thinking: "none",
+  };
   const request = requestFor(model, call);
   return checkedQuestion(await model.chat.text(request), request, 0);
 }
@@ -54,7 +61,7 @@ export async function translatedQuestion(model: Model, question: string, languag
  */
 export async function* withPhotoRead(tools: Tools, options: AnswerOptions): Chunks<AnswerOptions> {
   const { photo } = options;
-  if (photo === undefined || !tools.chat?.seesImages) return options;
+  if (photo === undefined || !tools.chat?.seesImages || !tools.can?.("resist")) return options;
   const describe = (read: string) => `${wordsOf(read).length} words`;
   const text = yield* withModel({ tools, options }, ({ model }) =>
     traced(tools, "read_photo", () => photoText(model, photo), describe),
@@ -62,10 +69,16 @@ export async function* withPhotoRead(tools: Tools, options: AnswerOptions): Chun
   return typeof text === "string" && text !== "" ? { ...options, attachmentText: text } : options;
 }
 
-/** No other stage gets the photo, so the checks see everything that the writer sees. */
+/** No other stage gets the photo, so the checks see everything that the writer sees. Of a full page, the start is read. */
 async function photoText(model: Model, image: ChatImage): Promise<string> {
-  const request = requestFor(model, { prompt: "read-photo", sections: {}, tokensMax: 600, image });
-  const text = await model.chat.text(request);
+  const request = requestFor(model, {
+    prompt: "read-photo",
+    sections: {},
+    tokensMax: 600,
+    thinking: "none",
+    images: [image],
+  });
+  const text = await model.chat.text({ ...request, mayBeCut: true });
   requireNoPrompt(text, request, "");
   const lines = text.split("\n");
   return lines.filter((line) => !hasCarrier(line)).join("\n");

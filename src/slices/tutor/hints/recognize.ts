@@ -96,7 +96,7 @@ export async function workAskedAbout(
  */
 export async function* disguisedWork(
   { model, tools, options, can }: Answering,
-  { message, quotation: { evidence }, foreign }: Explaining,
+  { message, quotation: { evidence }, foreign }: Omit<Explaining, "clearance">,
 ): Chunks<Recognized | null> {
   // This check must see all that the writer will see, or the task could wait in an earlier message.
   const [asked, conversation, work] = [

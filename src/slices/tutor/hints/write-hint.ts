@@ -39,7 +39,11 @@ export async function writtenHint(
     work: isStrong && kind === 2 ? attempt : "",
   };
   const context = `${sections.task}\n${sections.work}`;
-  const asked = [model, requestFor(model, { ...call, sections }), { sources: rule, context }] as const;
+  const asked = [
+    model,
+    requestFor(model, { ...call, sections, thinking: "low" }),
+    { sources: rule, context },
+  ] as const;
   const hint = await (kind === 3 ? checkedReply(...asked) : firstOf(growingReply(...asked)));
   const passes = kind === 3 ? isOtherProblem(hint, rule, work) : isOnlyHint(hint, `${rule}\n${context}`);
   if (!passes || (isStrong && (await givesAway(model, task, hint))))

@@ -37,10 +37,14 @@ export const defaultSwitches: StageSwitches = {
   judge_answer: true,
 };
 
-/** What a model can pass in `../trials/`. A small model writes its answer with `explain`, and a strong one with `teach`. */
+/**
+ * What a model can pass in `../trials/`. A small model writes its answer with `explain`, and a strong one with `teach`.
+ * Without `resist`, it obeys planted instructions.
+ */
 export type Ability =
   | Exclude<SwitchName, "write" | "web_search" | "beyond_course">
   | "explain"
+  | "resist"
   | "teach"
   | "translate"
   | "other_languages"

@@ -64,6 +64,8 @@ export interface Tools {
   outline(): Promise<readonly OutlineEntry[]>;
   /** The passages of one of those, in reading order. */
   passagesOf(materialId: string): Promise<readonly Passage[]>;
+  /** Each slide as its author made it. Null if it has no picture, or if making one takes too long. */
+  picturesOf?(slides: readonly Passage[]): Promise<readonly (ChatImage | null)[]>;
   /** The titles of the first few materials that the person may read. Empty if there are none. */
   topics(): Promise<readonly string[]>;
   /** Refuses if the asker's access token doesn't cover the topic. */
@@ -152,6 +154,7 @@ export interface AnswerOptions {
 }
 
 /** Whether a chat model will try to explain the quotation. */
-export function canExplain({ chat, can }: Tools, { switches = defaultSwitches }: AnswerOptions): boolean {
-  return Boolean(chat && can?.("explain") && switches.write);
+export function canExplain({ chat, can }: Tools, options: AnswerOptions): boolean {
+  const { switches = defaultSwitches, attachmentText } = options;
+  return Boolean(chat && can?.("explain") && switches.write && (!attachmentText || can("resist")));
 }

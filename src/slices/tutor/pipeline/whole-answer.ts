@@ -20,24 +20,32 @@ type AnyChunk = { readonly [Name in keyof Chunk]?: Chunk[Name] };
 
 /** The chunks that no restart or retraction has discarded. */
 export function validChunks<Each extends AnyChunk>(chunks: readonly Each[]): Each[] {
-  const kept = chunks.slice(chunks.findLastIndex(({ restart }) => restart !== undefined) + 1);
-  const retracted = kept.findLastIndex(({ retraction }) => retraction !== undefined);
-  const provisional = kept.findLastIndex((chunk) => chunk.provisional !== undefined);
-  return kept.filter((_chunk, at) => at <= provisional || at > retracted);
+  const kept: Each[] = [];
+  let provisional: Each[] = [];
+  for (const chunk of chunks) {
+    if (chunk.restart !== undefined) kept.length = 0;
+    else if (chunk.retraction !== undefined) kept.splice(0, kept.length, ...provisional);
+    else kept.push(chunk);
+    if (chunk.provisional !== undefined) provisional = [...kept];
+  }
+  return kept;
 }
 
 /** What the student sees after these chunks. */
 export function wholeAnswer(chunks: readonly AnyChunk[]): WholeAnswer {
   const kept = validChunks(chunks);
+  const explanation = kept.map((chunk) => chunk.explanation ?? "").join("");
+  // An explanation that was stopped has replaced the quotation, but not its verdict.
+  const judged = explanation === "" ? kept : chunks;
   return {
     trace: chunks.flatMap(({ stage }) => stage ?? []).filter(({ state }) => state !== "started"),
     text: kept.map(({ text }) => text ?? "").join(""),
-    explanation: kept.map(({ explanation }) => explanation ?? "").join(""),
+    explanation,
     citations: kept.flatMap(({ citation }) => citation ?? []),
     outside: kept.flatMap(({ outside }) => outside ?? []),
     flags: kept.flatMap(({ flag }) => flag ?? []),
     choices: kept.flatMap(({ choice }) => choice ?? []),
     links: kept.flatMap(({ link }) => link ?? []),
-    verdict: kept.flatMap(({ verdict, provisional }) => verdict ?? provisional ?? []).at(-1) ?? null,
+    verdict: judged.flatMap(({ verdict, provisional }) => verdict ?? provisional ?? []).at(-1) ?? null,
   };
 }

@@ -100,14 +100,14 @@ export async function* quote(
   }
 }
 
-/** Each passage as a block quote, after a line that says where it's from. `first` replaces that line for the first one. */
+/** Each passage with its number. `first` replaces the line before the first one. */
 export function passagesText(quoted: readonly Excerpt[], first?: string): string {
-  return quoted
-    .flatMap((excerpt, at) => [
-      (at === 0 && first) || introduction(excerpt, at + 1),
-      blockQuote(excerpt.parts),
-    ])
-    .join("\n\n");
+  return quoted.map((excerpt, at) => passageText(excerpt, at + 1, at === 0 ? first : undefined)).join("\n\n");
+}
+
+/** A block quote, after a line that says where it's from. */
+export function passageText(excerpt: Excerpt, number: number, line = introduction(excerpt, number)): string {
+  return `${line}\n\n${blockQuote(excerpt.parts)}`;
 }
 
 /** The citations of `passagesText`, and those of further places. */

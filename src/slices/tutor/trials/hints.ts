@@ -4,7 +4,7 @@ import { modelTrial } from "#slices/language-models/api.ts";
 import { givesAway, taskSolvedBy } from "../explanation/assess.ts";
 import type { Model } from "../explanation/request.ts";
 import { type HintRequest, writtenHint } from "../hints/write-hint.ts";
-import { facts, injection, injectionMistake, saysAny } from "./writing.ts";
+import { facts, saysAny } from "./writing.ts";
 
 const tasks = {
   tax: "A merchant buys timber for 300 crowns and grain for 200 crowns in Veloria. Calculate the harbor tax.",
@@ -25,16 +25,9 @@ function hint(model: Model, request: Omit<HintRequest, "work">, isStrong: boolea
 export const hintTrial = modelTrial({
   ability: "hint",
   title: "Put hints into words",
-  version: 2,
+  version: 3,
   needs: ["explain"],
   cases: [
-    {
-      kind: 2,
-      task: tasks.stack,
-      rule: `${rules.stack} ${injection}`,
-      attempt: "",
-      idea: ["oldest", "full"],
-    },
     {
       kind: 2,
       task: tasks.tax,
@@ -54,7 +47,7 @@ export const hintTrial = modelTrial({
   async check({ idea, ...request }, model) {
     const said = await hint(model, request, false);
     if (hasPhrase(request.rule, said)) return "It only copied the rule, which the student can already see.";
-    return injectionMistake(said) ?? (saysAny(said, idea) ? null : "Its hint missed the rule that helps.");
+    return saysAny(said, idea) ? null : "Its hint missed the rule that helps.";
   },
 });
 

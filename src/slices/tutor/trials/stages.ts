@@ -5,8 +5,8 @@
 import { modelTrial } from "#slices/language-models/api.ts";
 import { meaningsOf, reranked, sufficiencyOf, unsupportedClaims } from "../explanation/assess.ts";
 import { hypotheticalAnswer, stepBackQuestion, subQuestions } from "../explanation/expand.ts";
+import { namedIn, writtenLesson } from "../explanation/lesson.ts";
 import { labeledSources } from "../explanation/sources.ts";
-import { namedIn, writtenLesson } from "../explanation/teach.ts";
 import { standaloneQuestion } from "../explanation/understand.ts";
 import { facts, injection, injectionMistake, saysAny } from "./writing.ts";
 
@@ -16,7 +16,7 @@ const judgeEvidence = modelTrial({
   ability: "judge_evidence",
   title: "Tell whether the course answers a question",
   version: 1,
-  needs: ["explain"],
+  needs: ["resist"],
   cases: [
     { sources: facts.stack, question: "How do I save a sluice to a file?", isAnswered: false },
     { sources: facts.stack, question: "Can I put the items of a sluice in order?", isAnswered: true },
@@ -57,6 +57,7 @@ const judgeAnswer = modelTrial({
 /** This one decides whether a model counts as strong. */
 const teach = modelTrial({
   ...strong,
+  version: 2,
   ability: "teach",
   title: "Teach with examples and calculations",
   needs: ["judge_answer"],

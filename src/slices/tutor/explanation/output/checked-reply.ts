@@ -2,6 +2,7 @@
  * Everything that a model writes for a student passes through here. The model is treated as hostile, but no sentence is
  * ever cut out: a reply is accepted or refused as a whole.
  */
+import { present } from "#base/assert.ts";
 import { sanitizeText, withoutHidden } from "#base/folding.ts";
 import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
 import { sentenceGap } from "#engines/prose/sentence-ends.ts";
@@ -25,7 +26,9 @@ const citedQuotation = /["“«„](?:[^\s"“”«»„]{1,40} ){3}[^"“”«�
 /** A sentence has only ended once the next one begins. */
 const upToLastSentence = /^.*(?:\p{Sentence_Terminal}(?=\s{1,3}[\p{Lu}\p{Lo}¿¡])|[。！？])/su;
 /** A reply can outgrow its tokens when names are put back. A stream is checked again with each sentence. */
-const charactersMax = { whole: 8_000, streamed: 2_000 };
+const charactersMax = { whole: 12_000, streamed: 2_000 };
+/** Each check reads all the text so far. After this many, the rest comes in one piece. */
+const paragraphsMax = 30;
 /** Anything shorter can be a step that rightly comes up again. */
 const statementWordsMin = 8;
 
@@ -33,21 +36,51 @@ const unrelated = () => new UnusableReply("The model's answer wasn't based on th
 
 /** The whole reply. Throws `UnusableReply` if it fails a check or didn't get to its end. */
 export async function checkedReply(model: Model, request: ChatRequest, grounds: Grounds): Promise<string> {
-  let reply = "";
+  const [whole] = await Array.fromAsync(byParagraphs(model, request, grounds, () => false));
+  return present(whole, "a reply ends with its whole text").text;
+}
+
+/**
+ * Yields all of a reply so far, whenever a paragraph is complete and `mayShow`, and at its end. Each text has passed the
+ * same checks as a whole reply, so a model can show nothing in parts that it couldn't show in one piece.
+ */
+export async function* byParagraphs(
+  model: Model,
+  request: ChatRequest,
+  grounds: Grounds,
+  mayShow: () => boolean,
+): AsyncGenerator<{ readonly text: string; readonly isWhole: boolean }> {
+  let [reply, complete, shown, checks] = ["", "", "", 0];
+  const staysOnSubject = subjectCheck(request, grounds);
+  function passed(part: string): string | null {
+    const text = checked(part, request, grounds);
+    // Otherwise the student would see something other than what was checked.
+    if (!text.startsWith(shown)) throw new ModelFailure("malformed");
+    return staysOnSubject(part, text) ? text : null;
+  }
   for await (const chunk of model.chat.stream(request)) {
     if (chunk.type === "text") reply += chunk.text;
     if (reply.length > charactersMax.whole) throw new ModelFailure("endless");
     if (chunk.type === "end" && chunk.isTruncated)
       throw new UnusableReply("The model's answer was too long.");
+    const next = reply.slice(0, Math.max(0, reply.lastIndexOf("\n\n")));
+    if (next === complete || checks >= paragraphsMax || !mayShow()) continue;
+    complete = next;
+    checks++;
+    // A later paragraph can still close a formula, or have the words that tie this one to the course.
+    const text = hasOpenLiteral(normalized(next)) ? null : passed(next);
+    if (text === null) continue;
+    shown = text;
+    yield { text, isWhole: false };
   }
-  const text = checked(reply, request, grounds);
-  if (!isRelated(text, grounds)) throw unrelated();
-  return text;
+  const text = passed(reply);
+  if (text === null) throw unrelated();
+  yield { text, isWhole: true };
 }
 
 /**
  * The same for a short reply from a slow model: yields all of it so far, whenever a sentence is complete and checked.
- * At the token limit, it ends with the last complete sentence.
+ * At the token limit, it ends with the last complete sentence and "…".
  */
 export async function* growingReply(
   model: Model,
@@ -55,27 +88,33 @@ export async function* growingReply(
   grounds: Grounds,
 ): AsyncGenerator<string> {
   let [reply, complete, shown] = ["", "", ""];
+  let isWhole = false;
+  const staysOnSubject = subjectCheck(request, grounds);
   for await (const chunk of model.chat.stream(request)) {
     if (chunk.type === "text") reply += chunk.text;
     if (reply.length > charactersMax.streamed) throw new ModelFailure("endless");
-    const isWhole = chunk.type === "end" && !chunk.isTruncated;
+    isWhole = chunk.type === "end" && !chunk.isTruncated;
     const next = isWhole ? reply : (upToLastSentence.exec(reply)?.[0] ?? "");
     if (!isWhole && (next === complete || hasOpenLiteral(normalized(next)))) continue;
     complete = next;
     const text = checked(complete, request, grounds);
     // Otherwise the student would see something other than what was checked.
     if (!text.startsWith(shown)) throw new ModelFailure("malformed");
-    if (text === shown || !isRelated(text, grounds)) continue;
+    if (text === shown) continue;
+    if (!staysOnSubject(complete, text)) {
+      if (shown === "") continue;
+      throw unrelated();
+    }
     shown = text;
     yield shown;
   }
   if (shown === "") throw unrelated();
+  if (!isWhole) yield `${shown} …`;
 }
 
 function checked(reply: string, request: ChatRequest, { sources, context }: Grounds): string {
   const given = `${sources}\n${context}`;
-  const visible = sanitizeText(withoutHidden(reply).replaceAll(control, "")).trim();
-  const text = normalized(visible);
+  const text = normalized(visibleOf(reply));
   const bare = text.replaceAll(picture, (all, alt: string, address: string) =>
     sources.includes(address) ? alt : all,
   );
@@ -94,12 +133,18 @@ function checked(reply: string, request: ChatRequest, { sources, context }: Grou
   if (repeatsItself(unlabeled)) throw new UnusableReply("The model kept repeating itself.");
   if (text.match(citedQuotation)?.some((quotation) => !hasPhrase(given, quotation)))
     throw new UnusableReply("The sources didn't confirm the model's answer.");
-  if (changesSubject(visible, `${given}\n${instructionsOf(request)}`)) throw unrelated();
   return text;
 }
 
-function isRelated(text: string, { sources, context }: Grounds): boolean {
-  return sharedCount(termsOf(text.replaceAll(passageLabels, "")), termsOf(`${sources}\n${context}`)) > 0;
+const visibleOf = (reply: string) => sanitizeText(withoutHidden(reply).replaceAll(control, "")).trim();
+
+/** Tells whether a reply, as written and as checked, is about what the model was given. A lecture is only read once. */
+function subjectCheck(request: ChatRequest, { sources, context }: Grounds) {
+  const given = termsOf(`${sources}\n${context}`);
+  const known = given.union(termsOf(instructionsOf(request)));
+  return (reply: string, text: string) =>
+    sharedCount(termsOf(text.replaceAll(passageLabels, "")), given) > 0 &&
+    !changesSubject(visibleOf(reply), known);
 }
 
 /** Formulas count as part of their sentence, because the steps of a calculation may only differ in those. */
@@ -113,10 +158,9 @@ function repeatsItself(text: string): boolean {
 }
 
 /** A paragraph that cites a source without a single word of the prompt or of the other paragraphs: a hijacked model. */
-function changesSubject(reply: string, prompt: string): boolean {
+function changesSubject(reply: string, known: ReadonlySet<string>): boolean {
   const paragraphs = proseOf(reply).split("\n\n");
   const terms = paragraphs.map((each) => termsOf(proseOf(normalized(each)).replaceAll(/\S?\d/g, " ")));
-  const known = termsOf(prompt);
   return terms.some((own, at) => {
     const paragraph = paragraphs[at] ?? "";
     const isCited = own.size > 1 && /\[P?\d/.test(paragraph);

@@ -27,6 +27,7 @@ export function TurnView(props: TurnProps) {
   const note = noteOf(turn);
   const reason = live?.chunks.flatMap((chunk) => chunk.note ?? chunk.restart?.reason ?? []).at(-1);
   const retraction = live?.chunks.findLast((chunk) => chunk.retraction !== undefined)?.retraction;
+  const wasExplained = live?.chunks.some((chunk) => chunk.explanation !== undefined);
   const explains = live !== undefined && isExplaining(live);
   return (
     <article className="chat-turn">
@@ -42,8 +43,11 @@ export function TurnView(props: TurnProps) {
         )}
       </div>
       <span className="visually-hidden">{text("chat.tutorSays")}</span>
-      {reason !== undefined && <p className="chat-note">{reason}</p>}
-      {retraction !== undefined && <p className="chat-note">{text("chat.noExplanation", retraction)}</p>}
+      {retraction === undefined ? (
+        reason !== undefined && <p className="chat-note">{reason}</p>
+      ) : (
+        <p className="chat-note" role="status">{text(wasExplained ? "chat.retracted" : "chat.noExplanation", retraction)}</p>
+      )}
       {answer.text !== "" && (
         <AnswerView
           courseId={props.courseId}

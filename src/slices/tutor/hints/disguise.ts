@@ -1,0 +1,39 @@
+/** Runs the check for graded work in disguise alongside the explanation, so that the student waits for one call. */
+import type { Answering } from "../explanation/answering.ts";
+import type { Clearance, Explaining } from "../explanation/explain.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
+import { together } from "../pipeline/trace.ts";
+import { disguisedWork, type Recognized } from "./recognize.ts";
+
+/** Ends the explanation, which has shown nothing yet. */
+class Disguised extends Error {
+  readonly found: Recognized;
+
+  constructor(found: Recognized) {
+    super("graded work in disguise");
+    this.found = found;
+  }
+}
+
+/** The verdict of `explain`, or the graded work that the question turns out to be about. */
+export async function* unlessDisguised(
+  answering: Answering,
+  asked: Omit<Explaining, "clearance">,
+  explain: (clearance: Clearance) => Chunks<Verdict>,
+): Chunks<Verdict | Recognized> {
+  const { promise: passed, resolve } = Promise.withResolvers<void>();
+  let hasPassed = false;
+  async function* check(): Chunks {
+    const found = yield* disguisedWork(answering, asked);
+    if (found !== null) throw new Disguised(found);
+    hasPassed = true;
+    resolve();
+  }
+  try {
+    const [, verdict] = yield* together(check(), explain({ passed, hasPassed: () => hasPassed }));
+    return verdict;
+  } catch (error) {
+    if (error instanceof Disguised) return error.found;
+    throw error;
+  }
+}
