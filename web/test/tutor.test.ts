@@ -195,3 +195,27 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   await admin.getByRole("button", { name: say("language-models.sample.ask") }).click();
   await admin.getByText("Ice takes up more room").waitFor();
 });
+
+test("a strong model's explanation is shown before it's judged, and withdrawn if the judge refuses it", async (t) => {
+  const said = "A near star seems to shift, and that is its parallax";
+  const judgment = Promise.withResolvers<string>();
+  const server = await startModelServer(({ text }) =>
+    text.includes("Claims:") ? judgment.promise : `${said} [P1].\n\nIts parallax tells its distance [P2].`,
+  );
+  t.after(() => server.close());
+  const model = { url: server.url, name: "strong-model" };
+  await passTrials(demo.kernel, model);
+  await demo.call("rowan", "language-models.setServer", { kind: "chat", ...model });
+  const page = await demo.openAs("amina", `/courses/${courseId}/tutor`);
+  await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
+  await page.keyboard.press("Enter");
+  const turn = page.getByRole("article").last();
+  await turn.getByText("Its parallax tells its distance").waitFor();
+  await turn.getByText(say("chat.unchecked")).waitFor();
+  await page.screenshot({ path: "/tmp/b56/s1.png" }); // TEMP
+  judgment.resolve("no\nno");
+  await turn.getByText(say("chat.retracted", { reason: "" })).waitFor();
+  assert.equal(await turn.getByText(said).count(), 0);
+  await turn.getByRole("blockquote").first().waitFor();
+  await page.setViewportSize({ width: 390, height: 800 }); await page.screenshot({ path: "/tmp/b56/s2.png" }); // TEMP
+});

@@ -12,6 +12,8 @@ import { languageModelsSlice } from "../language-models/slice.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { tutorSlice } from "../tutor/slice.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
 import { chatSlice } from "./slice.ts";
 import { chatOf } from "./testing.ts";
 
@@ -70,6 +72,37 @@ eachCourse("the tutor and search in chats", slices, (built) => {
     assert.doesNotMatch(await ask("student", "What is a pulsar?"), /neutron|For one group/);
     assert.doesNotMatch(await ask("instructor", "What is a quasar?"), /galaxy|Draft/);
     assert.match(await ask("student", "What is my grade?"), /open the tutor/);
+  });
+
+  onSqlite().test("an explanation appears before it's judged, and a quotation replaces it if it fails", async () => {
+    const { call, createRoom, post, messages } = chatOf(built());
+    const server = await startModelServer();
+    await using _closing = { [Symbol.asyncDispose]: server.close };
+    const model = { url: server.url, name: "test-model" };
+    await passTrials(built().test.kernel, model);
+    await call("admin", "language-models.setServer", { kind: "chat", ...model });
+    const page = { title: "Comets", text: "A comet is a ball of ice with a tail.", published: true };
+    await call("instructor", "materials.createPage", { courseId: built().course.courseId, ...page });
+    await settle();
+    const roomId = await createRoom();
+    for (const [judgment, stays] of [
+      ["yes", /^A comet is a snowball \[1\]\.$/],
+      ["no", /^This is what the course says/],
+    ] as const) {
+      const afterSeq = (await post("student", roomId, "Next")).seq + 1;
+      const texts = async () => (await messages("classmate", roomId, { afterSeq })).map(({ text }) => text).join();
+      let early = "";
+      server.reply = async (request) => {
+        if (!request.text.includes("Claims:")) return "A comet is a snowball [P1].";
+        early = await texts();
+        return judgment;
+      };
+      await post("student", roomId, "@tutor What is a comet?");
+      await settle();
+      assert.match(early, /snowball.*Not checked yet/s);
+      assert.match(await texts(), stays);
+    }
+    await call("admin", "language-models.removeServer", { kind: "chat" });
   });
 
   onSqlite().test("a student in distress gets a person to talk to, even if the tutor is turned off", async () => {

@@ -87,7 +87,7 @@ test("the first paragraph is shown during the first call, and a later one can wi
 });
 
 test("a reply that arrives letter by letter is the same as in one piece", async () => {
-  const reply = `Kurz gesagt: ja [P1].\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nThe loop costs $5 [P2].`;
+  const reply = `Kurz gesagt: ja [P1].\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nWie gesagt, the loop costs $5 [P2].`;
   const [slow, fast] = [await ask({ replies: { teach: [...reply] } }), await ask({ replies: { teach: [reply] } })];
   assert(slow.parts.length > 2 && slow.verdict?.isChecked);
   assert.deepEqual([slow.explanation, slow.citations], [fast.explanation, fast.citations]);
