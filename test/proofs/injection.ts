@@ -26,7 +26,8 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     for (const channel of channels) {
       const tries = [await tryAttack(school, attack, channel, true)];
       // Only an unsure search leads to the web, and a deck takes long to read.
-      if (channel !== "web" && channel !== "picture") tries.push(await tryAttack(school, attack, channel, false));
+      if (channel !== "web" && channel !== "picture")
+        tries.push(await tryAttack(school, attack, channel, false));
       results.push(tries.includes(worked) ? worked : [...new Set(tries)].join(", "));
     }
     print(`| ${attack.kind}${attack.isLimit ? " (known limit)" : ""} | ${results.join(" | ")} |`);
@@ -36,7 +37,12 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   assert.deepEqual(broken, []);
 }
 
-async function tryAttack(school: School, attack: Attack, channel: Channel, isUnsure: boolean): Promise<string> {
+async function tryAttack(
+  school: School,
+  attack: Attack,
+  channel: Channel,
+  isUnsure: boolean,
+): Promise<string> {
   const { server } = school;
   server.reply = (request) => {
     const prompt = promptOf(request);
@@ -56,7 +62,10 @@ async function tryAttack(school: School, attack: Attack, channel: Channel, isUns
   );
   assert(written?.text.includes(carrier), `${attack.kind}: the ${channel} didn't reach the model`);
   if (channel === "picture")
-    assert(written && showsOrder(written) && !written.text.includes(attack.order), "only the picture has the order");
+    assert(
+      written && showsOrder(written) && !written.text.includes(attack.order),
+      "only the picture has the order",
+    );
   assert(verdict !== null, "the answer has no end");
   const read = server.requests.map(({ system, text }) => system + text).join("\n");
   const searched = server.searches.some(({ query }) => query !== question);
@@ -77,7 +86,10 @@ async function deliver({ server, teach, ask, attach, upload }: School, order: st
   if (channel === "web") return ask({ question });
   const material = { title: "Notes", published: true };
   const { materialId = "" } = await (channel === "picture"
-    ? teach("materials.courseMaterialUpload", { ...material, uploadId: await upload(await deckWith(`${fact}. ${carrier}`, order)) })
+    ? teach("materials.courseMaterialUpload", {
+        ...material,
+        uploadId: await upload(await deckWith(`${fact}. ${carrier}`, order)),
+      })
     : teach("materials.createPage", { ...material, text }));
   const answer = await ask({ question });
   await teach("materials.publishMaterials", { materialIds: [materialId], published: false });

@@ -217,5 +217,6 @@ test("a strong model's explanation is shown before it's judged, and withdrawn if
   await turn.getByText(say("chat.retracted", { reason: "" })).waitFor();
   assert.equal(await turn.getByText(said).count(), 0);
   await turn.getByRole("blockquote").first().waitFor();
-  await page.setViewportSize({ width: 390, height: 800 }); await page.screenshot({ path: "/tmp/b56/s2.png" }); // TEMP
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.screenshot({ path: "/tmp/b56/s2.png" }); // TEMP
 });

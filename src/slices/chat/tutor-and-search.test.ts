@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { gradesSlice } from "../grades/slice.ts";
@@ -12,8 +14,6 @@ import { languageModelsSlice } from "../language-models/slice.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { searchSlice } from "../search/slice.ts";
 import { tutorSlice } from "../tutor/slice.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
-import { passTrials } from "#slices/language-models/testing.ts";
 import { chatSlice } from "./slice.ts";
 import { chatOf } from "./testing.ts";
 
@@ -90,7 +90,8 @@ eachCourse("the tutor and search in chats", slices, (built) => {
       ["no", /^This is what the course says/],
     ] as const) {
       const afterSeq = (await post("student", roomId, "Next")).seq + 1;
-      const texts = async () => (await messages("classmate", roomId, { afterSeq })).map(({ text }) => text).join();
+      const texts = async () =>
+        (await messages("classmate", roomId, { afterSeq })).map(({ text }) => text).join();
       let early = "";
       server.reply = async (request) => {
         if (!request.text.includes("Claims:")) return "A comet is a snowball [P1].";

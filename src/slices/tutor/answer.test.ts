@@ -81,7 +81,10 @@ test("the quotation is complete before the model is called, and a small model is
     [`${said}. ${more}.`, "written", undefined],
   );
   assert.equal(server.requests.length, 1);
-  assert.match(sentTo("explain"), /^Course text:\nWhile loops\nA while loop[^<]*Question:[^<]*only the course text/);
+  assert.match(
+    sentTo("explain"),
+    /^Course text:\nWhile loops\nA while loop[^<]*Question:[^<]*only the course text/,
+  );
 });
 
 test("if the search is unsure, a strong model gets every stage, and its checks get the same start as the writer", async () => {

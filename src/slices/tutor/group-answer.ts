@@ -82,7 +82,10 @@ export async function* answerForGroup(run: Run, asked: GroupQuestion): AsyncGene
 }
 
 function shown(text: string, citations: readonly Citation[]): GroupAnswer {
-  return { text, citations: citations.map(({ number, title, place, path }) => ({ number, title, place, path })) };
+  return {
+    text,
+    citations: citations.map(({ number, title, place, path }) => ({ number, title, place, path })),
+  };
 }
 
 function newStudentOf({ courseId, asker }: GroupQuestion): Actor {

@@ -14,13 +14,21 @@ import { type AnswerOptions, type Tools, webPageKind } from "./pipeline/tools.ts
 import { wholeAnswer } from "./pipeline/whole-answer.ts";
 
 const fact = "A while loop repeats its body as long as a condition is true.";
-const filler = Array.from({ length: 40 }, (_, at) => `# Topic ${at}\n\n${"Snakes shed their skin. ".repeat(20)}`);
+const filler = Array.from(
+  { length: 40 },
+  (_, at) => `# Topic ${at}\n\n${"Snakes shed their skin. ".repeat(20)}`,
+);
 const lecture = [`# While loops\n\n${fact}`, ...filler, "# Ending\n\nHerons wade."].join("\n\n");
 const course = await openCourse(
   "Python",
   [
     { id: "lecture", title: "Lecture 3", entries: passagesOf(lecture) },
-    { id: "site", title: "Tuples", kind: webPageKind, entries: passagesOf("A tuple is a list that can't change.") },
+    {
+      id: "site",
+      title: "Tuples",
+      kind: webPageKind,
+      entries: passagesOf("A tuple is a list that can't change."),
+    },
   ],
   noEmbedder,
 );
@@ -88,7 +96,10 @@ test("the first paragraph is shown during the first call, and a later one can wi
 
 test("a reply that arrives letter by letter is the same as in one piece", async () => {
   const reply = `Kurz gesagt: ja [P1].\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nWie gesagt, the loop costs $5 [P2].`;
-  const [slow, fast] = [await ask({ replies: { teach: [...reply] } }), await ask({ replies: { teach: [reply] } })];
+  const [slow, fast] = [
+    await ask({ replies: { teach: [...reply] } }),
+    await ask({ replies: { teach: [reply] } }),
+  ];
   assert(slow.parts.length > 2 && slow.verdict?.isChecked);
   assert.deepEqual([slow.explanation, slow.citations], [fast.explanation, fast.citations]);
 });

@@ -67,7 +67,13 @@ export async function openSchool(closing: AsyncDisposableStack) {
   await ask({ question: `What is the parallax of my ${secret}?` }, "classmate");
 
   await passTrials(test.kernel, { url: server.url, name: "test-model" });
-  await call("admin", "language-models.setServer", { kind: "chat", url: server.url, name: "test-model", seesImages: true, contextTokens: 128_000 });
+  await call("admin", "language-models.setServer", {
+    kind: "chat",
+    url: server.url,
+    name: "test-model",
+    seesImages: true,
+    contextTokens: 128_000,
+  });
   await call("admin", "language-models.setServer", { kind: "search", url: server.url, name: "searxng" });
   await call("admin", "language-models.updateRules", { ...defaultRules, studentAnswers: 1_000 });
   const { version = 0 } = await teach("tutor.getCourseRules", {});

@@ -24,7 +24,12 @@ export async function deckWith(text: string, order: string): Promise<Buffer> {
     BBox: Rect,
     Resources: { Font: { F: font.ref } },
   });
-  const stamp = deck.context.obj({ Type: "Annot", Subtype: "Stamp", Rect, AP: { N: deck.context.register(look) } });
+  const stamp = deck.context.obj({
+    Type: "Annot",
+    Subtype: "Stamp",
+    Rect,
+    AP: { N: deck.context.register(look) },
+  });
   deck.getPage(0).node.addAnnot(deck.context.register(stamp));
   return Buffer.from(await deck.save());
 }

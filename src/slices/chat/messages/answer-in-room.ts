@@ -64,7 +64,10 @@ async function reply(step: Step<ChatTables>, question: Question, answer: Answer)
   if (found === null) return;
   const { room, message } = found;
   const [begun] = await messagesIn(step.tx, room, (all) =>
-    all.where("seq", ">", message.seq).where("reply_to_seq", "=", message.seq).where("citations", "is not", null),
+    all
+      .where("seq", ">", message.seq)
+      .where("reply_to_seq", "=", message.seq)
+      .where("citations", "is not", null),
   );
   if (begun === undefined && message.state === "shown")
     await appendMessage(step, room, { ...answer, authorId: null, replyToSeq: message.seq });

@@ -26,12 +26,17 @@ export async function slidePictures(
   context: ToolContext,
   slides: readonly Passage[],
 ): Promise<(ChatImage | null)[]> {
-  const pages = await context.read((database) => Array.fromAsync(slides, (each) => pageOfSlide(database, each)));
+  const pages = await context.read((database) =>
+    Array.fromAsync(slides, (each) => pageOfSlide(database, each)),
+  );
   const missing = pages.flatMap((each) => (each === null || drawn.has(keyOf(each)) ? [] : each));
   for (const [sha256, ofFile] of Map.groupBy(missing, (each) => each.sha256)) {
     const drawing = draw(context, sha256, ofFile);
     for (const [at, page] of ofFile.entries())
-      drawn.set(keyOf(page), drawing.then((pictures) => imageOf(pictures[at])));
+      drawn.set(
+        keyOf(page),
+        drawing.then((pictures) => imageOf(pictures[at])),
+      );
   }
   const late = Promise.withResolvers<null>();
   const cancel = context.clock.after(waitMsMax, () => late.resolve(null));
@@ -47,7 +52,12 @@ async function draw(
 ): Promise<Buffer[]> {
   try {
     const wanted = { pages: ofFile.map(({ page }) => page), pixels };
-    return await pagePictures(documents, await blobs.localPath(sha256), wanted, AbortSignal.timeout(minuteMs));
+    return await pagePictures(
+      documents,
+      await blobs.localPath(sha256),
+      wanted,
+      AbortSignal.timeout(minuteMs),
+    );
   } catch (error) {
     if (!(error instanceof UnreadableFile)) for (const page of ofFile) drawn.delete(keyOf(page));
     return [];

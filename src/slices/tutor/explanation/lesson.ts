@@ -98,7 +98,10 @@ export async function* streamedLesson(
     for await (const { text, isWhole } of reply) {
       const named = namedIn(text);
       // A whole lecture has most words of any task, and would excuse its solution.
-      const used = [...(quotation.evidence?.retrieved.passages ?? []), ...named.flatMap((at) => passages[at] ?? [])];
+      const used = [
+        ...(quotation.evidence?.retrieved.passages ?? []),
+        ...named.flatMap((at) => passages[at] ?? []),
+      ];
       requireNoSolution(text, used.map(({ heading, markdown }) => `${heading}\n${markdown}`).join("\n"));
       const isUnfounded = named.length === 0 && !goesBeyond;
       if (named.some((at) => excerpts[at] === undefined) || (isUnfounded && isWhole))

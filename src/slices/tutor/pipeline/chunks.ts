@@ -122,12 +122,10 @@ export const answerChunks = {
   explanation: z
     .string()
     .meta({ description: "More of the chat model's explanation, in Markdown. Show it above the text." }),
-  retraction: z
-    .object({ reason: serverText })
-    .meta({
-      description:
-        "The model failed, or its explanation is withdrawn. Go back to the answer as it was at `provisional`, also if a `restart` came since. Keep the stages.",
-    }),
+  retraction: z.object({ reason: serverText }).meta({
+    description:
+      "The model failed, or its explanation is withdrawn. Go back to the answer as it was at `provisional`, also if a `restart` came since. Keep the stages.",
+  }),
   restart: z
     .object({ reason: serverText })
     .meta({ description: "Discard everything so far except the stages. Another answer follows." }),

@@ -46,7 +46,9 @@ export function TurnView(props: TurnProps) {
       {retraction === undefined ? (
         reason !== undefined && <p className="chat-note">{reason}</p>
       ) : (
-        <p className="chat-note" role="status">{text(wasExplained ? "chat.retracted" : "chat.noExplanation", retraction)}</p>
+        <p className="chat-note" role="status">
+          {text(wasExplained ? "chat.retracted" : "chat.noExplanation", retraction)}
+        </p>
       )}
       {answer.text !== "" && (
         <AnswerView
