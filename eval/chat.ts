@@ -1,5 +1,7 @@
 /** A row for each stage that needs a chat model: the same questions with and without it. */
+import { chatUrl } from "#engines/chat/addresses.ts";
 import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+import type { ChatServer } from "#engines/chat/providers.ts";
 import { serverModel } from "#engines/chat/server-model.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { caseOf, type StageTrial, stageTrials } from "./chat-stages.ts";
@@ -58,9 +60,15 @@ export async function evaluateChat(
 }
 
 /** The model that the options name. */
-export function chatOf({ modelUrl: url = "", model }: ChatOptions): ChatModel {
-  if (!/^https?:\/\/./.test(url)) throw new BadInput("--model-url must look like http://localhost:11434/v1.");
-  return serverModel({ url, model, key: process.env.MODEL_KEY ?? null }, { firstChunkMs: 300_000 });
+export function chatOf(options: ChatOptions): ChatModel {
+  return serverModel(serverOf(options), { firstChunkMs: 300_000 });
+}
+
+/** The server or provider that the options name. */
+export function serverOf({ modelUrl = "", model }: ChatOptions): ChatServer {
+  const url = chatUrl(modelUrl);
+  if (url === null) throw new BadInput("--model-url must look like http://localhost:11434/v1.");
+  return { url, model, key: process.env.MODEL_KEY || null };
 }
 
 /** In the order of the file, with the kinds taking turns. */
@@ -73,6 +81,6 @@ function questionsFor({ kinds, needsAnswers }: StageTrial, all: readonly Questio
 /** Null for a bad reply. A server that fails ends the run. */
 export function unusable(error: unknown): null {
   if (!(error instanceof ModelFailure)) throw error;
-  if (["malformed", "endless", "cut_off"].includes(error.kind)) return null;
+  if (["malformed", "endless", "cut_off", "too_long"].includes(error.kind)) return null;
   throw new BadInput(`${error.message} Check --model-url, --model and MODEL_KEY. ${error.detail}`);
 }

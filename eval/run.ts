@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import { courses } from "#app/demo/school.ts";
-import { type ChatOptions, chatOf, evaluateChat } from "./chat.ts";
+import { chatOf, evaluateChat } from "./chat.ts";
 import { stageTrials } from "./chat-stages.ts";
 import { evaluateCollection } from "./collection.ts";
 import { evaluateConversations } from "./conversations.ts";
@@ -16,6 +16,8 @@ import { evaluateFirstWord } from "./first-word.ts";
 import { evaluateGrading } from "./grading.ts";
 import { BadInput, readEntries, readFolder } from "./inputs.ts";
 import { evaluateItems } from "./items.ts";
+import { measureModel } from "./measure.ts";
+import { type MeasureOptions, openMeasuredModel } from "./measured-model.ts";
 import { evaluateModeration } from "./moderation.ts";
 import { evaluatePath } from "./path.ts";
 import { evaluateQuestions, halves } from "./questions.ts";
@@ -27,6 +29,8 @@ import { asShipped, variants } from "./variants.ts";
 
 const root = resolve(import.meta.dirname, "..");
 const book = resolve(root, "../shared/data/openstax-python");
+const gradedAnswers = join(root, "eval/sets/graded-answers.csv");
+const setOf = (name: string) => join(root, "eval/sets", `${name}.jsonl`);
 /** npm runs scripts in the project's folder, but paths are meant from where it was called. */
 const path = (typed: string) =>
   resolve((process.env.npm_lifecycle_event === "eval" && process.env.INIT_CWD) || "", typed);
@@ -65,18 +69,21 @@ const options = new Command("npm run eval --")
   .addOption(
     new Option(
       "--model-url <url>",
-      "measure the chat stages or grading on this OpenAI-compatible server (key: MODEL_KEY)",
+      "the chat model's provider or OpenAI-compatible server (key: MODEL_KEY)",
     ).conflicts(["collection", "squad"]),
   )
   .option("--model <name>", "the model on that server", "default")
-  .option("--can <abilities...>", "what the model passed in its test, for --conversations", ["explain"])
-  .option("--count <number>", "questions for each chat stage", Number, 20)
+  .option("--measure", "test that model, then measure the tutor, question writing and grading with it")
+  .option("--prices <numbers...>", "of a million input, output and cached tokens, for --measure")
+  .option("--window <tokens>", "the model's context window, for --measure, if its server doesn't say", Number)
+  .option("--can <abilities...>", "what the model passed in its test, for --conversations and --measure")
+  .option("--count <number>", "questions for each chat stage, or for each task of --measure", Number, 20)
   .addOption(new Option("--stage <names...>", "only these chat stages").choices(Object.keys(stageTrials)))
   .option("--runs <number>", "how often a chat model grades each answer (default: 3)", Number)
   .option("--limit <number>", "answers of each question for --grading, or questions for --items", Number)
   .parse()
   .opts<
-    ChatOptions &
+    MeasureOptions &
       EmbeddingOptions & {
         study?: string;
         tracing?: string;
@@ -90,7 +97,8 @@ const options = new Command("npm run eval --")
         course?: string;
         questions?: string;
         conversations?: string;
-        can: string[];
+        can?: string[];
+        measure?: true;
         squad?: string;
         grading?: string;
         items?: string | true;
@@ -127,6 +135,7 @@ async function* reports(): AsyncGenerator<Report> {
   if (Boolean(course) !== Boolean(questions ?? conversations))
     throw new BadInput("Use --course together with --questions or --conversations.");
   if (process.stderr.isTTY) console.error("New texts are embedded first. A book takes a few minutes.");
+  if (options.measure) return yield measure();
   if (collection) yield evaluateCollection(collection, embedder, rows);
   if (course && questions)
     yield evaluateCourse(basename(course), await readFolder(course, questions), questions);
@@ -152,19 +161,12 @@ async function* reports(): AsyncGenerator<Report> {
 
 /** The demo school as its students see it, and the book and the collection if they are next to the project. */
 async function* ownSets(): AsyncGenerator<[string, Report]> {
-  const setOf = (name: string) => join(root, "eval/sets", `${name}.jsonl`);
-  for (const course of courses) {
-    const documents: Document[] = [];
-    for (const { title, file, captions } of course.materials.filter(({ published }) => published)) {
-      const id = captions?.file ?? file;
-      documents.push({ id, title, entries: await readEntries(join(root, "src/app/demo/content", id)) });
-    }
-    const name = course.code.toLowerCase();
-    yield [name, await evaluateCourse(course.title, documents, setOf(name))];
+  for await (const { name, title, documents, file } of demoSets()) {
+    yield [name, await evaluateCourse(title, documents, file)];
     // A chat model is slow or costs money, so it only gets the first set.
     if (options.modelUrl) return;
   }
-  yield ["grading", await evaluateGrades(join(root, "eval/sets/graded-answers.csv"))];
+  yield ["grading", await evaluateGrades(gradedAnswers)];
   const file = setOf("python-book");
   if (existsSync(book))
     yield ["python-book", await evaluateCourse(basename(book), await readFolder(book, file), file)];
@@ -172,11 +174,41 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
   if (existsSync(cranfield)) yield ["cranfield", await evaluateCollection(cranfield, embedder, rows)];
 }
 
+async function* demoSets() {
+  for (const course of courses) {
+    const documents: Document[] = [];
+    for (const { title, file, captions } of course.materials.filter(({ published }) => published)) {
+      const id = captions?.file ?? file;
+      documents.push({ id, title, entries: await readEntries(join(root, "src/app/demo/content", id)) });
+    }
+    const name = course.code.toLowerCase();
+    yield { name, title: course.title, documents, file: setOf(name) };
+  }
+}
+
+async function measure(): Promise<Report> {
+  const { course, questions: file, half, count, can } = options;
+  const model = await openMeasuredModel(options);
+  const sets =
+    course && file
+      ? [{ title: basename(course), documents: await readFolder(course, file), file }]
+      : await Array.fromAsync(demoSets());
+  return measureModel({
+    model,
+    sets: sets.map((set) => ({ ...set, half })),
+    gradedAnswers: options.grading ?? gradedAnswers,
+    embedder,
+    count,
+    abilities: can,
+    log: console.error,
+  });
+}
+
 async function evaluateMessages(folder: string, file: string): Promise<Report> {
   const chat = options.modelUrl === undefined ? null : chatOf(options);
   const documents = await readFolder(folder, file);
   return evaluateConversations(
-    { title: basename(folder), documents, file, chat, abilities: options.can },
+    { title: basename(folder), documents, file, chat, abilities: options.can ?? ["explain"] },
     embedder,
   );
 }

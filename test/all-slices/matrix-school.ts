@@ -689,6 +689,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       exportRatings: { courseId },
       exportTrainingSet: {},
       answerSample: { question: "Why does ice float?", passage: "Ice is less dense than water." },
+      measureModel: { courseId, questions: ["Why does ice float?"] },
       listCourseAnswers: { courseId },
     },
     lti: await ltiInputs(kernel, school, courseId),

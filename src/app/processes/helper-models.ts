@@ -22,6 +22,7 @@ export function helperModels(
         }, signal),
       find: node.findModelServers,
       fingerprint: node.modelFingerprint,
+      window: node.modelWindow,
       files,
       close: async () => {},
     },

@@ -90,6 +90,7 @@ export function mainServices(
       },
       findModelServers: kernel.services.languageModels.find,
       modelFingerprint: kernel.services.languageModels.host.fingerprint,
+      modelWindow: kernel.services.languageModels.host.window,
       metricsText: transports.http.metricsText,
     },
   };

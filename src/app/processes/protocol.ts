@@ -75,6 +75,7 @@ export interface MainServices {
     ): Promise<void>;
     readonly findModelServers: ModelHost["find"];
     readonly modelFingerprint: ModelHost["fingerprint"];
+    readonly modelWindow: ModelHost["window"];
     metricsText(): Promise<string>;
   };
   readonly bus: Pick<Bus, "send"> & {

@@ -1,9 +1,11 @@
-/** A circuit breaker (Nygard, Release It!): after a server has failed, calls fail immediately for a while. */
+/** A circuit breaker (Nygard, Release It!): after a server has failed repeatedly, calls fail immediately for a while. */
 import type { Clock } from "#base/clock.ts";
 import { type FailureKind, ModelFailure } from "./port.ts";
 
 /** How long calls are refused before one of them tries again. */
 export const pauseMs = 15_000;
+/** How many calls in a row have to fail. */
+export const failuresMax = 3;
 
 const outages: readonly FailureKind[] = ["down", "slow", "rate_limited", "unauthorized"];
 
@@ -18,6 +20,7 @@ export class Breaker {
   #outage: { readonly failure: ModelFailure; readonly until: number } | null = null;
   #isTrying = false;
   #successes = 0;
+  #failures = 0;
 
   constructor(clock: Clock, onOutage = (_failure: ModelFailure) => {}) {
     this.#onOutage = onOutage;
@@ -41,6 +44,7 @@ export class Breaker {
       if (!(error instanceof ModelFailure) || !isOutage(error)) return;
       // A server that answered others in the meantime is only busy.
       if (error.kind === "slow" && this.#successes > successes) return;
+      if (++this.#failures < failuresMax) return;
       if (this.#outage === null) this.#onOutage(error);
       this.#outage = { failure: error, until: this.#clock.monotonic() + pauseMs };
     };
@@ -50,6 +54,7 @@ export class Breaker {
   succeeded(): void {
     this.#outage = null;
     this.#isTrying = false;
+    this.#failures = 0;
     this.#successes++;
   }
 }

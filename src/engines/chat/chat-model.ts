@@ -84,10 +84,16 @@ function withoutTextLimit(part: Part): void {
 
 async function textOf(chunks: AsyncIterable<ChatChunk>, mayBeCut = false): Promise<string> {
   let text = "";
-  for await (const chunk of chunks) {
-    if (chunk.type === "text") text += chunk.text;
-    if (chunk.type === "end" && chunk.isTruncated && !mayBeCut)
-      throw new ModelFailure("cut_off", "The answer reached its limit.");
+  try {
+    for await (const chunk of chunks) {
+      if (chunk.type === "text") text += chunk.text;
+      if (chunk.type === "end" && chunk.isTruncated && !mayBeCut)
+        throw new ModelFailure("cut_off", "The answer reached its limit.");
+    }
+  } catch (error) {
+    // A model can use the room for its thoughts to write on.
+    const wroteOn = error instanceof ModelFailure && error.kind === "endless" && text !== "";
+    if (!mayBeCut || !wroteOn) throw error;
   }
   return text;
 }

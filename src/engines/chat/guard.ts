@@ -1,7 +1,7 @@
 /** Limits the time and length of every answer, so that no adapter has to. */
 import type { Clock } from "#base/clock.ts";
 import type { Breaker } from "./breaker.ts";
-import { type Complete, ModelFailure, thoughtTokensMax } from "./port.ts";
+import { type Complete, ModelFailure, thoughtTokensOf } from "./port.ts";
 
 /** The default wait for the first word. */
 export const firstChunkMsDefault = 30_000;
@@ -9,16 +9,20 @@ export const firstChunkMsDefault = 30_000;
 export const silenceMsMax = 15_000;
 /** From the first word to the last. */
 const writingMsMax = 120_000;
+/** A call that asks for long thoughts gets this many times as long to start, and to finish. */
+const longThoughtFactor = 4;
 /** Real text has about four characters per token. */
 const charactersPerTokenMax = 12;
 
 /** Turns a slow, endless, empty or unfinished answer into a `ModelFailure`, and stops the model's work on it. */
 export function guarded(
   adapter: Complete,
-  { clock, breaker, firstChunkMs }: { clock: Clock; breaker: Breaker; firstChunkMs: number },
+  { clock, breaker, firstChunkMs: usualMs }: { clock: Clock; breaker: Breaker; firstChunkMs: number },
 ): Complete {
   return async function* (completion, outer) {
     outer.throwIfAborted();
+    const patience = completion.thinking === "high" ? longThoughtFactor : 1;
+    const firstChunkMs = patience * usualMs;
     let leave = breaker.enter();
     const own = new AbortController();
     const signal = AbortSignal.any([outer, own.signal]);
@@ -27,7 +31,10 @@ export function guarded(
     let startedAt: number | null = null;
     let hasContent = false;
     let failure: unknown = null;
-    const tokensLeft = { answer: completion.tokensMax, thought: 2 * completion.tokensMax + thoughtTokensMax };
+    const tokensLeft = {
+      answer: completion.tokensMax,
+      thought: 2 * completion.tokensMax + thoughtTokensOf(completion).max,
+    };
     try {
       for await (const chunk of adapter(completion, signal)) {
         // The time that the reader takes isn't the model's.
@@ -51,7 +58,7 @@ export function guarded(
         const text = chunk.type === "toolCall" ? chunk.call.name + chunk.call.input : chunk.text;
         const part = chunk.type === "thought" ? "thought" : "answer";
         tokensLeft[part] -= text.length / charactersPerTokenMax;
-        if (tokensLeft[part] < 0 || clock.monotonic() - startedAt > writingMsMax)
+        if (tokensLeft[part] < 0 || clock.monotonic() - startedAt > patience * writingMsMax)
           throw new ModelFailure("endless");
         hasContent ||= part === "answer" && text.trim() !== "";
         yield chunk;

@@ -6,9 +6,11 @@ import { looksHosted } from "./addresses.ts";
 import { type GgufPaths, ggufRunner } from "./gguf/adapter.ts";
 import { fileFingerprint } from "./gguf/fingerprint.ts";
 import { listChatModels } from "./model-list.ts";
-import { type OpenAiServer, openAiAdapter } from "./openai.ts";
 import { type ChatChunk, type Complete, type Completion, ModelFailure } from "./port.ts";
+import type { ChatServer } from "./providers.ts";
 import { createQueue } from "./queue.ts";
+import { serverAdapter } from "./server-adapter.ts";
+import { askWindow } from "./window.ts";
 
 /** A model among the host's model files, with a LoRA adapter or without. Both are named by their checksums. */
 export interface StoredModel {
@@ -17,7 +19,7 @@ export interface StoredModel {
 }
 
 /** Null is the default model from the host's own settings. */
-export type ChatTarget = OpenAiServer | StoredModel | null;
+export type ChatTarget = ChatServer | StoredModel | null;
 
 export interface FoundServer {
   /** The program that usually listens on this port. */
@@ -32,6 +34,8 @@ export interface ModelHost {
   find(signal: AbortSignal): Promise<FoundServer[] | null>;
   /** Changes when the default model does, even if it keeps its name. Null if that can't be found out now. */
   fingerprint(): Promise<string | null>;
+  /** The model's window, if its server says. Call the model first, so that it's loaded. */
+  window(target: ChatTarget, signal: AbortSignal): Promise<number | null>;
   /** The model files on the host's machine. */
   readonly files: ModelFiles;
   close(): Promise<void>;
@@ -74,15 +78,15 @@ export function localHost(options: HostOptions): ModelHost {
   // One queue for all files, so that only one model is in memory.
   const fileQueue = createQueue({ clock, parallelMax: 1 });
   const onFile = (paths: GgufPaths) => fileQueue(runner.adapter(paths));
-  const adapters = new LRUCache<string, Complete, OpenAiServer>({
+  const adapters = new LRUCache<string, Complete, ChatServer>({
     max: 8,
-    memoMethod: (_key, _stale, { context }) => createQueue({ clock })(openAiAdapter(context)),
+    memoMethod: (_key, _stale, { context }) => createQueue({ clock })(serverAdapter(context)),
   });
-  const onServer = (server: OpenAiServer) => adapters.memo(JSON.stringify(server), { context: server });
+  const onServer = (server: ChatServer) => adapters.memo(JSON.stringify(server), { context: server });
   let lastFingerprint: string | null = null;
   let model = options.modelName ?? undefined;
 
-  async function defaultServer(signal: AbortSignal): Promise<OpenAiServer> {
+  async function defaultServer(signal: AbortSignal): Promise<ChatServer> {
     if (modelUrl === null)
       throw new ModelFailure(
         "down",
@@ -130,6 +134,10 @@ export function localHost(options: HostOptions): ModelHost {
       return (await Promise.allSettled(tries)).flatMap((each) =>
         each.status === "fulfilled" ? each.value : [],
       );
+    },
+    async window(target, signal) {
+      const server = target ?? (modelFile === null ? await defaultServer(signal).catch(() => null) : null);
+      return server !== null && "url" in server ? askWindow(server, signal) : null;
     },
     fingerprint: () => fingerprint().catch(() => null),
     close: runner.close,

@@ -1,16 +1,19 @@
 /** Asks an OpenAI-compatible server which chat models it has. */
 import { z } from "zod";
 import { getJson } from "./http.ts";
-import type { OpenAiServer } from "./openai.ts";
+import { type ChatServer, providerAt, providers } from "./providers.ts";
 
 export interface ListedModel {
   readonly name: string;
   /** US dollars per million tokens. Only OpenRouter says. */
   readonly prices: { readonly input: number; readonly output: number } | null;
+  /** Its window, if the list says. */
+  readonly contextTokens: number | null;
 }
 
 const modelsMax = 1_000;
 const perToken = z.coerce.number().min(0).max(0.01);
+const window = z.int().min(1).optional().catch(undefined);
 const modelList = z.object({
   // Ollama without models says null.
   data: z
@@ -18,6 +21,12 @@ const modelList = z.object({
       z.object({
         id: z.string().max(200),
         pricing: z.object({ prompt: perToken, completion: perToken }).optional().catch(undefined),
+        // OpenRouter, Groq, Mistral, vLLM and Anthropic.
+        context_length: window,
+        context_window: window,
+        max_context_length: window,
+        max_model_len: window,
+        max_input_tokens: window,
       }),
     )
     .nullable(),
@@ -28,24 +37,26 @@ const otherKinds =
 
 /** In the server's order. Throws `ModelFailure`. */
 export async function listChatModels(
-  { url, key }: Omit<OpenAiServer, "model">,
+  { url, key }: Omit<ChatServer, "model">,
   signal: AbortSignal,
 ): Promise<ListedModel[]> {
-  const headers = key === null ? {} : keyHeaders(url, key);
+  const headers = keyHeaders(url, key);
   const { data } = await getJson(`${url}/models`, modelList, { headers, signal, timeoutMs: 5_000 });
   const perMillion = (price: number) => Number((price * 1e6).toPrecision(6));
   return (data ?? [])
     .filter(({ id }) => !otherKinds.test(id))
     .slice(0, modelsMax)
-    .map(({ id, pricing }) => ({
+    .map(({ id, pricing, ...windows }) => ({
       name: id,
       prices: pricing ? { input: perMillion(pricing.prompt), output: perMillion(pricing.completion) } : null,
+      contextTokens: Object.values(windows).find(Boolean) ?? null,
     }));
 }
 
-/** Anthropic's list is part of its own API, not of the compatible one. */
-function keyHeaders(url: string, key: string): Record<string, string> {
-  return new URL(url).host === "api.anthropic.com"
+/** For questions about a server's models, which the providers' libraries don't ask. */
+export function keyHeaders(url: string, key: string | null): Record<string, string> {
+  if (key === null) return {};
+  return providerAt(url) === providers.anthropic
     ? { "x-api-key": key, "anthropic-version": "2023-06-01" }
     : { authorization: `Bearer ${key}` };
 }

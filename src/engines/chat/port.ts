@@ -35,6 +35,7 @@ export interface ChatRequest extends Omit<Completion, "jsonSchema" | "caller"> {
 export interface Completion {
   /** The `id` of the prompt, for the record of what was sent. */
   readonly prompt?: string;
+  /** Providers cache this, and all messages but the last. Put what changes with each call in the last one. */
   readonly system: string;
   readonly messages: readonly ChatMessage[];
   /** The longest answer. Thoughts get their own room. */
@@ -50,7 +51,8 @@ export interface Completion {
 }
 
 /** `none` is for choices and rewording, `low` for explaining, and `high` for work that nobody waits for. */
-export type Thinking = "none" | "low" | "high";
+export type Thinking = (typeof thinkingLevels)[number];
+export const thinkingLevels = ["none", "low", "high"] as const;
 
 /** What the model's queue needs to know about a call. */
 export interface Caller {
@@ -89,8 +91,12 @@ export interface ToolCall {
 }
 
 export interface Usage {
+  /** With those that were read from the provider's cache, or written to it. */
   readonly inputTokens: number;
+  /** With thoughts. */
   readonly outputTokens: number;
+  readonly cacheReadTokens?: number;
+  readonly cacheWriteTokens?: number;
 }
 
 export type ChatChunk =
@@ -109,8 +115,17 @@ export type Complete = (completion: Completion, signal: AbortSignal) => AsyncGen
 /** The window of a model that we know nothing about. It's Ollama's default. */
 export const contextTokensDefault = 4_096;
 
-/** What a reasoning model can use for its thoughts, in addition to `tokensMax`. */
-export const thoughtTokensMax = 2_000;
+const thoughtTokens = {
+  // Some models can't stop thinking.
+  none: { usual: 0, max: 2_000 },
+  low: { usual: 500, max: 8_000 },
+  high: { usual: 4_000, max: 24_000 },
+};
+
+/** What a reasoning model uses for its thoughts, in addition to `tokensMax`. */
+export function thoughtTokensOf({ thinking = "low" }: Completion): { usual: number; max: number } {
+  return thoughtTokens[thinking];
+}
 
 const failureMessages = {
   down: "The server can't be reached.",

@@ -3,18 +3,19 @@ import { type Clock, systemClock } from "#base/clock.ts";
 import { Breaker } from "./breaker.ts";
 import { type AboutModel, chatModel } from "./chat-model.ts";
 import { firstChunkMsDefault, guarded } from "./guard.ts";
-import { type OpenAiServer, openAiAdapter } from "./openai.ts";
 import type { ChatModel } from "./port.ts";
+import type { ChatServer } from "./providers.ts";
+import { serverAdapter } from "./server-adapter.ts";
 
-/** A model on an OpenAI-compatible server, with time limits but without budgets or redaction. */
+/** A model at a provider or on an OpenAI-compatible server, with time limits but without budgets or redaction. */
 export function serverModel(
-  server: OpenAiServer,
+  server: ChatServer,
   {
     clock = systemClock,
     firstChunkMs = firstChunkMsDefault,
     ...about
   }: { clock?: Clock; firstChunkMs?: number } & Partial<AboutModel> = {},
 ): ChatModel {
-  const complete = guarded(openAiAdapter(server), { clock, breaker: new Breaker(clock), firstChunkMs });
+  const complete = guarded(serverAdapter(server), { clock, breaker: new Breaker(clock), firstChunkMs });
   return chatModel(complete, { name: server.model, seesImages: false, ...about });
 }

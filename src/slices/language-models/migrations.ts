@@ -127,4 +127,9 @@ export const migrations = [
       key: ["file_id", "machine_id"],
     },
   ]),
+  migration("language-models/0002-add-context-window", [
+    { addColumn: "cached_price", to: "language_model_servers", as: "real" },
+    { addColumn: "context_tokens", to: "language_model_servers", as: "integer" },
+    { addColumn: "context_tokens", to: "language_model_tests", as: "integer" },
+  ]),
 ];

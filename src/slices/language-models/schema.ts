@@ -65,7 +65,10 @@ export const ServerInput = z.strictObject({
   seesImages: z
     .boolean()
     .default(false)
-    .meta({ description: "Whether to send photos. Hosted models never get any." }),
+    .meta({
+      description:
+        "Whether to send pictures of slides, and students' photos. Hosted models never get photos.",
+    }),
   waitSeconds: z
     .int()
     .min(1)
@@ -76,6 +79,20 @@ export const ServerInput = z.strictObject({
     description: "The price of a million input tokens. For transcription, of an hour of sound.",
   }),
   outputPrice: price("output"),
+  cachedPrice: z
+    .number()
+    .min(0)
+    .max(10_000)
+    .optional()
+    .meta({
+      description: "The price of a million input tokens from the provider's cache. Default: `inputPrice`.",
+    }),
+  contextTokens: z
+    .int()
+    .min(2_048)
+    .max(10_000_000)
+    .optional()
+    .meta({ description: "The model's context window, in tokens. Default: what its server says." }),
 });
 export type ServerInput = z.output<typeof ServerInput>;
 
@@ -90,6 +107,8 @@ export const ModelServer = z
     waitSeconds: z.int(),
     inputPrice: z.number(),
     outputPrice: z.number(),
+    cachedPrice: z.number().nullable(),
+    contextTokens: z.int().nullable().meta({ description: "As the admin entered it." }),
   })
   .meta({ id: "ModelServer", description: "A saved server. Its key is never shown." });
 export type ModelServer = z.output<typeof ModelServer>;

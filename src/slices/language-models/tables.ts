@@ -23,6 +23,10 @@ export const languageModelsTables = declareTables({
       /** Per million tokens, which is also millionths per token. */
       input_price: real,
       output_price: real,
+      /** Null if it's the same as `input_price`. */
+      cached_price: real.orNull,
+      /** The model's window, if the admin has entered it. */
+      context_tokens: integer.orNull,
     },
     key: ["kind"],
     personal: [],
@@ -119,6 +123,8 @@ export const languageModelsTables = declareTables({
       /** Stays the same when a paused test continues. */
       started_at: integer,
       ended_at: integer.orNull,
+      /** The model's window, if its server said. */
+      context_tokens: integer.orNull,
     },
     key: ["model"],
     personal: [],

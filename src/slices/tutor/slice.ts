@@ -27,6 +27,7 @@ import { getInsights } from "./insights/get-insights.ts";
 import { listAskedQuestions } from "./insights/list-asked-questions.ts";
 import { listTopics } from "./insights/list-topics.ts";
 import { launchableTutor } from "./launchable.ts";
+import { measureModel } from "./measure/measure-model.ts";
 import { migrations } from "./migrations.ts";
 import { tutorPerson } from "./person-life.ts";
 import { getCourseRules } from "./rules/get-course-rules.ts";
@@ -78,6 +79,7 @@ export const tutorSlice = {
     exportRatings,
     exportTrainingSet,
     answerSample,
+    measureModel,
   ],
   staysOpen: [
     {

@@ -55,8 +55,8 @@ async function answer(
   const grammar = jsonSchema && (await chat.model.llama.createGrammarForJsonSchema(gbnf(jsonSchema)));
   // The library would silently drop the beginning, and a grade for half an essay looks like any other.
   const prompt = [completion.system, ...completion.messages.map(({ text }) => text)].join("\n");
-  if (grammar !== undefined && chat.model.tokenize(prompt).length + tokensMax > chat.sequence.contextSize)
-    throw new RangeError("The request is too long for the model's context.");
+  if (chat.model.tokenize(prompt).length + tokensMax > chat.sequence.contextSize)
+    return send({ type: "failure", kind: "too_long", detail: "" });
   const before = chat.sequence.tokenMeter.getState();
   const { functionCalls = [], metadata } = await chat.generateResponse<typeof functions>(
     historyOf(completion),

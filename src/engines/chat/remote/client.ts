@@ -5,7 +5,7 @@ import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.t
 import { currentTraceparent } from "../../telemetry/spans.ts";
 import type { ModelHost } from "../host.ts";
 import { ModelFailure } from "../port.ts";
-import { decodeChunk, encodeRequest, messageBytesMax } from "./codec.ts";
+import { decodeChunk, encodeRequest, encodeTarget, messageBytesMax } from "./codec.ts";
 import { remoteFiles } from "./files.ts";
 
 /** Each call on a failed connection gets the error itself. */
@@ -53,6 +53,11 @@ export function remoteHost({ url, token }: { readonly url: string; readonly toke
     fingerprint: () =>
       client.getFingerprint({}, { headers, timeoutMs: 10_000 }).then(
         ({ fingerprint = null }) => fingerprint,
+        () => null,
+      ),
+    window: (target, signal) =>
+      client.getWindow(encodeTarget(target), { headers, signal, timeoutMs: 30_000 }).then(
+        ({ tokens = null }) => tokens,
         () => null,
       ),
     files: remoteFiles(createClient(ModelFilesService, transport), headers),

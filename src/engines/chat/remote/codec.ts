@@ -7,7 +7,14 @@ import type {
   CompleteResponseSchema,
 } from "../../peer/generated/tutor.ts";
 import type { ChatTarget } from "../host.ts";
-import { type ChatChunk, type ChatMessage, type Completion, failureKinds, ModelFailure } from "../port.ts";
+import {
+  type ChatChunk,
+  type ChatMessage,
+  type Completion,
+  failureKinds,
+  ModelFailure,
+  thinkingLevels,
+} from "../port.ts";
 import type { Relayed } from "../relay.ts";
 
 /** Enough for a few photos. */
@@ -15,13 +22,19 @@ export const messageBytesMax = 32 * 1024 * 1024;
 
 export function encodeRequest(
   target: ChatTarget,
-  { system, messages, tokensMax, temperature = 0, tools = [], jsonSchema, caller }: Completion,
+  {
+    system,
+    messages,
+    tokensMax,
+    temperature = 0,
+    thinking = "low",
+    tools = [],
+    jsonSchema,
+    caller,
+  }: Completion,
 ): MessageInitShape<typeof CompleteRequestSchema> {
   return {
-    ...(target !== null &&
-      ("url" in target
-        ? { server: { ...target, key: target.key ?? undefined } }
-        : { storedModel: { ...target, adapter: target.adapter ?? undefined } })),
+    ...encodeTarget(target),
     system,
     messages: messages.map((message) => ({
       ...message,
@@ -30,10 +43,18 @@ export function encodeRequest(
     })),
     tokensMax,
     temperature,
+    thinking,
     tools: tools.map((tool) => ({ ...tool, input: JSON.stringify(tool.input) })),
     jsonSchema: jsonSchema === undefined ? "" : JSON.stringify(jsonSchema),
     caller,
   };
+}
+
+export function encodeTarget(target: ChatTarget) {
+  if (target === null) return {};
+  return "url" in target
+    ? { server: { ...target, key: target.key ?? undefined } }
+    : { storedModel: { ...target, adapter: target.adapter ?? undefined } };
 }
 
 export function decodeRequest(request: CompleteRequest): [ChatTarget, Completion] {
@@ -43,14 +64,18 @@ export function decodeRequest(request: CompleteRequest): [ChatTarget, Completion
     return role === "assistant" ? { role, text, toolCalls } : { role: "user", text, images };
   });
   const tools = request.tools.map((tool) => ({ ...tool, input: JSON.parse(tool.input) }));
-  const completion = { system, messages, tokensMax, temperature, tools, ...(caller && { caller }) };
+  const thinking = thinkingLevels.find((level) => level === request.thinking) ?? "low";
+  const completion = { system, messages, tokensMax, temperature, thinking, tools, ...(caller && { caller }) };
   return [
     decodeTarget(request),
     jsonSchema === "" ? completion : { ...completion, jsonSchema: JSON.parse(jsonSchema) },
   ];
 }
 
-function decodeTarget({ server, storedModel }: CompleteRequest): ChatTarget {
+export function decodeTarget({
+  server,
+  storedModel,
+}: Pick<CompleteRequest, "server" | "storedModel">): ChatTarget {
   if (server !== undefined) return { url: server.url, model: server.model, key: server.key ?? null };
   return storedModel === undefined ? null : { file: storedModel.file, adapter: storedModel.adapter ?? null };
 }

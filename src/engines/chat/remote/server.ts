@@ -9,7 +9,7 @@ import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.t
 import { continueTrace } from "../../telemetry/spans.ts";
 import type { ModelHost } from "../host.ts";
 import { relayed } from "../relay.ts";
-import { decodeRequest, encodeChunk, messageBytesMax } from "./codec.ts";
+import { decodeRequest, decodeTarget, encodeChunk, messageBytesMax } from "./codec.ts";
 import { modelFilesService } from "./files.ts";
 
 type Tls = { readonly cert: string; readonly key: string };
@@ -46,6 +46,9 @@ export async function startTutoringServer(
           }
         },
         findServers: async (_request, { signal }) => ({ servers: (await models.find(signal)) ?? [] }),
+        getWindow: async (request, { signal }) => ({
+          tokens: (await models.window(decodeTarget(request), signal)) ?? undefined,
+        }),
         getFingerprint: async () => ({ fingerprint: (await models.fingerprint()) ?? undefined }),
       }),
   });

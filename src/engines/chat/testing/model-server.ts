@@ -34,6 +34,8 @@ export interface ModelServer {
   /** Assign to these to change the answers. */
   reply: (request: SeenRequest) => Reply | Promise<Reply>;
   results: readonly WebResult[];
+  /** What it answers at other paths, such as `/api/ps`. */
+  pages: JsonObject;
   /** A new model on this server, which remembers no failures. */
   model(options?: Parameters<typeof serverModel>[1]): ChatModel;
   close(): Promise<void>;
@@ -45,6 +47,7 @@ export async function startModelServer(reply: ModelServer["reply"] = () => "Hell
   const http = createServer(async (request, response) => {
     const { headers } = request;
     const { pathname, searchParams } = new URL(request.url ?? "", url);
+    if (pathname in server.pages) return response.end(JSON.stringify(server.pages[pathname]));
     if (pathname === "/v1/models") return response.end(JSON.stringify({ data: [{ id: "test-model" }] }));
     if (pathname.endsWith("/search")) {
       server.searches.push({ query: searchParams.get("q") ?? "", headers });
@@ -73,6 +76,7 @@ export async function startModelServer(reply: ModelServer["reply"] = () => "Hell
     searches: [],
     reply,
     results: [],
+    pages: {},
     model: (options) => serverModel({ url, model: "test-model", key: null }, options),
     close: () => new Promise((resolve) => http.close(() => resolve()).closeAllConnections()),
   };

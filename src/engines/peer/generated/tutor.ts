@@ -15,7 +15,7 @@ import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2
 export const file_lyceum_peer_v1_tutor: GenFile =
   /*@__PURE__*/
   fileDesc(
-    "ChpseWNldW0vcGVlci92MS90dXRvci5wcm90bxIObHljZXVtLnBlZXIudjEivgYKD0NvbXBsZXRlUmVxdWVzdBI2CgZzZXJ2ZXIYASABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuU2VydmVyEg4KBnN5c3RlbRgCIAEoCRI2CghtZXNzYWdlcxgDIAMoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5UdXJuEhIKCnRva2Vuc19tYXgYBCABKA0SEwoLdGVtcGVyYXR1cmUYBSABKAESMwoFdG9vbHMYBiADKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuVG9vbBITCgtqc29uX3NjaGVtYRgHIAEoCRI2CgZjYWxsZXIYCCABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuQ2FsbGVyEkEKDHN0b3JlZF9tb2RlbBgJIAEoCzIrLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5TdG9yZWRNb2RlbBo+CgZTZXJ2ZXISCwoDdXJsGAEgASgJEg0KBW1vZGVsGAIgASgJEhAKA2tleRgDIAEoCUgAiAEBQgYKBF9rZXkaKwoFSW1hZ2USEgoKbWVkaWFfdHlwZRgBIAEoCRIOCgZiYXNlNjQYAiABKAkamAEKBFR1cm4SDAoEcm9sZRgBIAEoCRIMCgR0ZXh0GAIgASgJEjUKBmltYWdlcxgDIAMoCzIlLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5JbWFnZRIsCgp0b29sX2NhbGxzGAQgAygLMhgubHljZXVtLnBlZXIudjEuVG9vbENhbGwSDwoHY2FsbF9pZBgFIAEoCRo4CgRUb29sEgwKBG5hbWUYASABKAkSEwoLZGVzY3JpcHRpb24YAiABKAkSDQoFaW5wdXQYAyABKAkaPAoGQ2FsbGVyEgoKAmlkGAEgASgJEhAKCGlzX2JhdGNoGAIgASgIEhQKDHBhcmFsbGVsX21heBgDIAEoDRo9CgtTdG9yZWRNb2RlbBIMCgRmaWxlGAEgASgJEhQKB2FkYXB0ZXIYAiABKAlIAIgBAUIKCghfYWRhcHRlciIzCghUb29sQ2FsbBIKCgJpZBgBIAEoCRIMCgRuYW1lGAIgASgJEg0KBWlucHV0GAMgASgJIqQDChBDb21wbGV0ZVJlc3BvbnNlEg4KBHRleHQYASABKAlIABIRCgd0aG91Z2h0GAIgASgJSAASLQoJdG9vbF9jYWxsGAMgASgLMhgubHljZXVtLnBlZXIudjEuVG9vbENhbGxIABIzCgNlbmQYBCABKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLkVuZEgAEjsKB2ZhaWx1cmUYBSABKAsyKC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLkZhaWx1cmVIABIQCgZxdWV1ZWQYBiABKA1IABo0CgVVc2FnZRIUCgxpbnB1dF90b2tlbnMYASABKA0SFQoNb3V0cHV0X3Rva2VucxgCIAEoDRpSCgNFbmQSFAoMaXNfdHJ1bmNhdGVkGAEgASgIEjUKBXVzYWdlGAIgASgLMiYubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXNwb25zZS5Vc2FnZRonCgdGYWlsdXJlEgwKBGtpbmQYASABKAkSDgoGZGV0YWlsGAIgASgJQgcKBWNodW5rIhQKEkZpbmRTZXJ2ZXJzUmVxdWVzdCKKAQoTRmluZFNlcnZlcnNSZXNwb25zZRI7CgdzZXJ2ZXJzGAEgAygLMioubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXNwb25zZS5TZXJ2ZXIaNgoGU2VydmVyEg8KB3Byb2dyYW0YASABKAkSCwoDdXJsGAIgASgJEg4KBm1vZGVscxgDIAMoCSIXChVHZXRGaW5nZXJwcmludFJlcXVlc3QiQgoWR2V0RmluZ2VycHJpbnRSZXNwb25zZRIYCgtmaW5nZXJwcmludBgBIAEoCUgAiAEBQg4KDF9maW5nZXJwcmludCJ5CglNb2RlbEZpbGUSEgoKcmVwb3NpdG9yeRgBIAEoCRIRCglmaWxlX25hbWUYAiABKAkSEAoIcmV2aXNpb24YAyABKAkSDgoGc2hhMjU2GAQgASgJEg0KBWJ5dGVzGAUgASgBEhQKDHJlcXVlc3RlZF9hdBgGIAEoASITChFHZXRNYWNoaW5lUmVxdWVzdCLTAQoSR2V0TWFjaGluZVJlc3BvbnNlEgoKAmlkGAEgASgJEhQKDG1lbW9yeV9ieXRlcxgCIAEoARINCgVjb3JlcxgDIAEoDRIXCg9mcmVlX2Rpc2tfYnl0ZXMYBCABKAESQwoMZm9sZGVyX2ZpbGVzGAUgAygLMi0ubHljZXVtLnBlZXIudjEuR2V0TWFjaGluZVJlc3BvbnNlLkZvbGRlckZpbGUaLgoKRm9sZGVyRmlsZRIRCglmaWxlX25hbWUYASABKAkSDQoFYnl0ZXMYAiABKAEiOwoSUmVzb2x2ZUZpbGVSZXF1ZXN0EhIKCnJlcG9zaXRvcnkYASABKAkSEQoJZmlsZV9uYW1lGAIgASgJIj4KE1Jlc29sdmVGaWxlUmVzcG9uc2USJwoEZmlsZRgBIAEoCzIZLmx5Y2V1bS5wZWVyLnYxLk1vZGVsRmlsZSI9ChBTeW5jRmlsZXNSZXF1ZXN0EikKBndhbnRlZBgBIAMoCzIZLmx5Y2V1bS5wZWVyLnYxLk1vZGVsRmlsZSKcAQoRU3luY0ZpbGVzUmVzcG9uc2USNwoGc3RhdGVzGAEgAygLMicubHljZXVtLnBlZXIudjEuU3luY0ZpbGVzUmVzcG9uc2UuU3RhdGUaTgoFU3RhdGUSDgoGc2hhMjU2GAEgASgJEhAKCGlzX3JlYWR5GAIgASgIEhIKCmJ5dGVzX2RvbmUYAyABKAESDwoHcHJvYmxlbRgEIAEoCSJICg5QdXRGaWxlUmVxdWVzdBInCgRmaWxlGAEgASgLMhkubHljZXVtLnBlZXIudjEuTW9kZWxGaWxlEg0KBWNodW5rGAIgASgMIhEKD1B1dEZpbGVSZXNwb25zZTKbAgoPVHV0b3JpbmdTZXJ2aWNlEk8KCENvbXBsZXRlEh8ubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXF1ZXN0GiAubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXNwb25zZTABElYKC0ZpbmRTZXJ2ZXJzEiIubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXF1ZXN0GiMubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXNwb25zZRJfCg5HZXRGaW5nZXJwcmludBIlLmx5Y2V1bS5wZWVyLnYxLkdldEZpbmdlcnByaW50UmVxdWVzdBomLmx5Y2V1bS5wZWVyLnYxLkdldEZpbmdlcnByaW50UmVzcG9uc2Uy4AIKEU1vZGVsRmlsZXNTZXJ2aWNlElMKCkdldE1hY2hpbmUSIS5seWNldW0ucGVlci52MS5HZXRNYWNoaW5lUmVxdWVzdBoiLmx5Y2V1bS5wZWVyLnYxLkdldE1hY2hpbmVSZXNwb25zZRJWCgtSZXNvbHZlRmlsZRIiLmx5Y2V1bS5wZWVyLnYxLlJlc29sdmVGaWxlUmVxdWVzdBojLmx5Y2V1bS5wZWVyLnYxLlJlc29sdmVGaWxlUmVzcG9uc2USUAoJU3luY0ZpbGVzEiAubHljZXVtLnBlZXIudjEuU3luY0ZpbGVzUmVxdWVzdBohLmx5Y2V1bS5wZWVyLnYxLlN5bmNGaWxlc1Jlc3BvbnNlEkwKB1B1dEZpbGUSHi5seWNldW0ucGVlci52MS5QdXRGaWxlUmVxdWVzdBofLmx5Y2V1bS5wZWVyLnYxLlB1dEZpbGVSZXNwb25zZSgBYgZwcm90bzM",
+    "ChpseWNldW0vcGVlci92MS90dXRvci5wcm90bxIObHljZXVtLnBlZXIudjEi0AYKD0NvbXBsZXRlUmVxdWVzdBI2CgZzZXJ2ZXIYASABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuU2VydmVyEg4KBnN5c3RlbRgCIAEoCRI2CghtZXNzYWdlcxgDIAMoCzIkLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5UdXJuEhIKCnRva2Vuc19tYXgYBCABKA0SEwoLdGVtcGVyYXR1cmUYBSABKAESMwoFdG9vbHMYBiADKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuVG9vbBITCgtqc29uX3NjaGVtYRgHIAEoCRI2CgZjYWxsZXIYCCABKAsyJi5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuQ2FsbGVyEkEKDHN0b3JlZF9tb2RlbBgJIAEoCzIrLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5TdG9yZWRNb2RlbBIQCgh0aGlua2luZxgKIAEoCRo+CgZTZXJ2ZXISCwoDdXJsGAEgASgJEg0KBW1vZGVsGAIgASgJEhAKA2tleRgDIAEoCUgAiAEBQgYKBF9rZXkaKwoFSW1hZ2USEgoKbWVkaWFfdHlwZRgBIAEoCRIOCgZiYXNlNjQYAiABKAkamAEKBFR1cm4SDAoEcm9sZRgBIAEoCRIMCgR0ZXh0GAIgASgJEjUKBmltYWdlcxgDIAMoCzIlLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVxdWVzdC5JbWFnZRIsCgp0b29sX2NhbGxzGAQgAygLMhgubHljZXVtLnBlZXIudjEuVG9vbENhbGwSDwoHY2FsbF9pZBgFIAEoCRo4CgRUb29sEgwKBG5hbWUYASABKAkSEwoLZGVzY3JpcHRpb24YAiABKAkSDQoFaW5wdXQYAyABKAkaPAoGQ2FsbGVyEgoKAmlkGAEgASgJEhAKCGlzX2JhdGNoGAIgASgIEhQKDHBhcmFsbGVsX21heBgDIAEoDRo9CgtTdG9yZWRNb2RlbBIMCgRmaWxlGAEgASgJEhQKB2FkYXB0ZXIYAiABKAlIAIgBAUIKCghfYWRhcHRlciIzCghUb29sQ2FsbBIKCgJpZBgBIAEoCRIMCgRuYW1lGAIgASgJEg0KBWlucHV0GAMgASgJItsDChBDb21wbGV0ZVJlc3BvbnNlEg4KBHRleHQYASABKAlIABIRCgd0aG91Z2h0GAIgASgJSAASLQoJdG9vbF9jYWxsGAMgASgLMhgubHljZXVtLnBlZXIudjEuVG9vbENhbGxIABIzCgNlbmQYBCABKAsyJC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLkVuZEgAEjsKB2ZhaWx1cmUYBSABKAsyKC5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlc3BvbnNlLkZhaWx1cmVIABIQCgZxdWV1ZWQYBiABKA1IABprCgVVc2FnZRIUCgxpbnB1dF90b2tlbnMYASABKA0SFQoNb3V0cHV0X3Rva2VucxgCIAEoDRIZChFjYWNoZV9yZWFkX3Rva2VucxgDIAEoDRIaChJjYWNoZV93cml0ZV90b2tlbnMYBCABKA0aUgoDRW5kEhQKDGlzX3RydW5jYXRlZBgBIAEoCBI1CgV1c2FnZRgCIAEoCzImLmx5Y2V1bS5wZWVyLnYxLkNvbXBsZXRlUmVzcG9uc2UuVXNhZ2UaJwoHRmFpbHVyZRIMCgRraW5kGAEgASgJEg4KBmRldGFpbBgCIAEoCUIHCgVjaHVuayIUChJGaW5kU2VydmVyc1JlcXVlc3QiigEKE0ZpbmRTZXJ2ZXJzUmVzcG9uc2USOwoHc2VydmVycxgBIAMoCzIqLmx5Y2V1bS5wZWVyLnYxLkZpbmRTZXJ2ZXJzUmVzcG9uc2UuU2VydmVyGjYKBlNlcnZlchIPCgdwcm9ncmFtGAEgASgJEgsKA3VybBgCIAEoCRIOCgZtb2RlbHMYAyADKAkiFwoVR2V0RmluZ2VycHJpbnRSZXF1ZXN0IkIKFkdldEZpbmdlcnByaW50UmVzcG9uc2USGAoLZmluZ2VycHJpbnQYASABKAlIAIgBAUIOCgxfZmluZ2VycHJpbnQijQEKEEdldFdpbmRvd1JlcXVlc3QSNgoGc2VydmVyGAEgASgLMiYubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXF1ZXN0LlNlcnZlchJBCgxzdG9yZWRfbW9kZWwYAiABKAsyKy5seWNldW0ucGVlci52MS5Db21wbGV0ZVJlcXVlc3QuU3RvcmVkTW9kZWwiMwoRR2V0V2luZG93UmVzcG9uc2USEwoGdG9rZW5zGAEgASgNSACIAQFCCQoHX3Rva2VucyJ5CglNb2RlbEZpbGUSEgoKcmVwb3NpdG9yeRgBIAEoCRIRCglmaWxlX25hbWUYAiABKAkSEAoIcmV2aXNpb24YAyABKAkSDgoGc2hhMjU2GAQgASgJEg0KBWJ5dGVzGAUgASgBEhQKDHJlcXVlc3RlZF9hdBgGIAEoASITChFHZXRNYWNoaW5lUmVxdWVzdCLTAQoSR2V0TWFjaGluZVJlc3BvbnNlEgoKAmlkGAEgASgJEhQKDG1lbW9yeV9ieXRlcxgCIAEoARINCgVjb3JlcxgDIAEoDRIXCg9mcmVlX2Rpc2tfYnl0ZXMYBCABKAESQwoMZm9sZGVyX2ZpbGVzGAUgAygLMi0ubHljZXVtLnBlZXIudjEuR2V0TWFjaGluZVJlc3BvbnNlLkZvbGRlckZpbGUaLgoKRm9sZGVyRmlsZRIRCglmaWxlX25hbWUYASABKAkSDQoFYnl0ZXMYAiABKAEiOwoSUmVzb2x2ZUZpbGVSZXF1ZXN0EhIKCnJlcG9zaXRvcnkYASABKAkSEQoJZmlsZV9uYW1lGAIgASgJIj4KE1Jlc29sdmVGaWxlUmVzcG9uc2USJwoEZmlsZRgBIAEoCzIZLmx5Y2V1bS5wZWVyLnYxLk1vZGVsRmlsZSI9ChBTeW5jRmlsZXNSZXF1ZXN0EikKBndhbnRlZBgBIAMoCzIZLmx5Y2V1bS5wZWVyLnYxLk1vZGVsRmlsZSKcAQoRU3luY0ZpbGVzUmVzcG9uc2USNwoGc3RhdGVzGAEgAygLMicubHljZXVtLnBlZXIudjEuU3luY0ZpbGVzUmVzcG9uc2UuU3RhdGUaTgoFU3RhdGUSDgoGc2hhMjU2GAEgASgJEhAKCGlzX3JlYWR5GAIgASgIEhIKCmJ5dGVzX2RvbmUYAyABKAESDwoHcHJvYmxlbRgEIAEoCSJICg5QdXRGaWxlUmVxdWVzdBInCgRmaWxlGAEgASgLMhkubHljZXVtLnBlZXIudjEuTW9kZWxGaWxlEg0KBWNodW5rGAIgASgMIhEKD1B1dEZpbGVSZXNwb25zZTLtAgoPVHV0b3JpbmdTZXJ2aWNlEk8KCENvbXBsZXRlEh8ubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXF1ZXN0GiAubHljZXVtLnBlZXIudjEuQ29tcGxldGVSZXNwb25zZTABElYKC0ZpbmRTZXJ2ZXJzEiIubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXF1ZXN0GiMubHljZXVtLnBlZXIudjEuRmluZFNlcnZlcnNSZXNwb25zZRJfCg5HZXRGaW5nZXJwcmludBIlLmx5Y2V1bS5wZWVyLnYxLkdldEZpbmdlcnByaW50UmVxdWVzdBomLmx5Y2V1bS5wZWVyLnYxLkdldEZpbmdlcnByaW50UmVzcG9uc2USUAoJR2V0V2luZG93EiAubHljZXVtLnBlZXIudjEuR2V0V2luZG93UmVxdWVzdBohLmx5Y2V1bS5wZWVyLnYxLkdldFdpbmRvd1Jlc3BvbnNlMuACChFNb2RlbEZpbGVzU2VydmljZRJTCgpHZXRNYWNoaW5lEiEubHljZXVtLnBlZXIudjEuR2V0TWFjaGluZVJlcXVlc3QaIi5seWNldW0ucGVlci52MS5HZXRNYWNoaW5lUmVzcG9uc2USVgoLUmVzb2x2ZUZpbGUSIi5seWNldW0ucGVlci52MS5SZXNvbHZlRmlsZVJlcXVlc3QaIy5seWNldW0ucGVlci52MS5SZXNvbHZlRmlsZVJlc3BvbnNlElAKCVN5bmNGaWxlcxIgLmx5Y2V1bS5wZWVyLnYxLlN5bmNGaWxlc1JlcXVlc3QaIS5seWNldW0ucGVlci52MS5TeW5jRmlsZXNSZXNwb25zZRJMCgdQdXRGaWxlEh4ubHljZXVtLnBlZXIudjEuUHV0RmlsZVJlcXVlc3QaHy5seWNldW0ucGVlci52MS5QdXRGaWxlUmVzcG9uc2UoAWIGcHJvdG8z",
   );
 
 /**
@@ -70,6 +70,13 @@ export type CompleteRequest = Message<"lyceum.peer.v1.CompleteRequest"> & {
    * @generated from field: lyceum.peer.v1.CompleteRequest.StoredModel stored_model = 9;
    */
   storedModel?: CompleteRequest_StoredModel | undefined;
+
+  /**
+   * none, low or high.
+   *
+   * @generated from field: string thinking = 10;
+   */
+  thinking: string;
 };
 
 /**
@@ -354,6 +361,16 @@ export type CompleteResponse_Usage = Message<"lyceum.peer.v1.CompleteResponse.Us
    * @generated from field: uint32 output_tokens = 2;
    */
   outputTokens: number;
+
+  /**
+   * @generated from field: uint32 cache_read_tokens = 3;
+   */
+  cacheReadTokens: number;
+
+  /**
+   * @generated from field: uint32 cache_write_tokens = 4;
+   */
+  cacheWriteTokens: number;
 };
 
 /**
@@ -501,6 +518,47 @@ export const GetFingerprintResponseSchema: GenMessage<GetFingerprintResponse> =
   messageDesc(file_lyceum_peer_v1_tutor, 6);
 
 /**
+ * @generated from message lyceum.peer.v1.GetWindowRequest
+ */
+export type GetWindowRequest = Message<"lyceum.peer.v1.GetWindowRequest"> & {
+  /**
+   * @generated from field: lyceum.peer.v1.CompleteRequest.Server server = 1;
+   */
+  server?: CompleteRequest_Server | undefined;
+
+  /**
+   * @generated from field: lyceum.peer.v1.CompleteRequest.StoredModel stored_model = 2;
+   */
+  storedModel?: CompleteRequest_StoredModel | undefined;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.GetWindowRequest.
+ * Use `create(GetWindowRequestSchema)` to create a new message.
+ */
+export const GetWindowRequestSchema: GenMessage<GetWindowRequest> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 7);
+
+/**
+ * @generated from message lyceum.peer.v1.GetWindowResponse
+ */
+export type GetWindowResponse = Message<"lyceum.peer.v1.GetWindowResponse"> & {
+  /**
+   * @generated from field: optional uint32 tokens = 1;
+   */
+  tokens?: number | undefined;
+};
+
+/**
+ * Describes the message lyceum.peer.v1.GetWindowResponse.
+ * Use `create(GetWindowResponseSchema)` to create a new message.
+ */
+export const GetWindowResponseSchema: GenMessage<GetWindowResponse> =
+  /*@__PURE__*/
+  messageDesc(file_lyceum_peer_v1_tutor, 8);
+
+/**
  * Sizes and times are doubles, like JavaScript's numbers. They're exact up to 2^53.
  *
  * @generated from message lyceum.peer.v1.ModelFile
@@ -541,7 +599,7 @@ export type ModelFile = Message<"lyceum.peer.v1.ModelFile"> & {
  * Describes the message lyceum.peer.v1.ModelFile.
  * Use `create(ModelFileSchema)` to create a new message.
  */
-export const ModelFileSchema: GenMessage<ModelFile> = /*@__PURE__*/ messageDesc(file_lyceum_peer_v1_tutor, 7);
+export const ModelFileSchema: GenMessage<ModelFile> = /*@__PURE__*/ messageDesc(file_lyceum_peer_v1_tutor, 9);
 
 /**
  * @generated from message lyceum.peer.v1.GetMachineRequest
@@ -554,7 +612,7 @@ export type GetMachineRequest = Message<"lyceum.peer.v1.GetMachineRequest"> & {}
  */
 export const GetMachineRequestSchema: GenMessage<GetMachineRequest> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 8);
+  messageDesc(file_lyceum_peer_v1_tutor, 10);
 
 /**
  * @generated from message lyceum.peer.v1.GetMachineResponse
@@ -592,7 +650,7 @@ export type GetMachineResponse = Message<"lyceum.peer.v1.GetMachineResponse"> & 
  */
 export const GetMachineResponseSchema: GenMessage<GetMachineResponse> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 9);
+  messageDesc(file_lyceum_peer_v1_tutor, 11);
 
 /**
  * @generated from message lyceum.peer.v1.GetMachineResponse.FolderFile
@@ -615,7 +673,7 @@ export type GetMachineResponse_FolderFile = Message<"lyceum.peer.v1.GetMachineRe
  */
 export const GetMachineResponse_FolderFileSchema: GenMessage<GetMachineResponse_FolderFile> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 9, 0);
+  messageDesc(file_lyceum_peer_v1_tutor, 11, 0);
 
 /**
  * @generated from message lyceum.peer.v1.ResolveFileRequest
@@ -638,7 +696,7 @@ export type ResolveFileRequest = Message<"lyceum.peer.v1.ResolveFileRequest"> & 
  */
 export const ResolveFileRequestSchema: GenMessage<ResolveFileRequest> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 10);
+  messageDesc(file_lyceum_peer_v1_tutor, 12);
 
 /**
  * @generated from message lyceum.peer.v1.ResolveFileResponse
@@ -656,7 +714,7 @@ export type ResolveFileResponse = Message<"lyceum.peer.v1.ResolveFileResponse"> 
  */
 export const ResolveFileResponseSchema: GenMessage<ResolveFileResponse> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 11);
+  messageDesc(file_lyceum_peer_v1_tutor, 13);
 
 /**
  * @generated from message lyceum.peer.v1.SyncFilesRequest
@@ -674,7 +732,7 @@ export type SyncFilesRequest = Message<"lyceum.peer.v1.SyncFilesRequest"> & {
  */
 export const SyncFilesRequestSchema: GenMessage<SyncFilesRequest> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 12);
+  messageDesc(file_lyceum_peer_v1_tutor, 14);
 
 /**
  * @generated from message lyceum.peer.v1.SyncFilesResponse
@@ -692,7 +750,7 @@ export type SyncFilesResponse = Message<"lyceum.peer.v1.SyncFilesResponse"> & {
  */
 export const SyncFilesResponseSchema: GenMessage<SyncFilesResponse> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 13);
+  messageDesc(file_lyceum_peer_v1_tutor, 15);
 
 /**
  * @generated from message lyceum.peer.v1.SyncFilesResponse.State
@@ -727,7 +785,7 @@ export type SyncFilesResponse_State = Message<"lyceum.peer.v1.SyncFilesResponse.
  */
 export const SyncFilesResponse_StateSchema: GenMessage<SyncFilesResponse_State> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 13, 0);
+  messageDesc(file_lyceum_peer_v1_tutor, 15, 0);
 
 /**
  * The first message has the file, and the others have its bytes.
@@ -752,7 +810,7 @@ export type PutFileRequest = Message<"lyceum.peer.v1.PutFileRequest"> & {
  */
 export const PutFileRequestSchema: GenMessage<PutFileRequest> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 14);
+  messageDesc(file_lyceum_peer_v1_tutor, 16);
 
 /**
  * @generated from message lyceum.peer.v1.PutFileResponse
@@ -765,7 +823,7 @@ export type PutFileResponse = Message<"lyceum.peer.v1.PutFileResponse"> & {};
  */
 export const PutFileResponseSchema: GenMessage<PutFileResponse> =
   /*@__PURE__*/
-  messageDesc(file_lyceum_peer_v1_tutor, 15);
+  messageDesc(file_lyceum_peer_v1_tutor, 17);
 
 /**
  * @generated from service lyceum.peer.v1.TutoringService
@@ -800,6 +858,16 @@ export const TutoringService: GenService<{
     methodKind: "unary";
     input: typeof GetFingerprintRequestSchema;
     output: typeof GetFingerprintResponseSchema;
+  };
+  /**
+   * Asks a model's server for the size of its window.
+   *
+   * @generated from rpc lyceum.peer.v1.TutoringService.GetWindow
+   */
+  getWindow: {
+    methodKind: "unary";
+    input: typeof GetWindowRequestSchema;
+    output: typeof GetWindowResponseSchema;
   };
 }> = /*@__PURE__*/ serviceDesc(file_lyceum_peer_v1_tutor, 0);
 

@@ -86,6 +86,7 @@ export async function proposeByModel(
         ]),
         schema: replySchema(criteria),
         tokensMax: 100 + 300 * criteria.length,
+        thinking: "high",
         temperature: run === 0 ? 0 : 0.7,
         signal,
       })

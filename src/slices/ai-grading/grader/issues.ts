@@ -73,7 +73,13 @@ async function byModel(
     const parts = [tagged("mistakes", [...known].map(({ title }) => title).join("\n")), tagged("work", text)];
     const chat = await chatFor(id);
     const reply = await chat
-      ?.object({ ...requestFor("mistakes", task, parts), schema: Mistakes, tokensMax: 600, signal })
+      ?.object({
+        ...requestFor("mistakes", task, parts),
+        schema: Mistakes,
+        tokensMax: 600,
+        thinking: "low",
+        signal,
+      })
       .catch(concernOf);
     if (typeof reply !== "object") {
       unread.push(id);

@@ -28,6 +28,7 @@ export function requestFor(
 export function concernOf(error: unknown): "too_long" | "unusable_reply" {
   if (!(error instanceof ModelFailure)) throw error;
   if (error.kind === "malformed" || error.kind === "endless") return "unusable_reply";
+  if (error.kind === "too_long") return "too_long";
   if (error.kind !== "rejected") throw error;
   if (/context|too (?:long|large|many tokens)|number of tokens/i.test(error.detail)) return "too_long";
   // An essay about a war can set off a provider's filter. That must not stop the rest of the class.

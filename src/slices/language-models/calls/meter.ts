@@ -1,10 +1,18 @@
 /** Charges and records the calls of one answer. */
+
 import { isOutage } from "#engines/chat/breaker.ts";
-import { type Complete, type Completion, ModelFailure, type Usage } from "#engines/chat/port.ts";
+import { costOf } from "#engines/chat/cost.ts";
+import {
+  type Complete,
+  type Completion,
+  ModelFailure,
+  thoughtTokensOf,
+  type Usage,
+} from "#engines/chat/port.ts";
 import { toFailure } from "#kernel/declare/errors.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { recordedLengthMax } from "../schema.ts";
-import { costOf, type Server } from "../servers/servers.ts";
+import type { Server } from "../servers/servers.ts";
 import { beginCall } from "./begin-call.ts";
 import { countPlaceholders } from "./redactor.ts";
 import { settleCall } from "./settle-call.ts";
@@ -12,6 +20,8 @@ import type { Charge } from "./usage.ts";
 
 /** English has about four. A reservation should be too high, not too low. */
 const bytesPerToken = 2;
+/** About what providers count for a slide. */
+const tokensPerImage = 1_500;
 /** A retried stream calls the model again, so it pays again. */
 const everyTime = { repeatsOnRetry: true };
 
@@ -33,6 +43,7 @@ interface Call {
 export function createMeter({ command, account, purpose, keepsText }: MeterOptions) {
   /** Calls that have begun, without those that the server turned away. */
   let calls = 0;
+  let spent = 0;
   let previous: Promise<unknown> = Promise.resolve();
 
   async function charge(
@@ -89,7 +100,11 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
     return async function* (completion, signal) {
       signal.throwIfAborted();
       const text = textOf(completion);
-      let usage: Usage = { inputTokens: tokensIn(text), outputTokens: completion.tokensMax };
+      const images = completion.messages.flatMap((each) => (each.role === "user" ? (each.images ?? []) : []));
+      let usage: Usage = {
+        inputTokens: tokensIn(text) + images.length * tokensPerImage,
+        outputTokens: completion.tokensMax + thoughtTokensOf(completion).usual,
+      };
       const cost = costOf(server, usage);
       await begin(server, { prompt: completion.prompt ?? "", text, removed: countPlaceholders(text), cost });
       let hasStarted = false;
@@ -109,16 +124,18 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
         if (!hasStarted && error instanceof ModelFailure) {
           isTurnedAway = error.kind === "busy" || (isOutage(error) && error.kind !== "slow");
           // A rejected request still counts as an answer, or someone could send them without end.
-          isFree = isTurnedAway || error.kind === "rejected";
+          isFree = isTurnedAway || error.kind === "rejected" || error.kind === "too_long";
         }
         throw error;
       } finally {
-        await settle((isFree || isQueued ? 0 : costOf(server, usage)) - cost, isTurnedAway);
+        const final = isFree || isQueued ? 0 : costOf(server, usage);
+        spent += final;
+        await settle(final - cost, isTurnedAway);
       }
     };
   }
 
-  return { begin, metered };
+  return { begin, metered, spent: () => spent };
 }
 
 function textOf({ system, messages, tools = [] }: Completion): string {

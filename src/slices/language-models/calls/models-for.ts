@@ -2,6 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { chatModel } from "#engines/chat/chat-model.ts";
+import { costOf } from "#engines/chat/cost.ts";
 import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
@@ -13,17 +14,17 @@ import { everEnrolledQuery } from "#slices/courses/api.ts";
 import { displayNameOf, namesQuery, schoolDay } from "#slices/identity/api.ts";
 import { refusingAmong, refusingIn } from "../rules/purposes.ts";
 import { rulesOf } from "../rules/rules.ts";
-import type { NoModelReason } from "../schema.ts";
+import { million, type NoModelReason } from "../schema.ts";
 import {
+  aboutModel,
   chatServerOf,
   completeOn,
-  costOf,
   type Server,
   searchServerOf,
   serverInUse,
 } from "../servers/servers.ts";
 import type { LanguageModelsTables } from "../tables.ts";
-import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
+import { modelKey, reportedWindow, trialResults, whyUnable } from "../trials/results.ts";
 import { createMeter } from "./meter.ts";
 import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
@@ -54,6 +55,8 @@ export interface ModelsInUse {
    * `not_allowed` without it. A hosted one is in their log of disclosures.
    */
   quoting(authorIds: readonly string[]): ChatModel | null;
+  /** What the calls that have ended cost, in the school's currency. */
+  spent(): number;
 }
 
 interface Context extends Pick<StreamContext<never, unknown>, "command" | "services" | "now"> {
@@ -70,8 +73,16 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   const isHosted = typeof plan === "string" || plan.chat.isHosted;
   const refusing = () => context.read((database) => refusingIn(database, use.courseId, isHosted));
   if (typeof plan === "string")
-    return { chat: null, webSearch: null, reason: plan, can: () => false, refusing, quoting: () => null };
-  const { chat, search, account, rules, results } = plan;
+    return {
+      chat: null,
+      webSearch: null,
+      reason: plan,
+      can: () => false,
+      refusing,
+      quoting: () => null,
+      spent: () => 0,
+    };
+  const { chat, about, search, account, rules, results } = plan;
   const keepsText = rules.keepsText && !use.quotesOthers;
   const models = context.services.languageModels;
   const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
@@ -93,7 +104,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   const caller = context.isBatch ? { id: use.courseId, isBatch: true } : { id: use.personId, isBatch: false };
   const send = completeOn(models, chat, { ...caller, rules });
   const modelOf = (complete: Complete) =>
-    chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, chat);
+    chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, about);
   function quoting(personIds: readonly string[]): ChatModel {
     const logged = meter.metered(chat, async function* (completion, signal) {
       if (chat.isHosted)
@@ -117,6 +128,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     can: (ability) => whyUnable(results, ability) === null,
     refusing,
     quoting,
+    spent: () => meter.spent() / million,
   };
 }
 
@@ -154,7 +166,8 @@ async function planFor(
   if (services.languageModels.isDown(chatServerOf(chat))) return "down";
   const search = await serverInUse(db, services, "search");
   const maySearch = search !== null && (await obstacleTo(db, charge, search.isHosted)) === null;
-  return { chat, search: maySearch ? search : null, account, results, rules: await rulesOf(db) };
+  const about = aboutModel(chat, await reportedWindow(db, modelKey(chat)));
+  return { chat, about, search: maySearch ? search : null, account, results, rules: await rulesOf(db) };
 }
 
 /** The names of the person and of everyone who is or was in the course. */

@@ -1,10 +1,11 @@
 import { z } from "zod";
+import { costOf } from "#engines/chat/cost.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
 import { obstacleTo, smallCall } from "../calls/usage.ts";
 import { noModelReasonField } from "../schema.ts";
-import { chatModelInUse, costOf } from "../servers/servers.ts";
+import { chatModelInUse } from "../servers/servers.ts";
 import { operation } from "../tables.ts";
 import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
 

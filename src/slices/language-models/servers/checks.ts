@@ -5,7 +5,7 @@ import { isOutage } from "#engines/chat/breaker.ts";
 import { chatModel, jsonSchemaOf } from "#engines/chat/chat-model.ts";
 import type { Models } from "#engines/chat/models.ts";
 import { type ChatImage, type ChatModel, type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
-import { chatServerOf, type Server } from "./servers.ts";
+import { aboutModel, chatServerOf, type Server } from "./servers.ts";
 
 export const abilities = ["json", "tools", "images"] as const;
 
@@ -19,8 +19,8 @@ const yellowSquare: ChatImage = {
 export function modelUnderTest(models: Models, server: Server): ChatModel {
   const target = chatServerOf(server);
   models.forgetFailures(target);
-  const seesImages = server.url !== "" && !server.isHosted;
-  return chatModel(models.chat(target, server.waitSeconds * 1_000), { name: server.name, seesImages });
+  const about = { ...aboutModel(server, null), seesImages: server.url !== "" };
+  return chatModel(models.chat(target, server.waitSeconds * 1_000), about);
 }
 
 /** Times a short answer. Throws `ModelFailure`. */
@@ -78,5 +78,11 @@ export async function hasAbility(
 }
 
 function question(text: string, signal: AbortSignal, images: readonly ChatImage[] = []): ChatRequest {
-  return { system: "Be brief.", messages: [{ role: "user", text, images }], tokensMax: 80, signal };
+  return {
+    system: "Be brief.",
+    messages: [{ role: "user", text, images }],
+    tokensMax: 80,
+    mayBeCut: true,
+    signal,
+  };
 }

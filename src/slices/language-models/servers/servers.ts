@@ -9,10 +9,12 @@ import {
   serverUrl,
   transcriptionUrl,
 } from "#engines/chat/addresses.ts";
+import type { AboutModel } from "#engines/chat/chat-model.ts";
 import { firstChunkMsDefault } from "#engines/chat/guard.ts";
 import type { ChatTarget, StoredModel } from "#engines/chat/host.ts";
 import type { Models } from "#engines/chat/models.ts";
-import type { Complete, Usage } from "#engines/chat/port.ts";
+import type { Complete } from "#engines/chat/port.ts";
+import { assumedWindow } from "#engines/chat/window.ts";
 import { type SearchServer, searchProviders } from "#engines/web-search/search.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
@@ -62,6 +64,9 @@ export function shownServer(row: ModelServersTable): ModelServer {
     waitSeconds: row.wait_seconds,
     inputPrice: row.input_price,
     outputPrice: row.output_price,
+    // During a rolling update, the columns are still missing.
+    cachedPrice: row.cached_price ?? null,
+    contextTokens: row.context_tokens ?? null,
   };
 }
 
@@ -101,6 +106,8 @@ function ownModel(name: string): Server {
     waitSeconds: defaultWaitSeconds(false),
     inputPrice: 0,
     outputPrice: 0,
+    cachedPrice: null,
+    contextTokens: null,
   };
 }
 
@@ -126,8 +133,19 @@ export async function enteredServer(
   // Even the school's own SearXNG passes questions on.
   const isHosted = isSearch || (input.isHosted ?? looksHosted(url, input.name));
   const waitSeconds = input.waitSeconds ?? defaultWaitSeconds(isHosted);
-  // A name or a face can't be removed from a photo.
-  return { ...input, url, key, isHosted, waitSeconds, seesImages: input.seesImages && !isHosted };
+  const { cachedPrice = null, contextTokens = null } = input;
+  return { ...input, url, key, isHosted, waitSeconds, cachedPrice, contextTokens };
+}
+
+/** What features know about a chat model. `reported` is the window that its server has named. */
+export function aboutModel(server: Server, reported: number | null): Required<AboutModel> {
+  return {
+    name: server.name,
+    // A name or a face can't be removed from a photo.
+    seesImages: server.seesImages && !server.isHosted,
+    seesSlides: server.seesImages,
+    contextTokens: server.contextTokens ?? reported ?? assumedWindow(server.isHosted),
+  };
 }
 
 /** The school's own server may have to load the model first, and may have no graphics card. */
@@ -157,12 +175,4 @@ export function completeOn(
 /** The server as the search engine takes it. */
 export function searchServerOf({ url, name, key }: Server): SearchServer {
   return { provider: providerField.parse(name), url, key };
-}
-
-/** In millionths. */
-export function costOf(
-  { inputPrice, outputPrice }: Pick<Server, "inputPrice" | "outputPrice">,
-  { inputTokens, outputTokens }: Usage,
-): number {
-  return Math.ceil(inputTokens * inputPrice + outputTokens * outputPrice);
 }

@@ -35,6 +35,8 @@ export const setServer = operation({
       wait_seconds: server.waitSeconds,
       input_price: server.inputPrice,
       output_price: server.outputPrice,
+      cached_price: server.cachedPrice,
+      context_tokens: server.contextTokens,
     };
   },
   async handle(context) {

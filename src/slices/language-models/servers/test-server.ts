@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { costOf } from "#engines/chat/cost.ts";
 import { failureKinds, ModelFailure } from "#engines/chat/port.ts";
 import { silence } from "#engines/transcription/silence.ts";
 import { transcribe } from "#engines/transcription/transcribe.ts";
@@ -9,7 +10,7 @@ import { million, ServerInput } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { abilities, hasAbility, measureSpeed, modelUnderTest } from "./checks.ts";
 import { requireEmbeddings } from "./embedding.ts";
-import { costOf, enteredServer, searchServerOf, serverInUse } from "./servers.ts";
+import { aboutModel, chatServerOf, enteredServer, searchServerOf, serverInUse } from "./servers.ts";
 
 /** All calls for one answer of the tutor, roughly. */
 const typicalAnswer = { inputTokens: 5_000, outputTokens: 500 };
@@ -27,6 +28,9 @@ export const testServer = operation({
     speed: z
       .object({ firstWordMs: z.int(), wordsPerSecond: z.number(), sample: z.string() })
       .meta({ description: "How fast the model answered, and what it wrote." }),
+    window: z
+      .object({ tokens: z.int(), source: z.enum(["admin", "server", "assumed"]) })
+      .meta({ description: "The model's context window, and who said so." }),
     cost: z.object({ perThousandAnswers: z.number() }).meta({ description: "An estimate from the prices." }),
     ability: z
       .object({ name: z.enum(abilities), works: z.boolean() })
@@ -59,6 +63,9 @@ export const testServer = operation({
       }
       const model = modelUnderTest(models, server);
       yield { speed: await measureSpeed(model, clock, signal) };
+      const reported = await models.host.window(chatServerOf(server), signal);
+      const source = server.contextTokens !== null ? "admin" : reported !== null ? "server" : "assumed";
+      yield { window: { tokens: aboutModel(server, reported).contextTokens, source } as const };
       yield { cost: { perThousandAnswers: (1_000 * costOf(server, typicalAnswer)) / million } };
       for (const name of abilities)
         if (name !== "images" || model.seesImages)

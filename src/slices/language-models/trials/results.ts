@@ -18,6 +18,20 @@ export async function trialResults(db: Kysely<LanguageModelsTables>, model: stri
   return new Map(rows.map((row) => [row.ability, row]));
 }
 
+/** The window that the model's server named in the latest test. */
+export async function reportedWindow(
+  db: Kysely<LanguageModelsTables>,
+  model: string,
+): Promise<number | null> {
+  // All columns, because this one is missing during a rolling update.
+  const test = await db
+    .selectFrom("language_model_tests")
+    .selectAll()
+    .where("model", "=", model)
+    .executeTakeFirst();
+  return test?.context_tokens ?? null;
+}
+
 /** Why the model may not be used for an ability, or null. This is the only place that decides it. */
 export function whyUnable(results: Results, ability: string | undefined): "untested" | "failed_test" | null {
   if (ability === undefined) return null;

@@ -5,7 +5,7 @@ import type { Complete, FailureKind } from "#engines/chat/port.ts";
 import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import { rulesOf } from "../rules/rules.ts";
 import type { TestState } from "../schema.ts";
-import { chatServerOf, completeOn, type Server, serverInUse } from "../servers/servers.ts";
+import { aboutModel, chatServerOf, completeOn, type Server, serverInUse } from "../servers/servers.ts";
 import { job, type LanguageModelsTables, type ModelTrialsTable } from "../tables.ts";
 import { isHopeless, isPending, modelKey, saveResult, trialResults } from "./results.ts";
 import { TestedModel, TestPaused } from "./tested-model.ts";
@@ -14,7 +14,8 @@ import { allTrials, runTrial, type Trial } from "./trial.ts";
 type Input = { readonly testId: string };
 type Result = Pick<ModelTrialsTable, keyof ModelTrialsTable>;
 type Ending = { readonly state: TestState; readonly failure: FailureKind | null; readonly detail: string };
-type Run = AnyNodeRun<LanguageModelsTables, Input, Result>;
+type Finding = Result | { readonly model: string; readonly contextTokens: number | null };
+type Run = AnyNodeRun<LanguageModelsTables, Input, Finding>;
 
 const mistakeLengthMax = 300;
 const ended = (state: TestState): Ending => ({ state, failure: null, detail: "" });
@@ -24,7 +25,7 @@ class Superseded extends Error {
   override readonly name = "Superseded";
 }
 
-export const testJob = job<Input, Ending, Result>({
+export const testJob = job<Input, Ending, Finding>({
   name: "language-models.testModel",
   title: "Test the chat model",
   where: "anyNode",
@@ -42,7 +43,13 @@ export const testJob = job<Input, Ending, Result>({
     }
   },
   async save({ tx, input, chunk }) {
-    if ((await testedKey(tx, input)) === chunk.model) await saveResult(tx, chunk);
+    if ((await testedKey(tx, input)) !== chunk.model) return;
+    if ("ability" in chunk) return saveResult(tx, chunk);
+    await tx
+      .updateTable("language_model_tests")
+      .set({ context_tokens: chunk.contextTokens })
+      .where("model", "=", chunk.model)
+      .execute();
   },
   finish: ({ tx, now, input, result }) => endTest(tx, input, { ...result, ended_at: now }),
   fail: ({ tx, now, input, isCanceled }) =>
@@ -74,17 +81,19 @@ async function runTrials(run: Run): Promise<void> {
 }
 
 /** Trials only send fixed texts, so they need no consent or redaction. They wait behind students, like any job. */
-async function openModel({ read, services, signal, progress }: Run, server: Server): Promise<TestedModel> {
+async function openModel(run: Run, server: Server): Promise<TestedModel> {
+  const { read, services, signal, progress } = run;
   const models = services.languageModels;
   const queued = completeOn(models, server, { id: "test", isBatch: true, rules: await read(rulesOf) });
   const complete: Complete = (completion, own) => {
     models.forgetFailures(chatServerOf(server));
     return queued(completion, own);
   };
-  const tested = new TestedModel(complete, server);
   progress(0, "Starting the model");
-  await tested.greet(signal);
-  return tested;
+  await new TestedModel(complete, aboutModel(server, null)).greet(signal);
+  const contextTokens = await models.host.window(chatServerOf(server), signal);
+  await run.save({ model: modelKey(server), contextTokens });
+  return new TestedModel(complete, aboutModel(server, contextTokens));
 }
 
 async function measure(

@@ -1,7 +1,7 @@
 /** The chat model as trials get it. It's timed, and an outage is never taken for a mistake of the model. */
 import { type Clock, systemClock } from "#base/clock.ts";
 import { isOutage } from "#engines/chat/breaker.ts";
-import { chatModel } from "#engines/chat/chat-model.ts";
+import { type AboutModel, chatModel } from "#engines/chat/chat-model.ts";
 import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
 
 /** The model can't be tested now. It isn't a `ModelFailure`, which a trial would count as a mistake. */
@@ -23,7 +23,7 @@ export class TestedModel {
   readonly #clock: Clock;
   #failure: ModelFailure | null = null;
 
-  constructor(complete: Complete, about: Pick<ChatModel, "name" | "seesImages">, clock = systemClock) {
+  constructor(complete: Complete, about: AboutModel, clock = systemClock) {
     this.#complete = complete;
     this.#clock = clock;
     this.chat = chatModel(this.#watched.bind(this), about);
@@ -33,7 +33,9 @@ export class TestedModel {
   async greet(signal: AbortSignal): Promise<void> {
     const messages = [{ role: "user", text: "Hello" }] as const;
     try {
-      await Array.fromAsync(this.#complete({ system: "Be brief.", messages, tokensMax: 4 }, signal));
+      await Array.fromAsync(
+        this.#complete({ system: "Be brief.", messages, tokensMax: 4, thinking: "none" }, signal),
+      );
     } catch (error) {
       if (!(error instanceof ModelFailure)) throw error;
       if (error.kind !== "malformed" && error.kind !== "endless") throw new TestPaused(error);

@@ -50,7 +50,7 @@ export async function beginTest(
   const test = { ...run, started_at: now, ...kept };
   await tx
     .insertInto("language_model_tests")
-    .values({ model, fingerprint: "", ...test })
+    .values({ model, fingerprint: "", context_tokens: null, ...test })
     .onConflict((conflict) => conflict.column("model").doUpdateSet(test))
     .execute();
   await enqueue(testJob, { testId: test.id });

@@ -29,7 +29,14 @@ async function ask(
 ) {
   const prompt = loadPrompt(new URL(`prompts/${name}.md`, import.meta.url));
   return visibleText(
-    await chat.text({ prompt: prompt.id, system: prompt.render(), messages, tokensMax, signal }),
+    await chat.text({
+      prompt: prompt.id,
+      system: prompt.render(),
+      messages,
+      tokensMax,
+      thinking: "none",
+      signal,
+    }),
   );
 }
 

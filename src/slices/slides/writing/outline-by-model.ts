@@ -42,6 +42,7 @@ export function plannerOf(chat: ChatModel, wishes: string): Planner {
       messages: [{ role: "user", text }],
       schema: Plan,
       tokensMax: tokensPerSlide * (count + 2),
+      thinking: "low",
       signal,
     });
     const planned = plan.slides

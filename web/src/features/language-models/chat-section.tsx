@@ -9,8 +9,9 @@ import { AnswerSample } from "./answer-sample.tsx";
 import { FoundServers } from "./find-servers.tsx";
 import { ModelTest } from "./get-test.tsx";
 import { Downloads, OpenModels } from "./list-models.tsx";
-import { chatProviders } from "./list-server-models.tsx";
+import { MeasureModel } from "./measure-model.tsx";
 import "./messages.ts";
+import { firstProvider } from "./providers.tsx";
 import { RemoveServerButton, ServerCard } from "./server-card.tsx";
 import { AdapterButton } from "./set-adapter.tsx";
 import { ServerDialog, type ServerStart, type Settings } from "./set-server.tsx";
@@ -27,6 +28,7 @@ export function ChatSection({ settings: { servers, rules } }: { readonly setting
       ? text(downloaded === undefined ? "language-models.fromSettings" : "language-models.open.running")
       : text("language-models.adapter.with", { name: adapter.fileName });
   const name = test?.model ?? null;
+  const explains = test?.trials.some(({ ability, outcome }) => ability === "explain" && outcome === "passed");
   return (
     <>
       <AnswerSample key={name} model={name} />
@@ -58,6 +60,7 @@ export function ChatSection({ settings: { servers, rules } }: { readonly setting
           </ServerCard>
         </section>
       )}
+      {explains && <MeasureModel key={`measure ${name}`} currency={rules.currency} />}
       <section className="section" aria-labelledby="open-models">
         <h2 id="open-models">{text("language-models.open.title")}</h2>
         <OpenModels kind="chat" replaces={saved} />
@@ -66,7 +69,7 @@ export function ChatSection({ settings: { servers, rules } }: { readonly setting
         <h2 id="other-models">{text("language-models.other.title")}</h2>
         <p className="soft prose">{text("language-models.other.lead")}</p>
         <div className="row">
-          <Button onPress={() => setEditing({ kind: "chat", url: chatProviders[0].url })}>
+          <Button onPress={() => setEditing({ kind: "chat", url: firstProvider.url })}>
             {text("language-models.other.hosted")}
           </Button>
           <Button onPress={() => setEditing({ kind: "chat" })}>{text("language-models.other.own")}</Button>

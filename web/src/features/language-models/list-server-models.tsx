@@ -1,4 +1,4 @@
-/** Hosted providers, and the choice among the models that a key can use. */
+/** The choice among the models that a key can use. */
 import { useEffect, useEffectEvent } from "react";
 import { CallError } from "../../client/client.ts";
 import type { StreamChunk } from "../../client/contract.ts";
@@ -12,20 +12,6 @@ import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 const form = formFor("language-models.setServer", ["name"]);
-
-/** The addresses of their OpenAI-compatible APIs, and where people create keys. */
-export const chatProviders = [
-  { name: "OpenAI", url: "https://api.openai.com/v1", keysAt: "platform.openai.com" },
-  { name: "Anthropic", url: "https://api.anthropic.com/v1", keysAt: "console.anthropic.com" },
-  {
-    name: "Google",
-    url: "https://generativelanguage.googleapis.com/v1beta/openai",
-    keysAt: "aistudio.google.com",
-  },
-  { name: "Mistral", url: "https://api.mistral.ai/v1", keysAt: "console.mistral.ai" },
-  { name: "Groq", url: "https://api.groq.com/openai/v1", keysAt: "console.groq.com" },
-  { name: "OpenRouter", url: "https://openrouter.ai/api/v1", keysAt: "openrouter.ai" },
-] as const;
 
 export type ListedModel = StreamChunk<"language-models.listServerModels">["model"];
 

@@ -8,15 +8,16 @@ import { TextField } from "../../ui/forms/fields.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { chatProviders, type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
+import { type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
 import "./messages.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { formFor } from "../../ui/forms/form-for.ts";
+import { chatProviders, ProviderAddress, providerOf } from "./providers.tsx";
 import { ServerTest } from "./test-server.tsx";
 
 const form = formFor(
   "language-models.setServer",
-  ["url", "name", "apiKey", "inputPrice", "outputPrice", "waitSeconds"],
+  ["url", "name", "apiKey", "inputPrice", "outputPrice", "cachedPrice", "waitSeconds", "contextTokens"],
   { provider: "text" },
 );
 
@@ -49,9 +50,14 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     inputPrice: String(start.inputPrice ?? 0),
     outputPrice: String(start.outputPrice ?? 0),
     waitSeconds: String(start.waitSeconds ?? ""),
+    cachedPrice: String(start.cachedPrice ?? ""),
+    contextTokens: String(start.contextTokens ?? ""),
+    provider: (kind === "chat" && providerOf(start.url ?? "")?.name) || "",
   });
   const [chosenPlace, setPlace] = useState<(typeof places)[number] | null>(null);
   const [seesImages, setSeesImages] = useState(start.seesImages ?? false);
+  const optional = (name: "waitSeconds" | "cachedPrice" | "contextTokens") =>
+    typed[name].trim() === "" ? {} : { [name]: numberIn(typed[name]) };
   const field = (name: keyof typeof typed) => ({
     ...form.field(name),
     value: typed[name],
@@ -60,7 +66,8 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
 
   const isBrave = kind === "search" && typed.name === "brave";
   const url = isBrave ? braveUrl : typed.url;
-  const provider = kind === "chat" ? chatProviders.find((each) => each.url === url) : undefined;
+  const provider = chatProviders.find(({ name }) => name === typed.provider);
+  const own = provider?.own?.id;
   const isSameUrl = saved?.url === url;
   // Trust in one model must not pass to another unnoticed.
   const savedPlace =
@@ -77,13 +84,17 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     seesImages,
     inputPrice: numberIn(typed.inputPrice),
     outputPrice: numberIn(typed.outputPrice),
-    ...(typed.waitSeconds.trim() === "" ? {} : { waitSeconds: numberIn(typed.waitSeconds) }),
+    ...optional("cachedPrice"),
+    ...optional("waitSeconds"),
+    ...optional("contextTokens"),
   };
 
   /** A key, a model and its prices belong to one provider. */
   function chooseProvider(chosen: string) {
-    const other = { url: chosen, apiKey: "", name: "", inputPrice: "0", outputPrice: "0" };
-    setTyped((before) => ({ ...before, ...other }));
+    const address = chatProviders.find(({ name }) => name === chosen)?.url ?? "";
+    const model = { name: "", inputPrice: "0", outputPrice: "0", cachedPrice: "", contextTokens: "" };
+    setTyped((before) => ({ ...before, ...model, provider: chosen, url: address, apiKey: "" }));
+    setSeesImages(false);
     setPlace(null);
   }
 
@@ -125,10 +136,10 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
           {...form.field("provider")}
           label={text("language-models.provider")}
           options={[
-            ...chatProviders.map((each) => ({ value: each.url, label: each.name })),
+            ...chatProviders.map((each) => ({ value: each.name, label: each.name })),
             { value: "", label: text("language-models.provider.other") },
           ]}
-          value={provider?.url ?? ""}
+          value={typed.provider}
           onChange={chooseProvider}
         />
       )}
@@ -141,20 +152,33 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
           autoComplete="off"
         />
       )}
+      {own !== undefined && (
+        <>
+          <ProviderAddress provider={own} value={typed.url} onChange={field("url").onChange} />
+          <TextField
+            {...field("name")}
+            label={text(`language-models.${own}.name`)}
+            hint={text(`language-models.${own}.nameHint`)}
+            autoComplete="off"
+          />
+        </>
+      )}
       {kind !== "search" && provider === undefined && <ModelNameField {...field("name")} />}
       <TextField
         {...field("apiKey")}
         label={text("language-models.key")}
         hint={
           provider !== undefined && keyState !== "saved"
-            ? text("language-models.key.from", { site: provider.keysAt })
+            ? text(own === "bedrock" ? "language-models.bedrock.key" : "language-models.key.from", {
+                site: provider.keysAt,
+              })
             : text(`language-models.key.${keyState}`)
         }
         type="password"
         autoComplete="new-password"
         isRequired={(isBrave || provider !== undefined) && keyState !== "saved"}
       />
-      {provider !== undefined && (
+      {provider !== undefined && own === undefined && (
         <ProviderModels
           key={url}
           url={url}
@@ -185,12 +209,26 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
                 hint={text("language-models.priceHint", { currency })}
               />
             ))}
+            <NumberField
+              {...field("cachedPrice")}
+              label={text("language-models.cachedPrice")}
+              hint={text("language-models.priceHint", { currency })}
+              isRequired={false}
+            />
+            <NumberField
+              {...field("contextTokens")}
+              label={text("language-models.window")}
+              hint={text("language-models.windowHint")}
+              isRequired={false}
+            />
           </div>
-          {provider === undefined && place !== "hosted" && (
-            <Checkbox isSelected={seesImages} onChange={setSeesImages}>
-              {text("language-models.seesImages")}
-            </Checkbox>
-          )}
+          <Checkbox isSelected={seesImages} onChange={setSeesImages}>
+            {text(
+              provider === undefined && place !== "hosted"
+                ? "language-models.seesImages"
+                : "language-models.seesSlides",
+            )}
+          </Checkbox>
         </>
       )}
       {kind === "transcription" && (

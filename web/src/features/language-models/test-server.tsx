@@ -85,7 +85,7 @@ export function FailureNotice({ failure, kind }: FailureNoticeProps) {
 }
 
 function factsOf(
-  { speed, cost, ability, search }: StreamChunk<"language-models.testServer">,
+  { speed, window, cost, ability, search }: StreamChunk<"language-models.testServer">,
   currency: string,
 ): [label: string, value: string][] {
   if (speed !== undefined)
@@ -98,6 +98,13 @@ function factsOf(
       [
         text("language-models.test.speed"),
         text("language-models.test.words", { words: numberText(speed.wordsPerSecond) }),
+      ],
+    ];
+  if (window !== undefined)
+    return [
+      [
+        text("language-models.window"),
+        text(`language-models.window.${window.source}`, { tokens: numberText(window.tokens) }),
       ],
     ];
   if (cost !== undefined) {

@@ -72,6 +72,7 @@ export async function askAbout(
     ...request("write-question", signal),
     messages: messagesAbout(excerpt),
     tokensMax: 200,
+    thinking: "low",
     temperature,
   });
   const written = readReply(reply);

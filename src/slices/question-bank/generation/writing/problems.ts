@@ -78,6 +78,7 @@ export async function writeProblems(
     messages: [{ role: "user", text: defused(`${source}\n\n${task}`) }],
     schema: Reply,
     tokensMax: (count + 1) * tokensPerProblem,
+    thinking: "high",
     temperature: 0.3,
   });
   return problems.map((problem) => checked(problem, section, source));

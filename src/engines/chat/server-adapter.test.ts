@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test, { after, beforeEach } from "node:test";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
-import { pauseMs } from "./breaker.ts";
+import { failuresMax, pauseMs } from "./breaker.ts";
 import { jsonSchemaOf } from "./chat-model.ts";
 import { firstChunkMsDefault, silenceMsMax } from "./guard.ts";
 import type { ChatRequest, FailureKind } from "./port.ts";
@@ -31,7 +31,11 @@ test("an answer arrives in chunks and ends with its usage", async () => {
   assert.deepEqual(await Array.fromAsync(server.model().stream(request)), [
     { type: "text", text: "Hello " },
     { type: "text", text: "there." },
-    { type: "end", isTruncated: false, usage: { inputTokens: 100, outputTokens: 10 } },
+    {
+      type: "end",
+      isTruncated: false,
+      usage: { inputTokens: 100, outputTokens: 10, cacheReadTokens: 0, cacheWriteTokens: 0 },
+    },
   ]);
 });
 
@@ -99,13 +103,15 @@ test("a reasoning model gets room for its thoughts, which aren't part of the ans
   assert.equal(await server.model().text(request), "Try adding.");
   assert.deepEqual(
     server.requests.map(({ body }) => body.max_tokens),
-    [20, 2020],
+    [20, 8020],
   );
 });
 
 const failures: Record<string, [Reply, FailureKind]> = {
-  "an overloaded server": [{ status: 503 }, "down"],
-  "a rate limit": [{ status: 429 }, "rate_limited"],
+  "a rate limit for the next minute": [{ status: 429, headers: { "retry-after": "60" } }, "rate_limited"],
+  "an unpaid bill": [{ status: 429, body: '{"error":{"code":"insufficient_quota"}}' }, "rate_limited"],
+  "a request beyond the window": [{ status: 400, body: "The maximum context length is 4096." }, "too_long"],
+  "an answer that reaches its limit": [{ text: "It is the shift of a near star", end: "length" }, "cut_off"],
   "a redirect": [{ status: 307, headers: { location: "/v1/chat/completions" } }, "rejected"],
   "a lost connection": [{ text: "It is", end: "cut" }, "cut_off"],
   "an endless answer": [{ text: "and so on ", end: "endless" }, "endless"],
@@ -120,6 +126,20 @@ for (const [name, [reply, kind]] of Object.entries(failures))
     await server.requests[0]?.closed;
   });
 
+test("a busy server is tried three times, after the wait that it asks for", async () => {
+  script(
+    { status: 429, headers: { "retry-after-ms": "400" } },
+    { status: 503, headers: { "retry-after": "0" } },
+    "Yes.",
+  );
+  const began = performance.now();
+  assert.equal(await server.model().text(request), "Yes.");
+  assert.ok(performance.now() - began >= 400);
+  server.reply = () => ({ status: 503, headers: { "retry-after": "0" } });
+  await assert.rejects(server.model().text(request), { kind: "down" });
+  assert.equal(server.requests.length, 6);
+});
+
 test("a failure never repeats the key", async () => {
   server.reply = ({ headers }) => ({ status: 401, body: `Bad ${headers.authorization}` });
   await assert.rejects(serverModel({ url: server.url, model: "m", key: "sk-secret" }).text(request), {
@@ -128,15 +148,15 @@ test("a failure never repeats the key", async () => {
   });
 });
 
-test("after a silent server, no one waits until one call has tried it again", async () => {
+test("after a server was silent repeatedly, no one waits until one call has tried it again", async () => {
   const clock = new ManualClock();
   const model = server.model({ clock });
   server.reply = () => {
     clock.advance(firstChunkMsDefault);
     return { text: "", end: "hang" };
   };
-  for (const _call of [1, 2]) await assert.rejects(model.text(request), { kind: "slow" });
-  assert.equal(server.requests.length, 1);
+  for (let call = 0; call <= failuresMax; call++) await assert.rejects(model.text(request), { kind: "slow" });
+  assert.equal(server.requests.length, failuresMax);
   clock.advance(pauseMs);
   server.reply = () => "Back.";
   const outcomes = async () =>

@@ -1,0 +1,23 @@
+/** What a call to a model costs. */
+import type { Usage } from "./port.ts";
+
+/** Per million tokens, which is also millionths per token. */
+export interface Prices {
+  readonly inputPrice: number;
+  readonly outputPrice: number;
+  /** For input from the provider's cache. Null if it's no cheaper. */
+  readonly cachedPrice: number | null;
+}
+
+/** What the providers that charge for filling their cache add to the price of those tokens. */
+const cacheWriteSurcharge = 0.25;
+
+/** In millionths. */
+export function costOf(
+  { inputPrice, outputPrice, cachedPrice }: Prices,
+  { inputTokens, outputTokens, cacheReadTokens = 0, cacheWriteTokens = 0 }: Usage,
+): number {
+  const cached = Math.min(cacheReadTokens, inputTokens);
+  const fresh = inputTokens - cached + cacheWriteSurcharge * cacheWriteTokens;
+  return Math.ceil(fresh * inputPrice + cached * (cachedPrice ?? inputPrice) + outputTokens * outputPrice);
+}

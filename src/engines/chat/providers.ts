@@ -1,0 +1,94 @@
+/** The hosted providers that we reach through their own libraries. Each is known by its address, and loaded when it's used. */
+import type { LanguageModelV4, SharedV4ProviderOptions } from "@ai-sdk/provider";
+import { ModelFailure } from "./port.ts";
+
+export interface ChatServer {
+  /** Up to and including `/v1`. */
+  readonly url: string;
+  readonly model: string;
+  readonly key: string | null;
+}
+
+interface Connection {
+  readonly origin: string;
+  readonly model: string;
+  readonly apiKey: string;
+  readonly fetch: typeof fetch;
+}
+
+export interface Provider {
+  readonly host: RegExp;
+  open(connection: Connection): Promise<LanguageModelV4>;
+  /** For the whole call. `thinks` is whether it says how much to think. */
+  options?(thinks: boolean): SharedV4ProviderOptions;
+  /** For the message that ends what the provider should cache. The others cache by themselves. */
+  cacheMark?(model: string): SharedV4ProviderOptions;
+}
+
+/** OpenAI would keep every request for 30 days. Its strict schemas allow no optional fields. */
+const openAiOptions = { store: false, strictJsonSchema: false };
+
+export const providers = {
+  openai: {
+    host: /^(\w+\.)?api\.openai\.com$/,
+    async open({ origin, model, ...rest }) {
+      const { createOpenAI } = await import("@ai-sdk/openai");
+      return createOpenAI({ baseURL: `${origin}/v1`, ...rest }).responses(model);
+    },
+    options: () => ({ openai: openAiOptions }),
+  },
+  anthropic: {
+    host: /^api\.anthropic\.com$/,
+    async open({ origin, model, ...rest }) {
+      const { createAnthropic } = await import("@ai-sdk/anthropic");
+      return createAnthropic({ baseURL: `${origin}/v1`, ...rest })(model);
+    },
+    cacheMark: () => ({ anthropic: { cacheControl: { type: "ephemeral" } } }),
+  },
+  google: {
+    host: /^generativelanguage\.googleapis\.com$/,
+    async open({ origin, model, ...rest }) {
+      const { createGoogle } = await import("@ai-sdk/google");
+      return createGoogle({ baseURL: `${origin}/v1beta`, ...rest })(model.replace(/^models\//, ""));
+    },
+  },
+  azure: {
+    host: /\.(openai|cognitiveservices|services\.ai)\.azure\.com$/,
+    async open({ origin, model, ...rest }) {
+      const { createAzure } = await import("@ai-sdk/azure");
+      return createAzure({ baseURL: `${origin}/openai/v1`, ...rest }).responses(model);
+    },
+    // A deployment can have any name, so the library can't tell whether its model thinks.
+    options: (thinks) => ({ azure: { ...openAiOptions, forceReasoning: thinks } }),
+  },
+  bedrock: {
+    host: /^bedrock-runtime(-fips)?\.[\w-]+\.amazonaws\.com$/,
+    async open({ origin, model, apiKey, fetch }) {
+      const { createAmazonBedrock } = await import("@ai-sdk/amazon-bedrock");
+      const [accessKeyId = "", secretAccessKey] = apiKey.split(":");
+      // An empty `apiKey` keeps the library from taking one from the environment.
+      const keys = secretAccessKey === undefined ? { apiKey } : { apiKey: "", accessKeyId, secretAccessKey };
+      const [, region = ""] = origin.split(".");
+      return createAmazonBedrock({ baseURL: origin, region, fetch, ...keys })(model);
+    },
+    // Its other models refuse a request with the mark.
+    cacheMark: (model) =>
+      /anthropic\.|amazon\.nova/.test(model) ? { amazonBedrock: { cachePoint: { type: "default" } } } : {},
+  },
+} satisfies Record<string, Provider>;
+
+/** Null for any other server, which has to speak OpenAI's chat completions protocol. */
+export function providerAt(url: string): Provider | null {
+  const { hostname } = new URL(url);
+  return Object.values(providers).find(({ host }) => host.test(hostname)) ?? null;
+}
+
+/** Throws without a key, because the libraries would look for one in the node's environment. */
+export function openProvider(
+  provider: Provider,
+  { url, model, key }: ChatServer,
+  send: typeof fetch,
+): Promise<LanguageModelV4> {
+  if (key === null) throw new ModelFailure("unauthorized", "This provider needs an API key.");
+  return provider.open({ origin: new URL(url).origin, model, apiKey: key, fetch: send });
+}

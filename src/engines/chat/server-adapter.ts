@@ -1,0 +1,84 @@
+/** The adapter for providers and model servers. It tries again as they ask, and learns from their refusals what they take. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { looksHosted } from "./addresses.ts";
+import { type Dialect, nextDialect } from "./dialect.ts";
+import { boundedFetch } from "./http.ts";
+import { type ChatChunk, type Complete, ModelFailure } from "./port.ts";
+import type { ChatServer } from "./providers.ts";
+import { sdkCall } from "./sdk-call.ts";
+import { refusalOf } from "./sdk-errors.ts";
+import { separateThoughts } from "./thoughts.ts";
+import { wasPromptCut } from "./window.ts";
+
+/** The wait before each retry, if the server names none. */
+const backoffMs = [250, 1_000];
+/** For all retries of a call. After that, a student is better off with the passages. */
+const waitingMsMax = 15_000;
+
+/** Keep the result: it remembers what the server takes. */
+export function serverAdapter(server: ChatServer, fetch = boundedFetch): Complete {
+  const isHosted = looksHosted(server.url, server.model);
+  // Most hosted models think. On the school's own machine, the room would only let a model ramble.
+  let known: Dialect = { jsonForm: 0, without: [], thinks: isHosted };
+  const habit = { omitsOpening: false };
+  return async function* (completion, signal) {
+    const start = known;
+    let dialect = known;
+    const waited = { times: 0, ms: 0 };
+    for (;;) {
+      const hadRoom = dialect.thinks;
+      let answerLength = 0;
+      let hasAnswered = false;
+      try {
+        for await (const chunk of separateThoughts(
+          sdkCall({ server, dialect, completion, fetch, signal }),
+          habit,
+        )) {
+          if (chunk.type === "end") {
+            if (!isHosted && (await wasPromptCut(server, completion, chunk.usage, signal)))
+              throw new ModelFailure(
+                "too_long",
+                "The server left out a part of the request. Raise its context length.",
+              );
+            if (!dialect.thinks && wasSpentOnThoughts(chunk, answerLength, completion.tokensMax)) {
+              dialect = { ...dialect, thinks: true };
+              if (!hasAnswered) break;
+            }
+          }
+          // Only what has worked is remembered, so a bad request teaches nothing.
+          if (dialect !== start) known = dialect;
+          hasAnswered ||= chunk.type === "toolCall" || (chunk.type === "text" && chunk.text !== "");
+          if (chunk.type === "text") answerLength += Buffer.byteLength(chunk.text);
+          yield chunk;
+          if (chunk.type === "end") return;
+        }
+        if (dialect.thinks === hadRoom) return;
+      } catch (error) {
+        signal.throwIfAborted();
+        const { failure, isPassing, waitMs } = refusalOf(error, { key: server.key, isHosted });
+        if (hasAnswered) throw failure;
+        const next = failure.kind === "rejected" ? nextDialect(dialect, failure, completion) : null;
+        if (next !== null) {
+          dialect = next;
+          continue;
+        }
+        const backoff = backoffMs[waited.times++];
+        if (!isPassing || backoff === undefined) throw failure;
+        // Calls that failed together shouldn't come back together.
+        const ms = (waitMs ?? backoff) + (Math.random() * backoff) / 2;
+        waited.ms += ms;
+        if (waited.ms > waitingMsMax) throw failure;
+        await sleep(ms, undefined, { signal });
+      }
+    }
+  };
+}
+
+/** An answer that used all its tokens has about four bytes for each. With less than one, the rest went into thoughts. */
+function wasSpentOnThoughts(
+  end: ChatChunk & { type: "end" },
+  answerBytes: number,
+  tokensMax: number,
+): boolean {
+  return end.isTruncated && answerBytes < tokensMax;
+}
