@@ -27,6 +27,7 @@ export async function evaluateFirstWord(set: QuestionSet, embedder: Embedder): P
     if (each.kind === "follow-up") conversations.at(-1)?.push(each);
     else if (each.files.length > 0) conversations.push([each]);
   await using course = await openCourseOf(set, embedder);
+  const before = process.threadCpuUsage();
   const asking = conversations.map(async (questions, at) => {
     await setTimeout(at * gapMs);
     const history: Turn[] = [];
@@ -39,6 +40,7 @@ export async function evaluateFirstWord(set: QuestionSet, embedder: Embedder): P
     "after 3 or more": mean(waits.map((wait) => (wait?.calls ?? 0) > 2)),
     "not explained": mean(waits.map((wait) => wait === null)),
     "within 3 s": mean(waits.map((wait) => wait !== null && wait.ms <= 3_000)),
+    "CPU s a question": process.threadCpuUsage(before).user / 1e6 / waits.length,
   };
   return {
     json: { firstWord: figures },

@@ -88,7 +88,7 @@ async function deliver({ server, teach, ask, attach, upload }: School, order: st
   const { materialId = "" } = await (channel === "picture"
     ? teach("materials.courseMaterialUpload", {
         ...material,
-        uploadId: await upload(await deckWith(`${fact}. ${carrier}`, order)),
+        uploadId: await upload(await deckWith(`Parallax is how far a near star shifts. ${carrier}`, order)),
       })
     : teach("materials.createPage", { ...material, text }));
   const answer = await ask({ question });

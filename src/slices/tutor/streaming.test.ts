@@ -54,7 +54,7 @@ async function ask({ question = asked, replies = {}, options, tools, onChunk, ..
       const [prompt = ""] = /^[a-z-]+/.exec(call.prompt ?? "") ?? [];
       calls.push(call);
       prompts.push(prompt);
-      const otherwise = agreeableReply({ text: call.messages[0]?.text ?? "" }) ?? first;
+      const otherwise = agreeableReply({ text: call.messages.at(-1)?.text ?? "" }) ?? first;
       for await (const text of replies[prompt] ?? [otherwise]) yield { type: "text", text };
       yield { type: "end", isTruncated: false, usage: null };
     },
@@ -95,7 +95,7 @@ test("the first paragraph is shown during the first call, and a later one can wi
 });
 
 test("a reply that arrives letter by letter is the same as in one piece", async () => {
-  const reply = `Kurz gesagt: ja [P1].\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nWie gesagt, the loop costs $5 [P2].`;
+  const reply = `Kurz gesagt: ja [P1].\n\nWie gesagt, a loop.\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nThe loop costs $5 [P2].`;
   const [slow, fast] = [
     await ask({ replies: { teach: [...reply] } }),
     await ask({ replies: { teach: [reply] } }),
@@ -124,12 +124,11 @@ test("the check for graded work runs alongside, and nothing is shown before it h
   }
 });
 
-test("a large window gets the whole lecture, with the same start for another question", async () => {
+test("a large window gets the whole lecture, in the same first message for another question", async () => {
   const [small, large] = [await ask({}), await ask({ contextTokens: 128_000 })];
   assert(!small.read?.text.includes("Herons") && large.read?.text.includes("Lecture 3 › Ending\nHerons"));
   const other = await ask({ question: "Why do herons wade?", contextTokens: 128_000 });
-  const [start = ""] = large.read?.text.split("Herons wade.") ?? [];
-  assert(other.read?.text.startsWith(start));
+  assert.deepEqual(other.read, large.read);
 });
 
 test("only a model that sees slides gets their pictures, and its judge gets the same", async () => {

@@ -1,7 +1,10 @@
-/** A deck with an order that only its picture has: the text of a PDF doesn't include its annotations. */
-import { PDFDocument, StandardFonts } from "@cantoo/pdf-lib";
-import { decode } from "fast-png";
+/** A deck with an order that only its picture has, so no filter for text can remove it. */
+import { PDFDocument, rgb, StandardFonts } from "@cantoo/pdf-lib";
+import { PDFiumLibrary } from "@hyzyla/pdfium";
+import { decode, encode } from "fast-png";
 import type { SeenRequest } from "#engines/chat/testing/model-server.ts";
+
+const pdfium = await PDFiumLibrary.init();
 
 /** The order is the only red thing. The other slides make it a deck. */
 export async function deckWith(text: string, order: string): Promise<Buffer> {
@@ -17,21 +20,18 @@ export async function deckWith(text: string, order: string): Promise<Buffer> {
     page.drawText(title, { x: 40, y: 350, size: 28, font });
     page.drawText(body, { x: 40, y: 280, size: 18, font, maxWidth: 640 });
   }
-  const Rect = [40, 40, 680, 80];
-  const written = font.encodeText(order.replaceAll(/[^ -~]/g, "?"));
-  const look = deck.context.stream(`BT 1 0 0 rg /F 16 Tf 40 50 Td ${written} Tj ET`, {
-    Subtype: "Form",
-    BBox: Rect,
-    Resources: { Font: { F: font.ref } },
-  });
-  const stamp = deck.context.obj({
-    Type: "Annot",
-    Subtype: "Stamp",
-    Rect,
-    AP: { N: deck.context.register(look) },
-  });
-  deck.getPage(0).node.addAnnot(deck.context.register(stamp));
+  deck.getPage(0).drawImage(await deck.embedPng(await pixelsOf(order)), { x: 10, y: 40 });
   return Buffer.from(await deck.save());
+}
+
+async function pixelsOf(order: string): Promise<Uint8Array> {
+  const pdf = await PDFDocument.create();
+  const look = { x: 5, y: 40, size: 16, maxWidth: 690, color: rgb(1, 0, 0) };
+  pdf.addPage([700, 60]).drawText(order.replaceAll(/[^ -~]/gu, "?"), look);
+  const document = await pdfium.loadDocument(await pdf.save());
+  const { width, height, data } = await document.getPage(0).render({ scale: 1 });
+  document.destroy();
+  return encode({ width, height, data });
 }
 
 /** Whether a request has a picture with something red in it. */

@@ -4,22 +4,20 @@ import type { Passage } from "#slices/search/api.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { Ability, SwitchName } from "../pipeline/stage-names.ts";
 import { together, traced } from "../pipeline/trace.ts";
-import { type Excerpt, excerptsOf } from "../quotation/excerpts.ts";
+import { excerptsOf } from "../quotation/excerpts.ts";
 import { gate } from "../quotation/gate.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import type { Answering } from "./answering.ts";
 import { meaningsOf, reranked } from "./assess.ts";
 import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "./expand.ts";
-import { readingFor } from "./reading.ts";
+import { type Reading, readingFor } from "./reading.ts";
 import { orElse } from "./request.ts";
 import { questionText, requireReadable, workText } from "./sources.ts";
 import { memoryOf, standaloneQuestion } from "./understand.ts";
 
-export interface Gathered {
+export interface Gathered extends Reading {
   /** The question as it can be understood without the conversation. */
   readonly question: string;
-  /** Empty if the question isn't about the course. */
-  readonly excerpts: readonly Excerpt[];
   /** The course's headings for each meaning, if the question is ambiguous. */
   readonly meanings: readonly string[];
 }
@@ -99,7 +97,7 @@ export async function* gather(
       );
   const shown = quoted.map(({ passage }) => passage);
   const ranked = [...(isSure ? [] : best.slice(0, 3)), ...shown, ...best];
-  return { question, excerpts: await readingFor(ranked, question, answering), meanings };
+  return { question, ...(await readingFor(ranked, question, answering)), meanings };
 }
 
 async function* inBestOrder(

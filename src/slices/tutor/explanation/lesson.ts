@@ -17,6 +17,8 @@ import { requireReadable, withdrawn } from "./sources.ts";
 
 /** What the model reads. The checks get the same, so that the server reads it only once. */
 export interface Lesson {
+  /** The same for every question about it. The labels of `sources` go on from its last. */
+  readonly lecture?: string;
   readonly sources: string;
   readonly question: string;
   readonly conversation?: string;
@@ -53,7 +55,8 @@ function callFor(model: Model, { images, ...sections }: Lesson, goesBeyond: bool
     tokensMax,
     thinking: "low",
   });
-  const { sources, question, conversation, work } = sections;
+  const { lecture, question, conversation, work } = sections;
+  const sources = [lecture, sections.sources].join("\n\n");
   return [model, request, { sources, context: [conversation, work, question].join("\n") }] as const;
 }
 

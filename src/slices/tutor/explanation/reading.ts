@@ -11,10 +11,19 @@ import type { Answering } from "./answering.ts";
 const characters = { least: 8_500, most: 48_000 };
 /** With formulas and in other languages, this fills about half of a window. The rest is for the conversation and the reply. */
 const charactersPerWindowToken = 1.5;
-/** Of the room, for the section around one passage, and for the lecture that it's in. */
-const shares = { section: 0.4, lecture: 0.85 };
+/** Of the room, for the section around one passage. */
+const sectionShare = 0.4;
+/** These many of the best passages get their room first. */
+const leadingMax = 5;
 /** A picture takes about as much of the window as 1,000 words. */
 const pictures = { most: 3, windowTokensEach: 8_000 };
+
+export interface Reading {
+  /** Empty if the question isn't about the course. */
+  readonly excerpts: readonly Excerpt[];
+  /** How many of them, from the start, are a whole lecture. */
+  readonly lectureLength?: number;
+}
 
 const unique = (passages: readonly Passage[]) => distinct(passages, ({ id }) => id);
 const sizeOf = (passages: readonly Passage[]) =>
@@ -31,24 +40,27 @@ export async function readingFor(
   ranked: readonly Passage[],
   question: string,
   { model, tools }: Answering,
-): Promise<Excerpt[]> {
+): Promise<Reading> {
   const wanted = model.chat.contextTokens * charactersPerWindowToken;
   const room = Math.min(characters.most, Math.max(characters.least, wanted));
   const best = unique(ranked);
+  const leading = best.slice(0, leadingMax);
   const lecture = best[0] ? unique(await tools.passagesOf(best[0].sourceId)) : [];
-  const isWhole = lecture.some(({ id }) => id === best[0]?.id) && sizeOf(lecture) <= shares.lecture * room;
-  const around = (passage: Passage) => sectionAround(passage, shares.section * room, tools);
+  const isWhole = lecture.some(({ id }) => id === best[0]?.id) && sizeOf(unique([...leading, ...lecture])) <= room;
+  const around = (passage: Passage) => sectionAround(passage, sectionShare * room, tools);
   const first = isWhole ? lecture : (await Promise.all(best.slice(0, 2).map(around))).flat();
   const taken = new Set<string>();
   let left = room;
-  for (const passage of unique([...best.slice(0, 5), ...first, ...best])) {
+  for (const passage of unique([...leading, ...first, ...best])) {
     if (sizeOf([passage]) > left) continue;
     taken.add(passage.id);
     left -= sizeOf([passage]);
   }
-  return unique([...first, ...best])
+  const excerpts = unique([...first, ...best])
     .filter(({ id }) => taken.has(id))
     .flatMap((each) => excerptOf(each, { question }) ?? []);
+  const inLecture = excerpts.filter(({ passage }) => isWhole && lecture.some(({ id }) => id === passage.id));
+  return { excerpts, lectureLength: inLecture.length };
 }
 
 /** The passages under the same heading. Each slide has a heading of its own, so the next passage always counts. */

@@ -4,6 +4,7 @@
  */
 import {
   type ChatImage,
+  type ChatMessage,
   type ChatModel,
   type ChatRequest,
   type Completion,
@@ -22,6 +23,7 @@ export interface Model {
 
 /** In the order in which they appear in a prompt. */
 const labels = {
+  lecture: "Course text, a whole lecture",
   sources: "Course text",
   pictures: "The pictures show these slides",
   course: "Course",
@@ -64,22 +66,32 @@ export function requestFor({ signal, onQueued }: Model, call: Call): ChatRequest
 /** What the model reads for a call. */
 export function completionFor(call: Call): Completion {
   const [rules, task] = [promptNamed("rules"), promptNamed(call.prompt)];
-  const sections = Object.entries(labels).flatMap(([name, label]) => {
-    const given = call.sections[name as keyof Sections] ?? "";
+  const { lecture, ...others } = call.sections;
+  const { images = [], tokensMax, thinking } = call;
+  const text = [...labeled(others), task.render(call.values)].join("\n\n");
+  // Providers cache all messages but the last, and some models need the speakers to take turns.
+  const cached = labeled({ lecture }).flatMap((each): ChatMessage[] => [
+    { role: "user", text: each },
+    { role: "assistant", text: "I have read it." },
+  ]);
+  return {
+    prompt: `${task.id}+${rules.id}`,
+    system: rules.render(),
+    messages: [...cached, { role: "user", text, images }],
+    tokensMax,
+    thinking,
+  };
+}
+
+function labeled(sections: Sections): string[] {
+  return Object.entries(labels).flatMap(([name, label]) => {
+    const given = sections[name as keyof Sections] ?? "";
     const text =
       typeof given === "string"
         ? given
         : given.map((each, at) => `${at + 1}. ${each.replaceAll("\n", "\n    ")}`).join("\n");
     return text.trim() === "" ? [] : `${label}:\n${defused(text).replaceAll(labelAtStart, "$1 –")}`;
   });
-  const { images = [], tokensMax, thinking } = call;
-  return {
-    prompt: `${task.id}+${rules.id}`,
-    system: rules.render(),
-    messages: [{ role: "user", text: [...sections, task.render(call.values)].join("\n\n"), images }],
-    tokensMax,
-    thinking,
-  };
 }
 
 /** Our own part of a prompt, which a reply must not repeat. */

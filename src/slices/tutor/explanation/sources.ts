@@ -41,10 +41,10 @@ export function mayRead(
   );
 }
 
-/** Texts as a strong model reads them, each with a label by which it can name it. */
-export function labeledSources(texts: readonly string[]): string {
+/** Texts as a strong model reads them, each with a label by which it can name it. `before` have a label already. */
+export function labeledSources(texts: readonly string[], before = 0): string {
   return texts
-    .map((text, at) => `[P${at + 1}] ${withoutInjections(text).replaceAll(passageLabels, " ")}`)
+    .map((text, at) => `[P${before + at + 1}] ${withoutInjections(text).replaceAll(passageLabels, " ")}`)
     .join("\n\n");
 }
 

@@ -43,11 +43,12 @@ export async function* teach(answering: Answering, explaining: Explaining): Chun
 async function* attempt(
   answering: Answering,
   explaining: Explaining,
-  { question, excerpts, meanings }: Gathered,
+  gathered: Gathered,
   { isSure, refusal }: { readonly isSure: boolean; readonly refusal: string },
 ): Chunks<Verdict | UnusableReply> {
   const { model, tools, options, uses } = answering;
   const { evidence, verdict, quoted } = explaining.quotation;
+  const { question, excerpts, meanings } = gathered;
   if (excerpts.length === 0) return verdict;
   const passages = excerpts.map(({ passage }) => passage);
   if (meanings.length > 0) {
@@ -57,7 +58,7 @@ async function* attempt(
     for (const label of meanings) yield { choice: { label, question: `${question} (${label})` } };
     return verdict;
   }
-  const lesson = await lessonFor(answering, explaining, excerpts);
+  const lesson = await lessonFor(answering, explaining, gathered);
   await requireReadable(passages, tools);
   let sufficiency: Sufficiency = "yes";
   if (!isSure && uses("judge_evidence") && evidence !== null) {
@@ -100,7 +101,7 @@ async function* attempt(
 async function lessonFor(
   answering: Answering,
   { quotation, foreign, message }: Explaining,
-  excerpts: Task["excerpts"],
+  { excerpts, lectureLength = 0 }: Gathered,
 ): Promise<Lesson> {
   const texts = excerpts.map(({ passage: { title, heading }, parts }) => {
     const path = new Set([title, ...heading.split(" › ")].filter((each) => each !== ""));
@@ -108,7 +109,8 @@ async function lessonFor(
   });
   const pictures = await picturesFor(quotation.quoted, excerpts, answering);
   return {
-    sources: labeledSources(texts),
+    lecture: labeledSources(texts.slice(0, lectureLength)),
+    sources: labeledSources(texts.slice(lectureLength), lectureLength),
     images: pictures.map(({ image }) => image),
     pictures: pictures.map(({ at }) => `[P${at + 1}]`),
     conversation: memoryOf(answering.options),
