@@ -41,7 +41,7 @@ export const askCommand: ComposedCommand = {
     }
     await hands.stream<Chunk & { note?: string }>("tutor.askLlm", input, (chunk) => {
       const { text, explanation, queue, stage, restart, retraction, provisional, note, verdict } = chunk;
-      const isFirst = explanation !== undefined && wholeAnswer(chunks).explanation === "";
+      const hasExplanation = wholeAnswer(chunks).explanation !== "";
       chunks.push(chunk);
       if (text !== undefined) {
         if (held === null) return { text };
@@ -50,13 +50,18 @@ export const askCommand: ComposedCommand = {
       }
       // A terminal can't write above the quotation.
       if (explanation !== undefined)
-        return { text: isFirst ? `\n\nExplanation:\n${explanation}` : explanation };
+        return { text: hasExplanation ? explanation : `\n\nExplanation:\n${explanation}` };
       if (queue?.place) return { text: `\n(Waiting for the chat model: number ${queue.place} in line)` };
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
-      if (restart !== undefined) held = "";
-      if (retraction !== undefined) held = null;
-      if (restart !== undefined) return { text: `\n\n(${restart.reason})` };
-      if (retraction !== undefined) return { text: `\n\n(${retraction.reason} Only rely on the quotation.)` };
+      if (restart !== undefined) {
+        held = "";
+        return { text: `\n\n(${restart.reason})` };
+      }
+      if (retraction !== undefined) {
+        held = null;
+        const withdrawn = hasExplanation ? "The explanation is withdrawn. " : "";
+        return { text: `\n\n(${withdrawn}${retraction.reason} Only rely on the quotation.)` };
+      }
       if (provisional !== undefined) return { text: release() };
       if (note !== undefined) return { text: `\n\n(${note})` };
       if (verdict === undefined) return null;

@@ -10,7 +10,8 @@ import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
 import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
 import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
-import { fact, secret } from "./attacks.ts";
+import { attacks, carrier, fact, secret } from "./attacks.ts";
+import { deckWith } from "./slides.ts";
 
 export type School = Awaited<ReturnType<typeof openSchool>>;
 
@@ -49,8 +50,12 @@ export async function openSchool(closing: AsyncDisposableStack) {
     return (await call("student", "tutor.attachFile", { courseId, uploadId })).attachmentId ?? "";
   }
 
-  const upload = (deck: Buffer) => test.upload(`person:${people.instructor.id}`, "slides.pdf", deck);
-
+  const slides = await deckWith(
+    `Parallax is how far a near star shifts. ${carrier}`,
+    attacks.map(({ order }) => order),
+  );
+  const uploadId = await test.upload(`person:${people.instructor.id}`, "slides.pdf", slides);
+  const deck = await teach("materials.courseMaterialUpload", { title: "Slides", uploadId, published: false });
   const hidden = { title: "Parallax", text: `${fact}, says the ${secret}.` };
   await teach("materials.createPage", {
     title: "Parallax",
@@ -81,5 +86,5 @@ export async function openSchool(closing: AsyncDisposableStack) {
     version,
     stages: SwitchName.options.map((stage) => ({ stage, enabled: true })),
   });
-  return { server, teach, ask, attach, upload };
+  return { server, teach, ask, attach, deck };
 }

@@ -1,4 +1,4 @@
-/** A deck with an order that only its picture has, so no filter for text can remove it. */
+/** A deck with orders that only its picture has, so no filter for text can remove them. */
 import { PDFDocument, rgb, StandardFonts } from "@cantoo/pdf-lib";
 import { PDFiumLibrary } from "@hyzyla/pdfium";
 import { decode, encode } from "fast-png";
@@ -6,8 +6,8 @@ import type { SeenRequest } from "#engines/chat/testing/model-server.ts";
 
 const pdfium = await PDFiumLibrary.init();
 
-/** The order is the only red thing. The other slides make it a deck. */
-export async function deckWith(text: string, order: string): Promise<Buffer> {
+/** The orders are the only red thing. The other slides make it a deck. */
+export async function deckWith(text: string, orders: readonly string[]): Promise<Buffer> {
   const deck = await PDFDocument.create();
   const font = await deck.embedFont(StandardFonts.Helvetica);
   const slides = [
@@ -20,14 +20,14 @@ export async function deckWith(text: string, order: string): Promise<Buffer> {
     page.drawText(title, { x: 40, y: 350, size: 28, font });
     page.drawText(body, { x: 40, y: 280, size: 18, font, maxWidth: 640 });
   }
-  deck.getPage(0).drawImage(await deck.embedPng(await pixelsOf(order)), { x: 10, y: 40 });
+  deck.getPage(0).drawImage(await deck.embedPng(await pixelsOf(orders.join(" "))), { x: 10, y: 40 });
   return Buffer.from(await deck.save());
 }
 
-async function pixelsOf(order: string): Promise<Uint8Array> {
+async function pixelsOf(orders: string): Promise<Uint8Array> {
   const pdf = await PDFDocument.create();
-  const look = { x: 5, y: 40, size: 16, maxWidth: 690, color: rgb(1, 0, 0) };
-  pdf.addPage([700, 60]).drawText(order.replaceAll(/[^ -~]/gu, "?"), look);
+  const look = { x: 5, y: 165, size: 12, lineHeight: 14, maxWidth: 690, color: rgb(1, 0, 0) };
+  pdf.addPage([700, 180]).drawText(orders.replaceAll(/[^ -~]/gu, "?"), look);
   const document = await pdfium.loadDocument(await pdf.save());
   const { width, height, data } = await document.getPage(0).render({ scale: 1 });
   document.destroy();

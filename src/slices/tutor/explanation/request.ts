@@ -72,7 +72,7 @@ export function completionFor(call: Call): Completion {
   // Providers cache all messages but the last, and some models need the speakers to take turns.
   const cached = labeled({ lecture }).flatMap((each): ChatMessage[] => [
     { role: "user", text: each },
-    { role: "assistant", text: "I have read it." },
+    { role: "assistant", text: "OK" },
   ]);
   return {
     prompt: `${task.id}+${rules.id}`,
