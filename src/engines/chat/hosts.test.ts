@@ -72,13 +72,12 @@ test("a GGUF file streams and follows a schema, and its failures stay in its pro
   const [first, second] = [await tokensRead("Why?"), await tokensRead("How?")];
   assert(second < first / 4, "a second call with the same beginning finds it in the cache");
   await assert.rejects(model.object({ ...request, system: "long ".repeat(2_100), schema }), {
-    kind: "rejected",
-    detail: /too long/,
+    kind: "too_long",
   });
 
   const unfinished = host.complete(
     null,
-    { system: "", messages: request.messages, tokensMax: 100_000 },
+    { system: "", messages: request.messages, tokensMax: 1_500 },
     signal,
   );
   await unfinished.next();
@@ -142,7 +141,7 @@ test("a tutoring server", async (t) => {
       host.files.resolve({ repository: "", fileName: "x.gguf" }),
       /isn't in the model folder/,
     );
-    const answer = (adapter: string | null) => modelOn(host, { file: file.sha256, adapter }).text(request);
+    const answer = (adapter: string | null) => modelOn(host, { file: file.sha256, adapter }).text({ ...request, mayBeCut: true });
     await assert.rejects(answer(null), { kind: "down", detail: /still downloading/ });
     while (!(await host.files.sync([file]))[0]?.isReady) await setTimeout(2);
     const put = async (bytes: Buffer) => {
@@ -172,7 +171,7 @@ test("a tutoring server", async (t) => {
   });
 
   await t.test("passes on failures, and stops the model when the reader leaves", async () => {
-    server.reply = () => ({ status: 429 });
+    server.reply = () => ({ status: 429, headers: { "retry-after": "60" } });
     await assert.rejects(modelOn(host).text(request), { kind: "rate_limited" });
     server.reply = () => ({ text: "It", end: "hang" });
     for await (const chunk of modelOn(host).stream(request)) if (chunk.type === "text") break;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { ManualClock } from "#base/clock.ts";
-import { Breaker } from "./breaker.ts";
+import { Breaker, failuresMax } from "./breaker.ts";
 import { guarded } from "./guard.ts";
 import { type Complete, ModelFailure } from "./port.ts";
 import { createQueue, queueLimits, waitMsMax } from "./queue.ts";
@@ -111,8 +111,8 @@ test("the queue is limited for each person, in all, and in time", async () => {
 
 test("if the server hangs, the calls in its queue fail too", async () => {
   const { clock, ask } = openModel();
-  const answers = Promise.all(["ada", "ben", "cleo", "dev"].map((id) => ask(id)));
-  for (const _timeout of [1, 2]) {
+  const answers = Promise.all(["ada", "ben", "cleo", "dev", "eli", "fay"].map((id) => ask(id)));
+  for (let timeouts = 0; timeouts <= failuresMax; timeouts++) {
     await setImmediate();
     clock.advance(firstChunkMs);
   }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import test, { after, beforeEach } from "node:test";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { failuresMax } from "#engines/chat/breaker.ts";
 import { ModelFailure } from "#engines/chat/port.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { Unavailable } from "#engines/errors.ts";
@@ -229,16 +230,19 @@ eachCourse(
 
     test("a server that is down costs nothing and is left alone, until an admin tests it", async () => {
       await admin("setServer", hosted);
-      server.reply = () => ({ status: 503 });
-      assert.deepEqual([await ask(), await ask(), server.requests.length], ["down", "down", 1]);
+      server.reply = () => ({ status: 503, headers: { "retry-after": "60" } });
+      for (let call = 0; call <= failuresMax; call++) assert.equal(await ask(), "down");
+      assert.equal(server.requests.length, failuresMax);
       assert.partialDeepStrictEqual(await thisMonth(), { answers: 0, cost: 0 });
       server.reply = ({ body }) =>
         body.response_format === undefined ? "Blue light scatters." : { json: { city: "Paris" } };
       assert.partialDeepStrictEqual(await admin("testServer"), [
         { speed: { sample: "Blue light scatters." } },
+        { window: { tokens: 32_000, source: "assumed" } },
         { cost: { perThousandAnswers: 500 } },
         { ability: { name: "json", works: true } },
         { ability: { name: "tools", works: false } },
+        { ability: { name: "images", works: false } },
       ]);
     });
 

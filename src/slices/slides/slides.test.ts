@@ -244,7 +244,7 @@ eachCourse("slides", slicesForSlides, (school) => {
   onSqlite().test("each slide says so if it was made while the chat model was down", async (t) => {
     const { test: kernel, people } = school();
     const { call, writeDeck } = instructorOf(school());
-    const server = await startModelServer(() => ({ status: 429 }));
+    const server = await startModelServer(() => ({ status: 429, headers: { "retry-after": "60" } }));
     t.after(() => server.close());
     await passTrials(kernel.kernel, { url: server.url, name: "m" });
     await kernel.must(people.admin.token, "language-models.setServer", {
