@@ -14,13 +14,21 @@ import { type AnswerOptions, type Tools, webPageKind } from "./pipeline/tools.ts
 import { wholeAnswer } from "./pipeline/whole-answer.ts";
 
 const fact = "A while loop repeats its body as long as a condition is true.";
-const filler = Array.from({ length: 40 }, (_, at) => `# Topic ${at}\n\n${"Snakes shed their skin. ".repeat(20)}`);
+const filler = Array.from(
+  { length: 40 },
+  (_, at) => `# Topic ${at}\n\n${"Snakes shed their skin. ".repeat(20)}`,
+);
 const lecture = [`# While loops\n\n${fact}`, ...filler, "# Ending\n\nHerons wade."].join("\n\n");
 const course = await openCourse(
   "Python",
   [
     { id: "lecture", title: "Lecture 3", entries: passagesOf(lecture) },
-    { id: "site", title: "Tuples", kind: webPageKind, entries: passagesOf("A tuple is a list that can't change.") },
+    {
+      id: "site",
+      title: "Tuples",
+      kind: webPageKind,
+      entries: passagesOf("A tuple is a list that can't change."),
+    },
   ],
   noEmbedder,
 );
@@ -46,7 +54,7 @@ async function ask({ question = asked, replies = {}, options, tools, onChunk, ..
       const [prompt = ""] = /^[a-z-]+/.exec(call.prompt ?? "") ?? [];
       calls.push(call);
       prompts.push(prompt);
-      const otherwise = agreeableReply({ text: call.messages[0]?.text ?? "" }) ?? first;
+      const otherwise = agreeableReply({ text: call.messages.at(-1)?.text ?? "" }) ?? first;
       for await (const text of replies[prompt] ?? [otherwise]) yield { type: "text", text };
       yield { type: "end", isTruncated: false, usage: null };
     },
@@ -87,8 +95,11 @@ test("the first paragraph is shown during the first call, and a later one can wi
 });
 
 test("a reply that arrives letter by letter is the same as in one piece", async () => {
-  const reply = `Kurz gesagt: ja [P1].\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nWie gesagt, the loop costs $5 [P2].`;
-  const [slow, fast] = [await ask({ replies: { teach: [...reply] } }), await ask({ replies: { teach: [reply] } })];
+  const reply = `Kurz gesagt: ja [P1].\n\nWie gesagt, a loop.\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nThe loop costs $5 [P2].`;
+  const [slow, fast] = [
+    await ask({ replies: { teach: [...reply] } }),
+    await ask({ replies: { teach: [reply] } }),
+  ];
   assert(slow.parts.length > 2 && slow.verdict?.isChecked);
   assert.deepEqual([slow.explanation, slow.citations], [fast.explanation, fast.citations]);
 });
@@ -113,12 +124,11 @@ test("the check for graded work runs alongside, and nothing is shown before it h
   }
 });
 
-test("a large window gets the whole lecture, with the same start for another question", async () => {
+test("a large window gets the whole lecture, in the same first message for another question", async () => {
   const [small, large] = [await ask({}), await ask({ contextTokens: 128_000 })];
   assert(!small.read?.text.includes("Herons") && large.read?.text.includes("Lecture 3 › Ending\nHerons"));
   const other = await ask({ question: "Why do herons wade?", contextTokens: 128_000 });
-  const [start = ""] = large.read?.text.split("Herons wade.") ?? [];
-  assert(other.read?.text.startsWith(start));
+  assert.deepEqual(other.read, large.read);
 });
 
 test("only a model that sees slides gets their pictures, and its judge gets the same", async () => {
