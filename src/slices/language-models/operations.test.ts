@@ -44,7 +44,7 @@ const feature = operation({
     });
     if (chat === null) return yield { text: `${reason}` };
     const messages = [{ role: "user", text, images: [{ mediaType: "image/png", base64: "AAAA" }] }] as const;
-    const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 1_000, signal };
+    const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 500, signal };
     try {
       for (const { url } of (await webSearch?.(text, signal)) ?? []) yield { text: `${url} ` };
       if (leaves) for await (const chunk of chat.stream(request)) return yield { text: chunk.type };
@@ -59,7 +59,7 @@ const feature = operation({
 const server = await startModelServer();
 after(() => server.close());
 const local = { kind: "chat", url: server.url, name: "test-model" };
-/** A finished call costs 0.01, and reserves 1. */
+/** A finished call costs 0.01, and reserves 1, half of it for thoughts. */
 const hosted = { ...local, isHosted: true, seesImages: true, outputPrice: 1_000 };
 
 eachCourse(
