@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import test, { after, beforeEach } from "node:test";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { failuresMax } from "#engines/chat/breaker.ts";
 import { ModelFailure } from "#engines/chat/port.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { Unavailable } from "#engines/errors.ts";
@@ -43,7 +44,7 @@ const feature = operation({
     });
     if (chat === null) return yield { text: `${reason}` };
     const messages = [{ role: "user", text, images: [{ mediaType: "image/png", base64: "AAAA" }] }] as const;
-    const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 1_000, signal };
+    const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 500, signal };
     try {
       for (const { url } of (await webSearch?.(text, signal)) ?? []) yield { text: `${url} ` };
       if (leaves) for await (const chunk of chat.stream(request)) return yield { text: chunk.type };
@@ -58,7 +59,7 @@ const feature = operation({
 const server = await startModelServer();
 after(() => server.close());
 const local = { kind: "chat", url: server.url, name: "test-model" };
-/** A finished call costs 0.01, and reserves 1. */
+/** A finished call costs 0.01, and reserves 1, half of it for thoughts. */
 const hosted = { ...local, isHosted: true, seesImages: true, outputPrice: 1_000 };
 
 eachCourse(
@@ -229,16 +230,19 @@ eachCourse(
 
     test("a server that is down costs nothing and is left alone, until an admin tests it", async () => {
       await admin("setServer", hosted);
-      server.reply = () => ({ status: 503 });
-      assert.deepEqual([await ask(), await ask(), server.requests.length], ["down", "down", 1]);
+      server.reply = () => ({ status: 503, headers: { "retry-after": "60" } });
+      for (let call = 0; call <= failuresMax; call++) assert.equal(await ask(), "down");
+      assert.equal(server.requests.length, failuresMax);
       assert.partialDeepStrictEqual(await thisMonth(), { answers: 0, cost: 0 });
       server.reply = ({ body }) =>
         body.response_format === undefined ? "Blue light scatters." : { json: { city: "Paris" } };
       assert.partialDeepStrictEqual(await admin("testServer"), [
         { speed: { sample: "Blue light scatters." } },
+        { window: { tokens: 32_000, source: "assumed" } },
         { cost: { perThousandAnswers: 500 } },
         { ability: { name: "json", works: true } },
         { ability: { name: "tools", works: false } },
+        { ability: { name: "images", works: false } },
       ]);
     });
 
