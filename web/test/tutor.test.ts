@@ -212,11 +212,9 @@ test("a strong model's explanation is shown before it's judged, and withdrawn if
   const turn = page.getByRole("article").last();
   await turn.getByText("Its parallax tells its distance").waitFor();
   await turn.getByText(say("chat.unchecked")).waitFor();
-  await page.screenshot({ path: "/tmp/b56/s1.png" }); // TEMP
   judgment.resolve("no\nno");
   await turn.getByText(say("chat.retracted", { reason: "" })).waitFor();
   assert.equal(await turn.getByText(said).count(), 0);
   await turn.getByRole("blockquote").first().waitFor();
   await page.setViewportSize({ width: 390, height: 800 });
-  await page.screenshot({ path: "/tmp/b56/s2.png" }); // TEMP
 });
