@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import { type DocumentReader, UnreadableFile } from "./port.ts";
 
 export interface WantedPages {
-  /** From 1. Starting the process takes longer than drawing, so ask for several at once. */
+  /** From 1. Starting the process takes longer than drawing, so ask for several together. */
   readonly pages: readonly number[];
   /** The length of a picture's longer side. */
   readonly pixels: number;

@@ -67,7 +67,7 @@ export async function* answerForGroup(run: Run, asked: GroupQuestion): AsyncGene
     for await (const chunk of answer(asked.question, tools, options)) {
       chunks.push(chunk);
       if (!isJudged || chunk.explanation === undefined) continue;
-      // Only an explanation that has replaced the quotation goes to the judge.
+      // Only an explanation that has replaced the quotation is checked afterwards.
       if (validChunks(chunks).some(({ provisional }) => provisional)) continue;
       const { explanation, citations } = wholeAnswer(chunks);
       yield shown(`${explanation}\n\n*Not checked yet…*`, citations);

@@ -38,7 +38,7 @@ export const answerInRoom = job<Question, Record<string, never>, Answer>({
       return { courseId: found.room.course_id, asker, question: question || "Hello" };
     });
     if (asked === null) {
-      // An earlier attempt may have left an explanation that was never judged.
+      // An earlier attempt may have left an explanation that was never checked.
       if (run.chunksSaved > 0) await run.save(failure);
       return {};
     }

@@ -21,7 +21,7 @@ const pictureBytesMax = 2 * 1024 ** 2;
 const drawn = new LRUCache<string, Promise<ChatImage | null>>({ max: 64, ttl: 30 * minuteMs });
 const keyOf = ({ sha256, page }: Page) => `${sha256} ${page}`;
 
-/** Each is drawn from the version of the file that its passage is from, so whoever may read that may see it. */
+/** Each is drawn from the version of the file that its passage is from, so anyone who may read that may see it. */
 export async function slidePictures(
   context: ToolContext,
   slides: readonly Passage[],

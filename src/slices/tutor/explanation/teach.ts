@@ -1,6 +1,6 @@
 /**
  * A strong model teaches from a lecture or whole sections, and the conversation. If the search is sure, it starts to write
- * at once. Otherwise, or if that reply is refused, it searches again and checks the evidence first. The judge comes last.
+ * immediately. Otherwise, or if that reply is refused, it searches again and checks the evidence first. A second call checks the reply.
  */
 import { markdownOf } from "#engines/prose/parts.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";

@@ -81,7 +81,7 @@ eachCourse("the training set", slices, (built) => {
     );
     assert.match(
       supported?.[1]?.content ?? "",
-      /^Course text:\nTides rise because.*Why do tides rise\?.*only the course text/s,
+      /^Course text:\nTides\nTides rise because.*Why do tides rise\?.*only the course text/s,
     );
     assert.doesNotMatch(JSON.stringify(supported), /secret/);
     assert.deepEqual(
