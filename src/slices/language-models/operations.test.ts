@@ -267,7 +267,7 @@ eachCourse(
       const request = {
         system: "Be brief.",
         messages: [],
-        tokensMax: 1_000,
+        tokensMax: 500,
         signal: new AbortController().signal,
       };
       const call = async () => (await forJob()).chat?.text(request);
