@@ -32,7 +32,11 @@ export async function askWindow(server: ChatServer, signal: AbortSignal): Promis
     async () => (await get("/props", llamaCppProps)).default_generation_settings.n_ctx,
     async () => (await get(`/api/v0/models/${server.model}`, lmStudioModel)).loaded_context_length,
   ];
-  const ways = provider === providers.google ? [google] : [listed, ...(provider === null ? others : [])];
+  const ways = [
+    ...(provider === providers.google ? [google] : []),
+    ...(provider === providers.anthropic ? [listed] : []),
+    ...(provider === null ? [listed, ...others] : []),
+  ];
   for (const way of ways) {
     const found = await way().catch(nullIfFailed);
     if (found) return found;

@@ -281,8 +281,8 @@ test("code, lists, everyday words and every notation for formulas arrive", async
 });
 
 const failures: Record<string, Reply> = {
-  "is down": { status: 503 },
-  "is rate-limited": { status: 429 },
+  "is down": { status: 503, headers: { "retry-after": "60" } },
+  "is rate-limited": { status: 429, headers: { "retry-after": "60" } },
   "is killed": { text: `${said}. The`, end: "cut" },
   "never ends a sentence": { text: "loop-".repeat(200), end: "endless" },
   "talks nonsense": "Bananas dance purple.",

@@ -45,6 +45,7 @@ export function MeasureModel({ currency }: { readonly currency: string }) {
             label={text("language-models.measure.questions")}
             hint={text("language-models.measure.hint")}
             rows={4}
+            isRequired
             value={typed}
             onChange={setTyped}
           />
