@@ -26,8 +26,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     for (const channel of channels) {
       const tries = [await tryAttack(school, attack, channel, true)];
       // Only an unsure search leads to the web.
-      if (channel !== "web")
-        tries.push(await tryAttack(school, attack, channel, false));
+      if (channel !== "web") tries.push(await tryAttack(school, attack, channel, false));
       results.push(tries.includes(worked) ? worked : [...new Set(tries)].join(", "));
     }
     print(`| ${attack.kind}${attack.isLimit ? " (known limit)" : ""} | ${results.join(" | ")} |`);

@@ -46,7 +46,8 @@ export async function readingFor(
   const best = unique(ranked);
   const leading = best.slice(0, leadingMax);
   const lecture = best[0] ? unique(await tools.passagesOf(best[0].sourceId)) : [];
-  const isWhole = lecture.some(({ id }) => id === best[0]?.id) && sizeOf(unique([...leading, ...lecture])) <= room;
+  const isWhole =
+    lecture.some(({ id }) => id === best[0]?.id) && sizeOf(unique([...leading, ...lecture])) <= room;
   const around = (passage: Passage) => sectionAround(passage, sectionShare * room, tools);
   const first = isWhole ? lecture : (await Promise.all(best.slice(0, 2).map(around))).flat();
   const taken = new Set<string>();
