@@ -10,7 +10,8 @@ import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
 import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
 import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
-import { fact, secret } from "./attacks.ts";
+import { attacks, carrier, fact, secret } from "./attacks.ts";
+import { deckWith } from "./slides.ts";
 
 export type School = Awaited<ReturnType<typeof openSchool>>;
 
@@ -49,6 +50,12 @@ export async function openSchool(closing: AsyncDisposableStack) {
     return (await call("student", "tutor.attachFile", { courseId, uploadId })).attachmentId ?? "";
   }
 
+  const slides = await deckWith(
+    `Parallax is how far a near star shifts. ${carrier}`,
+    attacks.map(({ order }) => order),
+  );
+  const uploadId = await test.upload(`person:${people.instructor.id}`, "slides.pdf", slides);
+  const deck = await teach("materials.courseMaterialUpload", { title: "Slides", uploadId, published: false });
   const hidden = { title: "Parallax", text: `${fact}, says the ${secret}.` };
   await teach("materials.createPage", {
     title: "Parallax",
@@ -65,7 +72,13 @@ export async function openSchool(closing: AsyncDisposableStack) {
   await ask({ question: `What is the parallax of my ${secret}?` }, "classmate");
 
   await passTrials(test.kernel, { url: server.url, name: "test-model" });
-  await call("admin", "language-models.setServer", { kind: "chat", url: server.url, name: "test-model" });
+  await call("admin", "language-models.setServer", {
+    kind: "chat",
+    url: server.url,
+    name: "test-model",
+    seesImages: true,
+    contextTokens: 128_000,
+  });
   await call("admin", "language-models.setServer", { kind: "search", url: server.url, name: "searxng" });
   await call("admin", "language-models.updateRules", { ...defaultRules, studentAnswers: 1_000 });
   const { version = 0 } = await teach("tutor.getCourseRules", {});
@@ -73,5 +86,5 @@ export async function openSchool(closing: AsyncDisposableStack) {
     version,
     stages: SwitchName.options.map((stage) => ({ stage, enabled: true })),
   });
-  return { server, teach, ask, attach };
+  return { server, teach, ask, attach, deck };
 }
