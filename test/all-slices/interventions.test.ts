@@ -130,7 +130,7 @@ eachCourse("interventions", others, (built) => {
       const row = items.find(({ student }) => student.personId === people.classmate.id);
       return [row?.band !== "unknown", measures.some(({ measure }) => measure === "needs_help")];
     }
-    // A forecast needs three pieces of work.
+    // A forecast needs three activities.
     for (const title of ["Oral 1", "Oral 2"]) {
       const { courseId } = course;
       const column = { courseId, title, pointsMax: 10 };

@@ -27,7 +27,7 @@ export const usualPassingGrade = 50;
 const fallMin = 20;
 const latestGrades = 2;
 
-/** Pieces of work that must be due or graded before grades or submissions put anyone on the list. One bad day says little. */
+/** How many activities must be due or graded before grades or submissions put anyone on the list. One bad day says little. */
 const evidenceMin = 3;
 
 /** The list is for people to write to, so it has at most this share of a class, or this many in a small one. */

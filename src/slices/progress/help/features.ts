@@ -47,7 +47,7 @@ export type FeatureName = (typeof featureNames)[number];
 /** What is known about a student at one point in time. */
 export interface StudentFeatures {
   readonly features: Readonly<Record<FeatureName, number>>;
-  /** How many pieces of work were due or graded. */
+  /** How many activities were due or graded. */
   readonly evidence: number;
   /** The facts behind the features, to explain them. */
   readonly due: number;

@@ -23,7 +23,7 @@ export function gradeDraftName(submissionId: string): string {
   return `grade:${submissionId}`;
 }
 
-/** A saved grade as a draft. With two graders, `grade` can be one's own instead of the final one. */
+/** A saved grade as a draft. With two graders, `grade` can be the grader's own instead of the final one. */
 export function savedGrade(
   { version, attempt }: SubmittedWork,
   grade: Pick<Grade, "startPoints" | "levels" | "deductions" | "feedback"> | null,

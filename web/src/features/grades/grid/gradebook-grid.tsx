@@ -1,7 +1,7 @@
 /**
  * The gradebook as a grid for the keyboard: arrows move, typing replaces, Enter saves and moves down, Escape cancels.
  * People can paste a column from a spreadsheet. Only one cell can have the focus at a time, and screen readers hear
- * whose grade it is. Only the cells in sight are drawn.
+ * whose grade it is. Only the cells in view are drawn.
  */
 
 import { defaultRangeExtractor, useVirtualizer } from "@tanstack/react-virtual";
@@ -77,8 +77,8 @@ export function GradebookGrid(props: GridProps) {
     estimateSize: () => columnWidth,
     overscan: columns.length <= drawnWhole.columns ? 1 + layout.figures.length : 2,
   });
-  const inSight = across.getVirtualItems().map(({ index }) => index - 1);
-  const [from = 0, to = 0] = [inSight[0], inSight.at(-1)];
+  const inView = across.getVirtualItems().map(({ index }) => index - 1);
+  const [from = 0, to = 0] = [inView[0], inView.at(-1)];
   const moved = useRef(false);
   /** False after a key has saved the edit, so that leaving the field doesn't save it again. */
   const isUnsaved = useRef(false);

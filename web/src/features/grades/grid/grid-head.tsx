@@ -16,7 +16,7 @@ interface HeadProps {
   readonly book: Book;
   readonly layout: Layout;
   readonly sorting: Sorting;
-  /** Of all columns, only this one's menu is a stop for Tab. */
+  /** Tab only stops at the menu of this column. */
   readonly currentColumnId: string | undefined;
   /** Null for the students' names. */
   readonly actionsOf: (figure: Figure | null) => readonly MenuAction[];
@@ -93,7 +93,7 @@ const Head = memo(
 interface FootProps {
   readonly layout: Layout;
   readonly rows: readonly Row[];
-  /** The first and the last of `layout.figures` in sight. Averaging all of them would slow typing down. */
+  /** The first and the last of `layout.figures` in view. Averaging all of them would slow typing down. */
   readonly from: number;
   readonly to: number;
 }

@@ -14,7 +14,7 @@ interface RowProps {
   readonly row: Row;
   readonly at: number;
   readonly layout: Layout;
-  /** The first and the last of `layout.figures` in sight. */
+  /** The first and the last of `layout.figures` in view. */
   readonly from: number;
   readonly to: number;
   /** The place of the current cell, if it's in this row. */
