@@ -4,9 +4,9 @@ import test, { after, before } from "node:test";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { agreeableReply } from "#slices/tutor/explanation/testing.ts";
-import { people } from "../../src/app/demo/school.ts";
-import { say } from "./app-text.ts";
-import { type Demo, openDemo } from "./demo.ts";
+import { people } from "../../../src/app/demo/school.ts";
+import { say } from "../app-text.ts";
+import { type Demo, openDemo } from "../demo.ts";
 
 let demo: Demo;
 before(async () => {
