@@ -52,7 +52,7 @@ export async function measureModel(measuring: Measuring): Promise<Report> {
       task: "Tutor",
       result:
         tutor &&
-        `${tutor.explained} of ${tutor.asked} explained, ${tutor.withdrawn} withdrawn. The expected phrase is in ${tutor.hasAnswer} replies, and in ${tutor.hasAnswerAlone} without the model`,
+        `${tutor.explained} of ${tutor.asked} explained, ${tutor.withdrawn} withdrawn. With the expected phrase: ${tutor.hasAnswer}, and ${tutor.hasAnswerAlone} without the model`,
       "first word, median / 80%":
         tutor?.firstWordSeconds?.map((each) => `${each.toFixed(1)} s`).join(" / ") ?? null,
       "cost of 1,000": price(tutor?.cost),
@@ -66,7 +66,7 @@ export async function measureModel(measuring: Measuring): Promise<Report> {
       task: "Grading",
       result:
         grading &&
-        `${grading.proposed} of ${grading.answers} got a grade, off by ${(100 * (grading.error ?? 0)).toFixed(0)}% of full points on average`,
+        `${grading.proposed} of ${grading.answers} got a grade. Mean error, as a share of full points: ${grading.error?.toFixed(2) ?? "–"}`,
       "cost of 1,000": price(grading?.cost),
     },
   ].map((row) => ({ ...row, result: row.result ?? "Not used: it hasn't passed this part of the test" }));

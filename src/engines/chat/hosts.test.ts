@@ -141,7 +141,8 @@ test("a tutoring server", async (t) => {
       host.files.resolve({ repository: "", fileName: "x.gguf" }),
       /isn't in the model folder/,
     );
-    const answer = (adapter: string | null) => modelOn(host, { file: file.sha256, adapter }).text({ ...request, mayBeCut: true });
+    const answer = (adapter: string | null) =>
+      modelOn(host, { file: file.sha256, adapter }).text({ ...request, mayBeCut: true });
     await assert.rejects(answer(null), { kind: "down", detail: /still downloading/ });
     while (!(await host.files.sync([file]))[0]?.isReady) await setTimeout(2);
     const put = async (bytes: Buffer) => {

@@ -192,7 +192,10 @@ function open(server: Parameters<typeof serverAdapter>[0], answer: (sent: string
     requests.push(sent);
     return answer(sent);
   });
-  return { requests, model: chatModel(guarded(adapter, limits), { name: "", seesImages: false, seesSlides: true }) };
+  return {
+    requests,
+    model: chatModel(guarded(adapter, limits), { name: "", seesImages: false, seesSlides: true }),
+  };
 }
 
 for (const [name, { reply, sent, ...server }] of Object.entries(cases))

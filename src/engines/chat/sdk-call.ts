@@ -41,7 +41,8 @@ export async function* sdkCall(attempt: Attempt): AsyncGenerator<ChatChunk, void
     if (part.type === "finish") {
       const { unified, raw } = part.finishReason;
       // Servers have their own words for a good end, but a provider's library knows them all.
-      const hasEnded = ["stop", "length", "tool-calls"].includes(unified) || (unified === "other" && !provider);
+      const hasEnded =
+        ["stop", "length", "tool-calls"].includes(unified) || (unified === "other" && !provider);
       if (!hasEnded)
         throw new ModelFailure("cut_off", `The provider stopped it: ${raw ?? "no reason given"}`);
       yield { type: "end", isTruncated: unified === "length", usage: usageOf(part.usage) };

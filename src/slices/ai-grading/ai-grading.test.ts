@@ -246,7 +246,10 @@ function gradeClass(built: () => BuiltCourse): void {
   test("a step continues after the model has refused one call", async () => {
     const { clock, kernel } = built().test;
     const trials = (await task()).trials.length;
-    server.reply = (request) => (server.requests.length === 1 ? { status: 429, headers: { "retry-after": "60" } } : replyByKeyWords(request));
+    server.reply = (request) =>
+      server.requests.length === 1
+        ? { status: 429, headers: { "retry-after": "60" } }
+        : replyByKeyWords(request);
     await call("startStep", { step: "calibrate", usesChatModel: true });
     for (const attempt of [1, 2, 3]) {
       await kernel.settle();

@@ -62,13 +62,9 @@ export const ServerInput = z.strictObject({
   isHosted: z.boolean().optional().meta({
     description: "Whether an outside provider runs it. Default: yes, unless the address is private.",
   }),
-  seesImages: z
-    .boolean()
-    .default(false)
-    .meta({
-      description:
-        "Whether to send pictures of slides, and students' photos. Hosted models never get photos.",
-    }),
+  seesImages: z.boolean().default(false).meta({
+    description: "Whether to send pictures of slides, and students' photos. Hosted models never get photos.",
+  }),
   waitSeconds: z
     .int()
     .min(1)
@@ -79,14 +75,9 @@ export const ServerInput = z.strictObject({
     description: "The price of a million input tokens. For transcription, of an hour of sound.",
   }),
   outputPrice: price("output"),
-  cachedPrice: z
-    .number()
-    .min(0)
-    .max(10_000)
-    .optional()
-    .meta({
-      description: "The price of a million input tokens from the provider's cache. Default: `inputPrice`.",
-    }),
+  cachedPrice: z.number().min(0).max(10_000).optional().meta({
+    description: "The price of a million input tokens from the provider's cache. Default: `inputPrice`.",
+  }),
   contextTokens: z
     .int()
     .min(2_048)

@@ -23,7 +23,12 @@ test("Bedrock takes a region, and is shown again as it was entered", async () =>
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: say("language-models.provider") }).click();
   await page.getByRole("option", { name: "Amazon Bedrock" }).click();
-  const typed = { url: "eu-central-1", name: "eu.amazon.nova-pro-v1:0", apiKey: "secret", contextTokens: "300000" };
+  const typed = {
+    url: "eu-central-1",
+    name: "eu.amazon.nova-pro-v1:0",
+    apiKey: "secret",
+    contextTokens: "300000",
+  };
   for (const [field, value] of Object.entries(typed)) await dialog.locator(`[name=${field}]`).fill(value);
   await dialog.getByRole("button", { name: say("save") }).click();
   await page.getByText(url).waitFor();
@@ -41,7 +46,11 @@ test("an admin sees what the model writes about their course, and what that cost
   await passTrials(demo.kernel, model);
   await demo.call("rowan", "language-models.setServer", { kind: "chat", ...model, outputPrice: 100 });
   const { courseId } = demo;
-  await demo.call("ines", "courses.enrollPerson", { courseId, email: people.rowan.email, role: "instructor" });
+  await demo.call("ines", "courses.enrollPerson", {
+    courseId,
+    email: people.rowan.email,
+    role: "instructor",
+  });
   const page = await demo.openAs("rowan", "/language-models");
   const section = page.getByRole("region", { name: say("language-models.measure.title") });
   await section.getByRole("textbox").fill("What is parallax?\nWho won the football championship?");

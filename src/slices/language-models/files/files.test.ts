@@ -39,7 +39,13 @@ const speaking = modelTrial({
   mistakesMax: 1,
   check: async (text, { chat, signal }) =>
     encodeURIComponent(
-      await chat.text({ system: "", messages: [{ role: "user", text }], tokensMax: 20, mayBeCut: true, signal }),
+      await chat.text({
+        system: "",
+        messages: [{ role: "user", text }],
+        tokensMax: 20,
+        mayBeCut: true,
+        signal,
+      }),
     ),
 });
 const others = [identitySlice({ coursesTaughtBy }), coursesSlice, consentSlice];

@@ -111,7 +111,8 @@ eachCourse("trials", [consentSlice, { ...languageModelsSlice, contributes }], (b
   });
 
   onSqlite().test("an outage pauses the test instead of failing the model, and it continues automatically", async () => {
-    server.reply = ({ text }) => (text === "judge 2" ? { status: 503, headers: { "retry-after": "60" } } : text);
+    server.reply = ({ text }) =>
+      text === "judge 2" ? { status: 503, headers: { "retry-after": "60" } } : text;
     await choose("shaky");
     assert.partialDeepStrictEqual(await settled(), {
       state: "paused",
