@@ -50,7 +50,7 @@ const charactersPerTokenMax = 6;
 const shortLength = 1_000;
 
 /**
- * Whether Ollama has left out a part of the request, which it does without a word. It drops the earlier messages, then
+ * Whether Ollama has left out a part of the request, which it does silently. It drops the earlier messages, then
  * the start of the rest, and more while it writes. Other servers refuse such a request.
  */
 export async function wasPromptCut(
