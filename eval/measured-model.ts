@@ -25,7 +25,7 @@ export interface MeasuredModel {
 
 const charactersPerToken = 4;
 
-/** Greets the model, so that a wrong address or key ends the run at once. */
+/** Greets the model, so that a wrong address or key ends the run immediately. */
 export async function openMeasuredModel(options: MeasureOptions): Promise<MeasuredModel> {
   const given = (options.prices ?? ["0", "0"]).map(Number);
   if (![2, 3].includes(given.length) || !given.every((price) => price >= 0))

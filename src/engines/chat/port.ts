@@ -50,7 +50,7 @@ export interface Completion {
   readonly caller?: Caller;
 }
 
-/** `none` is for choices and rewording, `low` for explaining, and `high` for work that nobody waits for. */
+/** `none` is for choices and rewording, `low` for explaining, and `high` for work that no one waits for. */
 export type Thinking = (typeof thinkingLevels)[number];
 export const thinkingLevels = ["none", "low", "high"] as const;
 
@@ -72,7 +72,7 @@ export type ChatMessage =
 export interface ChatImage {
   readonly mediaType: string;
   readonly base64: string;
-  /** A picture from the course's materials, and not somebody's photo. */
+  /** A picture from the course's materials, and not someone's photo. */
   readonly isSlide?: boolean;
 }
 

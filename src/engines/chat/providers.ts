@@ -21,7 +21,7 @@ export interface Provider {
   open(connection: Connection): Promise<LanguageModelV4>;
   /** For the whole call. `thinks` is whether it says how much to think. */
   options?(thinks: boolean): SharedV4ProviderOptions;
-  /** For the message that ends what the provider should cache. The others cache by themselves. */
+  /** For the message that ends what the provider should cache. The others cache automatically. */
   cacheMark?(model: string): SharedV4ProviderOptions;
 }
 
