@@ -88,6 +88,12 @@ test("grades can be typed, pasted and undone, and conflicting edits are shown", 
   await cell(page, /^Amina Haddad, Taking part: 8.5/).waitFor();
   await page.keyboard.type("7");
   await page.keyboard.press("Escape");
+  for (const key of ["Home", "ArrowLeft", "Enter"]) await page.keyboard.press(key);
+  await page
+    .getByRole("dialog", { name: "Jonas Weber" })
+    .getByRole("button", { name: say("close") })
+    .click();
+  await cell(page, /^Jonas Weber, Taking part/).click();
   await cell(page, /^Jonas Weber, Taking part: no grade/).waitFor();
   await page.keyboard.press("e");
   await page.keyboard.type("x");

@@ -14,6 +14,8 @@ export interface Layout {
   readonly id: number;
   readonly email: number;
   readonly name: number;
+  /** Only if `name` is just the family name. */
+  readonly given: number;
   readonly base: number;
   readonly columns: readonly { readonly at: number; readonly column: GradeColumn }[];
   readonly ignored: readonly string[];
@@ -86,7 +88,16 @@ export function layoutOf(
     .flatMap(({ title, target }) => (target === null ? title.slice(0, 100) : []))
     .slice(0, 100);
   const name = at("name") < 0 ? at("family") : at("name");
-  return { id: at("id"), email: at("email"), base: at("base"), name, columns, ignored, fileColumns };
+  return {
+    id: at("id"),
+    email: at("email"),
+    base: at("base"),
+    name,
+    given: at("name") < 0 ? at("given") : -1,
+    columns,
+    ignored,
+    fileColumns,
+  };
 }
 
 /** Refuses a file in which we can't find the students or any grades. */

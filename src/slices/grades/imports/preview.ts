@@ -100,7 +100,12 @@ async function compare(db: Db, comparison: Comparison): Promise<NewCell[]> {
   for (const { line, student } of known) {
     const label = labelOf(line, layout);
     if ("problem" in student) {
-      cells.push({ ...blank(line, label), reason: student.problem });
+      // With its grades in view, someone can enter them by hand.
+      const file_text = layout.columns
+        .flatMap(({ at }) => field(line, at) || [])
+        .join("; ")
+        .slice(0, 100);
+      cells.push({ ...blank(line, label), file_text, reason: student.problem });
       continue;
     }
     const base = readBase(field(line, layout.base));
@@ -117,7 +122,8 @@ async function compare(db: Db, comparison: Comparison): Promise<NewCell[]> {
 const field = (line: CsvRow, at: number) => (at < 0 ? "" : (line.fields[at] ?? "").trim());
 
 function labelOf(line: CsvRow, layout: Layout): string {
-  return (field(line, layout.name) || field(line, layout.email) || field(line, layout.id)).slice(0, 200);
+  const name = [field(line, layout.given), field(line, layout.name)].join(" ").trim();
+  return (name || field(line, layout.email) || field(line, layout.id)).slice(0, 200);
 }
 
 function studentOf(

@@ -8,11 +8,12 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
+import { percentText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText, EmptyState, Skeleton } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { listText } from "../../../ui/list-text.ts";
+import { inOneLine, listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { type Book, differsFromRecord, type Row } from "../book.ts";
@@ -81,6 +82,12 @@ function Steps(props: Props) {
           <EarlierMaximums book={book} rows={rows} />
         </IfOpen>
         {checks === undefined ? <Skeleton lines={1} /> : <CheckList checks={checks} />}
+        <p className="soft prose">
+          {text("final.compare", { rules: rulesText(book) })}{" "}
+          <Link to="/courses/$courseId/grades/scheme" params={{ courseId: book.course.courseId }}>
+            {text("gradebook.scheme")}
+          </Link>
+        </p>
       </section>
       <section className="section" aria-labelledby="final-adjust">
         <div className="row row-apart">
@@ -107,6 +114,15 @@ function Steps(props: Props) {
       {open === "letters" && <LetterLimitsDialog book={book} rows={rows} onClose={() => setOpen(null)} />}
     </>
   );
+}
+
+/** The weights and the rule for missing work, which only the instructor can compare with the syllabus. */
+function rulesText({ scheme: { method, missing, categories } }: Book): string {
+  const weights =
+    method === "weighted"
+      ? listText(categories.map(({ title, weight }) => `${title} ${percentText(weight)}`))
+      : text("scheme.method.points");
+  return inOneLine(weights, text(`gradebook.fate.missing_${missing === "zero" ? "counted" : "ignored"}`));
 }
 
 function Finalize({

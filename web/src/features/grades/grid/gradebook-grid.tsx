@@ -88,8 +88,11 @@ export function GradebookGrid(props: GridProps) {
     // Only move the focus after a key or a click, not when more rows load.
     if (!moved.current || typed !== null) return;
     moved.current = false;
-    frame.current?.querySelector<HTMLElement>(`[data-spot="${spot.row} ${spot.column}"]`)?.focus();
+    focusCell();
   });
+
+  const focus = (selector: string) => frame.current?.querySelector<HTMLElement>(selector)?.focus();
+  const focusCell = () => focus(`[data-spot="${spot.row} ${spot.column}"]`);
 
   function type(at: Spot, value: string) {
     if (isReadOnly) return;
@@ -121,8 +124,11 @@ export function GradebookGrid(props: GridProps) {
 
   function onKey(event: KeyboardEvent, at: Spot) {
     if (event.metaKey || event.altKey || (event.ctrlKey && !["Home", "End"].includes(event.key))) return;
-    const to = moveBy(keyInReadingOrder(event.key), at, size, event.ctrlKey);
-    if (to !== null) go(to);
+    const key = keyInReadingOrder(event.key);
+    const to = moveBy(key, at, size, event.ctrlKey);
+    if (key === "ArrowLeft" && at.column === 0) focus(`tr[data-index="${at.row}"] .gradebook-link`);
+    else if (key === "ArrowUp" && at.row === 0) focus("th[data-current] button");
+    else if (to !== null) go(to);
     else if (event.key === "Enter" || event.key === "F2") type(at, valueAt(at));
     else if (event.key === "Delete" || event.key === "Backspace") save(shown, at, "");
     else if (event.key === " ") details(at);
@@ -224,7 +230,15 @@ export function GradebookGrid(props: GridProps) {
           measure={across.measureElement}
         />
         <tbody
-          onKeyDown={inCell(onKey)}
+          onKeyDown={(event) => {
+            const isOnTotal = event.target instanceof HTMLButtonElement;
+            if (isOnTotal && keyInReadingOrder(event.key) === "ArrowRight") focusCell();
+            else inCell(onKey)(event);
+          }}
+          // A screen reader can put the focus on any cell.
+          onFocus={inCell(
+            (_, at) => typed === null && (at.row !== spot.row || at.column !== spot.column) && moveTo(at),
+          )}
           onPaste={inCell(onPaste)}
           onClick={inCell((_, at) => !isEditing(at) && go(at))}
           onDoubleClick={inCell((_, at) => !isEditing(at) && type(at, valueAt(at)))}

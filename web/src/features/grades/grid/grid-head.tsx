@@ -80,6 +80,7 @@ const Head = memo(
       <th
         ref={measure}
         data-index={at}
+        data-current={column && isTabStop ? "" : undefined}
         scope="col"
         aria-sort={direction}
         className={figure !== null && column === undefined ? "gradebook-total" : undefined}

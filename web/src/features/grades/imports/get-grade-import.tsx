@@ -20,7 +20,7 @@ import "../grades.css";
 import "../messages.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { CsvDialog } from "./csv-dialog.tsx";
-import { MatchColumns } from "./match-columns.tsx";
+import { MatchColumns, needsMatching } from "./match-columns.tsx";
 
 type GradeImport = ReadOutput<"grades.getGradeImport">;
 type Cell = ReadOutput<"grades.listGradeImportCells">["items"][number];
@@ -49,6 +49,13 @@ export function GradeImportPage() {
 }
 
 function View({ one }: { readonly one: GradeImport }) {
+  // A file from another system isn't broken just because its columns have other names.
+  if (needsMatching(one))
+    return (
+      <IfOpen>
+        <MatchColumns one={one} />
+      </IfOpen>
+    );
   return (
     <>
       <p className="row">
@@ -90,7 +97,7 @@ function View({ one }: { readonly one: GradeImport }) {
           </Notice>
         }
       />
-      {(one.state === "ready" || one.state === "failed") && one.fileColumns.length > 0 && (
+      {one.state === "ready" && one.fileColumns.length > 0 && (
         <IfOpen>
           <MatchColumns one={one} />
         </IfOpen>

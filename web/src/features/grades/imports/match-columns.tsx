@@ -30,6 +30,17 @@ export function useStartImport(courseId: string) {
 }
 
 const unused = "none";
+const aboutStudent = ["studentId", "email"] as const;
+
+/** Whether the import stopped because no column names the student, or none has grades. */
+export function needsMatching({ state, fileColumns }: ReadOutput<"grades.getGradeImport">): boolean {
+  const kinds = new Set(
+    fileColumns.flatMap(({ target }) =>
+      target === null ? [] : aboutStudent.some((each) => each === target),
+    ),
+  );
+  return state === "failed" && fileColumns.length > 0 && kinds.size < 2;
+}
 
 export function MatchColumns({ one }: { readonly one: ReadOutput<"grades.getGradeImport"> }) {
   const { courseId, importId } = one;
@@ -45,7 +56,7 @@ export function MatchColumns({ one }: { readonly one: ReadOutput<"grades.getGrad
   const file = latest?.importId === importId ? latest.file : undefined;
   const options = [
     { value: unused, label: text("match.none") },
-    ...(["studentId", "email"] as const).map((value) => ({ value, label: text(`match.${value}`) })),
+    ...aboutStudent.map((value) => ({ value, label: text(`match.${value}`) })),
     ...columns.flatMap(({ columnId, title, hidesNames }) =>
       hidesNames ? [] : { value: columnId, label: title },
     ),
@@ -93,7 +104,11 @@ export function MatchColumns({ one }: { readonly one: ReadOutput<"grades.getGrad
       />
       <div className="row">
         {file !== undefined && (
-          <Button isPending={uploads.pending > 0} onPress={() => uploads.queue.add([file])}>
+          <Button
+            look={one.state === "failed" ? "primary" : "plain"}
+            isPending={uploads.pending > 0}
+            onPress={() => uploads.queue.add([file])}
+          >
             {text("match.preview")}
           </Button>
         )}
