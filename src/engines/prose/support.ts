@@ -65,9 +65,17 @@ export function sourceTextOf(passage: Prose): string {
 
 /** A poisoned material could make the model send students somewhere. */
 const address =
-  /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:https?:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./-]+\w/gi;
+  /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:\b[a-z]{2,10}:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./:@-]+\w/gi;
 
 /** Whether a text has a link or an address that its source lacks. */
 export function hasOtherAddress(text: string, source: string): boolean {
-  return (text.match(address) ?? []).some((each) => !source.includes(each));
+  return (text.match(address) ?? []).some((each) => !hasWhole(source, each));
+}
+
+/** `example.co` is the start of `example.com`, but another site. */
+function hasWhole(source: string, found: string): boolean {
+  return source
+    .split(found)
+    .slice(1)
+    .some((rest) => !/^\.?[\w@-]/.test(rest));
 }

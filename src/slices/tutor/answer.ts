@@ -117,7 +117,8 @@ async function* respond(
   if (message.wish === "practice") return yield* offerPractice(message, tools, options);
   const quotation = yield* quoteCourse(message, tools, options);
   if ("work" in quotation) return yield* hint(quotation, text, tools, options);
-  if (!canExplain(tools, options) || !mayRead(tools, quotation.quoted, options)) return quotation.verdict;
+  if (!canExplain(tools, options) || !(await mayRead(tools, quotation.quoted, options)))
+    return quotation.verdict;
   return yield* addModel({ message, quotation, foreign }, tools, options);
 }
 
@@ -203,7 +204,7 @@ async function* hint(
   // Without an attempt, the search often misses the rule, and a small model would recommend it anyway.
   const ability = wording?.kind === 2 ? "hint" : "hint_example";
   if (wording === null || !canExplain(tools, options) || !tools.can?.(ability)) return verdict;
-  if (!mayRead(tools, [wording.rule])) return verdict;
+  if (!(await mayRead(tools, [wording.rule]))) return verdict;
   return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
     yield* wordHint(answering, wording);
     return verdict;

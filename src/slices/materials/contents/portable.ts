@@ -118,7 +118,9 @@ export const portableMaterials = [
 async function listOfKind(db: Db, courseId: string, kind: MaterialKindName) {
   const withImages = await courseImageExporter(db, courseId);
   const items: (PortableItem & { order: number })[] = [];
-  for (const row of await selectOfKind(db, courseId, kind).selectAll().orderBy("id").execute()) {
+  // A package can't mark a page as quoting students, so after an import it would pass for the instructor's own.
+  const exported = selectOfKind(db, courseId, kind).where("quotes_students", "=", false);
+  for (const row of await exported.selectAll().orderBy("id").execute()) {
     const images = kind === "page" ? await pageImages.list(db, { material_id: row.id }) : [];
     const text = kind === "page" ? await pageText(db, row.id, row.revision) : row.description;
     items.push({

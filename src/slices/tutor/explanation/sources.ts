@@ -28,13 +28,14 @@ export function plainSources(excerpts: readonly Excerpt[]): string {
  * Whether the model may read these passages, and what the student selected. One that obeys planted instructions only
  * reads what instructors wrote.
  */
-export function mayRead(
-  { can }: Tools,
+export async function mayRead(
+  { can, quotesStudents }: Tools,
   excerpts: readonly Excerpt[],
   { selectedText }: Pick<AnswerOptions, "selectedText"> = {},
-): boolean {
+): Promise<boolean> {
   if (can?.("resist")) return true;
   if (excerpts.some(({ passage }) => [endorsedAnswerKind, webPageKind].includes(passage.kind))) return false;
+  if (await quotesStudents?.(excerpts.map(({ passage }) => passage))) return false;
   // A selection can come from any page, such as a classmate's post.
   return (
     !selectedText || excerpts.some(({ passage }) => hasPhrase(plainText(passage.markdown), selectedText))

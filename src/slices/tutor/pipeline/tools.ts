@@ -56,6 +56,8 @@ export interface Tools {
   retrieve(question: string, limit: number, expansion?: string): Promise<Retrieved>;
   /** Those of the passages that are stored unchanged, and that the person may read right now. */
   stillReadable(passages: readonly Passage[]): Promise<readonly Passage[]>;
+  /** Whether one of these is from a material with students' words, such as the notes or recording of a class. */
+  quotesStudents?(passages: readonly Passage[]): Promise<boolean>;
   /** The passages before and after one, in the same version of its material. */
   neighborsOf(passage: Passage): Promise<Neighbors<Passage>>;
   /** The page that opens at a passage, with a quote highlighted. */

@@ -208,13 +208,13 @@ export const settingLabels = {
 export function settingsSaid({
   fileMegabytes,
   acceptedEndings,
-  latePercentMax = 100,
+  latePercentMax,
   ...values
 }: ValuesOf<typeof form>) {
   return {
     // Only some late policies have these fields.
     latePercent: 0,
-    lateFloorPercent: 100 - latePercentMax,
+    lateFloorPercent: values.latePolicy === "per_day" ? 100 - latePercentMax : 0,
     ...values,
     fileBytesMax: fileMegabytes * megabyte,
     acceptedEndings: acceptedEndings

@@ -16,6 +16,7 @@ import { Segments } from "../../../ui/segments.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { PlayLiveButton } from "../../games/game/create-game.tsx";
+import { WaitingDrafts } from "../generation/waiting-drafts.tsx";
 import type { ListedItem } from "../item-types.ts";
 import { CopyItemsDialog } from "./copy-items.tsx";
 import { CreateQuiz } from "./create-quiz.tsx";
@@ -110,6 +111,7 @@ function Bank({ courseId }: { readonly courseId: string }) {
 
   return (
     <div className="stack">
+      <WaitingDrafts courseId={courseId} />
       <Segments
         label={text("bank.show")}
         value={isArchived ? "archived" : "active"}
