@@ -238,7 +238,9 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
       categories: [{ title: "Labs", weight: 100 }],
     };
     assert.equal(await change("grades.updateGradingScheme", { ...scheme, method: "weighted" }), "forbidden");
-    assert.equal(await change("grades.updateGradingScheme", { ...scheme, method: "points" }), "ok");
+    assert.equal(await change("grades.updateGradingScheme", { ...scheme, method: "points" }), "forbidden");
+    const harmless = { ...scheme, method: "points", missing: "ignored" };
+    assert.equal(await change("grades.updateGradingScheme", harmless), "ok");
   });
 
   test("an assistant can't change a manual column with grades, or release a grade by overriding it", async () => {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { isWithinCourses } from "#kernel/declare/actor.ts";
-import { allow, denyForbidden, signedInPolicy } from "#kernel/declare/policy.ts";
+import { allow, denyForbidden, signedInPolicy, withPersonFact } from "#kernel/declare/policy.ts";
 import { coursesTaughtBy, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { operation } from "./operation.ts";
 
@@ -18,8 +18,13 @@ const teachesSome = signedInPolicy<unknown, z.output<typeof ListedCourse>[]>(
       : [])
       if (isWithinCourses(actor, id) && teaches(await loadCourseAccess(database, actor, id)))
         found.push({ courseId: id, ...course });
-    if (found.length === 0) return denyForbidden("Only people who teach a course can do this.");
-    return { ...allow, found, courseIds: found.map(({ courseId }) => courseId) };
+    const decision =
+      found.length === 0 ? denyForbidden("Only people who teach a course can do this.") : allow;
+    return {
+      ...withPersonFact(decision, actor, { signedIn: true }),
+      found,
+      courseIds: found.map(({ courseId }) => courseId),
+    };
   },
 );
 

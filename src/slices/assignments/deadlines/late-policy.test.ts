@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { Temporal } from "temporal-polyfill";
 import { type Command, runTranscript } from "#base/data-driven.ts";
 import { fromHundredths, toHundredths } from "../grading/points.ts";
-import { type LatePolicy, reducedHundredths, reductionPercent, startedDaysLate } from "./late-policy.ts";
+import { countedHundredths, type LatePolicy, reductionPercent, startedDaysLate } from "./late-policy.ts";
 
 test("what lateness costs", () => {
   runTranscript(join(import.meta.dirname, "../testdata/late-policy.txt"), (command) => {
@@ -19,7 +19,8 @@ test("what lateness costs", () => {
     const raw = toHundredths(Number(command.arg("points")));
     const policy = policyOf(command);
     const percent = reductionPercent(policy, lateness);
-    return `-${percent} %: ${fromHundredths(reducedHundredths(raw, policy, lateness))} points`;
+    const counted = countedHundredths({ raw_hundredths: raw, on_time_hundredths: null }, percent);
+    return `-${percent} %: ${fromHundredths(counted)} points`;
   });
 });
 

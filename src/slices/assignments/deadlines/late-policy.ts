@@ -25,14 +25,6 @@ export interface Lateness {
   readonly timeZone: string;
 }
 
-/** The points in hundredths after the deduction, from 0 to the given points. */
-export function reducedHundredths(rawHundredths: number, policy: LatePolicy, lateness: Lateness): number {
-  return countedHundredths(
-    { raw_hundredths: rawHundredths, on_time_hundredths: null },
-    reductionPercent(policy, lateness),
-  );
-}
-
 /** The deduction in percent of the given points, 0 to 100. */
 export function reductionPercent(policy: LatePolicy, lateness: Lateness): number {
   return percentForDays(policy, startedDaysLate(lateness));
