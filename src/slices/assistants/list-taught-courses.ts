@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { withPersonFact } from "#kernel/access/explain-policy.ts";
 import { isWithinCourses } from "#kernel/declare/actor.ts";
-import { allow, denyForbidden, signedInPolicy, withPersonFact } from "#kernel/declare/policy.ts";
+import { allow, denyForbidden, signedInPolicy } from "#kernel/declare/policy.ts";
 import { coursesTaughtBy, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { operation } from "./operation.ts";
 
