@@ -97,10 +97,13 @@ test("a student who has used up their storage can't add files, but a classmate c
       ...([token, "quizzes.startAttempt", inputOf("quizzes.startAttempt")] as const),
     );
     for (const operation of refusing("own_storage_full")) {
-      const uploadId = await kernel.upload(`person:${id}`, "more.txt", Buffer.from("One more."));
-      const input: JsonObject = { ...inputOf(operation), uploadId };
+      // What staff submit for a student counts toward the student's storage.
+      const isByStaff = "studentId" in inputOf(operation);
+      const sender = isByStaff ? present(school.people.teacher, "teacher") : { id, token };
+      const uploadId = await kernel.upload(`person:${sender.id}`, "more.txt", Buffer.from("One more."));
+      const input: JsonObject = { ...inputOf(operation), uploadId, ...(isByStaff && { studentId: id }) };
       const result = await kernel.call(
-        token,
+        sender.token,
         operation,
         "attemptId" in input ? { ...input, attemptId } : input,
       );

@@ -66,7 +66,7 @@ function withWorkToCome({ scheme, columns, cells }: Grades) {
     isReleased: false,
     isMissing: false,
     isExcused: false,
-    
+
     version: 1,
   };
   return {

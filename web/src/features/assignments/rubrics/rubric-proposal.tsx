@@ -1,14 +1,15 @@
 /** Shows whose grades a changed rubric would change, before it's applied. */
+
+import { useParams } from "@tanstack/react-router";
+import { useState } from "react";
 import type { Rubric } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { canScale, ScaleChoice } from "../../../shared/grading/scale-choice.tsx";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
-import { useParams } from "@tanstack/react-router";
-import { useState } from "react";
-import { canScale, ScaleChoice } from "../../../shared/grading/scale-choice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
@@ -39,8 +40,10 @@ function Applying({ assignmentId }: Pick<ProposalProps, "assignmentId">) {
 
 function Preview({ assignmentId, proposal }: ProposalProps) {
   const [scales, setScales] = useState(true);
- const scalesGrades = useRead("courses.getCourse", { courseId: useParams({ strict: false }).courseId ?? "" }).data?.mayManage === true && scales;
- const preview = usePages("assignments.previewRubric", { assignmentId, scalesGrades });
+  const scalesGrades =
+    useRead("courses.getCourse", { courseId: useParams({ strict: false }).courseId ?? "" }).data
+      ?.mayManage === true && scales;
+  const preview = usePages("assignments.previewRubric", { assignmentId, scalesGrades });
   const apply = useCommand("assignments.applyRubric");
   const discard = useCommand("assignments.discardRubric");
   const { version } = proposal;
@@ -50,8 +53,16 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
     <section className="card stack" aria-labelledby="rubric-proposal">
       <h2 id="rubric-proposal">{text("rubric.previewTitle")}</h2>
       <ErrorNotice error={preview.error ?? apply.error ?? discard.error} />
-      {head !== undefined && ( <>
-{canScale(head.pointsMaxBefore, String(head.pointsMax)) && <ScaleChoice before={head.pointsMaxBefore} typed={String(head.pointsMax)} scales={scalesGrades} onChange={setScales} />}
+      {head !== undefined && (
+        <>
+          {canScale(head.pointsMaxBefore, String(head.pointsMax)) && (
+            <ScaleChoice
+              before={head.pointsMaxBefore}
+              typed={String(head.pointsMax)}
+              scales={scalesGrades}
+              onChange={setScales}
+            />
+          )}
           <p>
             {text("rubric.moves", { count: head.moves })} {text("rubric.regrades", { count: head.regrades })}{" "}
             {text("rubric.stays", { count: head.stays })}
@@ -101,7 +112,8 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
           look="primary"
           isPending={apply.isPending}
           onPress={() =>
-            void apply.run({ assignmentId, version, scalesGrades })
+            void apply
+              .run({ assignmentId, version, scalesGrades })
               .then(() => toast(text("rubric.applied")))
               .catch(() => undefined)
           }
