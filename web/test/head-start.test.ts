@@ -25,7 +25,8 @@ const mainPages = {
   "work-student": { kilobytesMax: 910, secondRound: [] },
   "assignment-to-do": { kilobytesMax: 1_120, secondRound: ["get-my-submission", "get-student-grades"] },
   "grades-instructor": {
-    kilobytesMax: 940,
+    // Drawing only the cells in view, the menus of columns and the calculation of totals take 40 of these.
+    kilobytesMax: 990,
     secondRound: ["get-gradebook", "list-gradebook-rows", "list-group-sets", "list-corrections"],
   },
 };

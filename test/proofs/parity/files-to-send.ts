@@ -145,6 +145,7 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
       input: { assignmentId },
     },
     "assignments.submitAssignment": { by: "student", file: { ...pdf, fileName: "Größe 🌍.pdf" } },
+    "assignments.submitForStudent": { by: "teacher", file: pdf },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
     "live-classes.uploadClassFile": { by: "teacher", file: pdf },

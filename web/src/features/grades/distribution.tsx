@@ -1,11 +1,9 @@
 /** How grades are spread, as bars with their numbers. It's a table, so that screen readers get the same. */
-import { percentText, pointsText } from "../../shared/numbers.ts";
+
 import { text } from "../../ui/text.ts";
 import type { Book, CourseGrade } from "./book.ts";
 import { averagesOf, binsOf, type Figure } from "./figures.ts";
-
-export const figureText = ({ unit }: Pick<Figure, "unit">, value: number | null | undefined) =>
-  value == null ? "–" : unit === "percent" ? percentText(value) : pointsText(value);
+import { figureText } from "./grade-text.ts";
 
 interface Bars {
   readonly caption: string;

@@ -1,6 +1,7 @@
 /** Asks what to do with grades that were entered in the gradebook before their column got another maximum. */
 import { useMemo } from "react";
 import { useCommand } from "../../client/data.ts";
+import "../../shared/grading/grading-messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";

@@ -11,13 +11,14 @@ import "../progress/progress.css";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
-import { StudentGrades } from "./get-student-grades.tsx";
 import { GradebookTable } from "./gradebook-table.tsx";
 import { Corrections } from "./list-corrections.tsx";
 import "./grades.css";
 import "./messages.ts";
-import { GradeColumnDialog } from "./update-grade-column.tsx";
 
+const GradeColumnDialog = lazyPart(async () => (await import("./update-grade-column.tsx")).GradeColumnDialog);
+
+const StudentGrades = lazyPart(async () => (await import("./get-student-grades.tsx")).StudentGrades);
 const CsvDialog = lazyPart(async () => (await import("./imports/csv-dialog.tsx")).CsvDialog);
 
 export function GradesPage() {

@@ -2,6 +2,7 @@
 import { percentText, pointsText } from "../../shared/numbers.ts";
 import { text } from "../../ui/text.ts";
 import { type Cell, type CourseGrade, cellStates, hasState } from "./book.ts";
+import type { Figure } from "./figures.ts";
 import type { CellChange } from "./use-cells.ts";
 
 /** "91.5% A", or a dash while nothing counts. */
@@ -46,3 +47,7 @@ export function cellLabel(student: string, column: string, { points, notes }: Ce
   const grade = [points, ...notes].filter((word) => word !== "").join(", ");
   return text("gradebook.cellLabel", { student, column, grade: grade || text("gradebook.noGrade") });
 }
+
+/** A column's points, or a total's percentage. */
+export const figureText = ({ unit }: Pick<Figure, "unit">, value: number | null | undefined) =>
+  value == null ? "–" : unit === "percent" ? percentText(value) : pointsText(value);

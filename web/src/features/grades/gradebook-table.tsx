@@ -1,6 +1,6 @@
 /** The students and their grades, with filters and the dialogs that open from them. */
 import { useRouter } from "@tanstack/react-router";
-import { useCallback, useDeferredValue, useState } from "react";
+import { useCallback, useDeferredValue, useMemo, useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../../shared/course/group-filter.tsx";
@@ -15,18 +15,19 @@ import type { MenuAction } from "../../ui/menu.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Column, cellIn, type Row } from "./book.ts";
-import { EarlierMaximums } from "./earlier-maximums.tsx";
 import type { Figure } from "./figures.ts";
 import { GradebookGrid } from "./grid/gradebook-grid.tsx";
 import { OneStudent } from "./one-student.tsx";
-import { type OpenCell, SetGradeCellDialog } from "./set-grade-cells.tsx";
-import { TotalDialog } from "./total-dialog.tsx";
+import type { OpenCell } from "./set-grade-cells.tsx";
 import { UnsavedNotice } from "./unsaved-notice.tsx";
-import { GradeColumnDialog } from "./update-grade-column.tsx";
 import { placeOf, useCellSaver } from "./use-cells.ts";
 import { useRows } from "./use-rows.ts";
 import { filters, useView } from "./use-view.ts";
 
+const TotalDialog = lazyPart(async () => (await import("./total-dialog.tsx")).TotalDialog);
+const SetGradeCellDialog = lazyPart(async () => (await import("./set-grade-cells.tsx")).SetGradeCellDialog);
+const GradeColumnDialog = lazyPart(async () => (await import("./update-grade-column.tsx")).GradeColumnDialog);
+const EarlierMaximums = lazyPart(async () => (await import("./earlier-maximums.tsx")).EarlierMaximums);
 const FigureDialog = lazyPart(async () => (await import("./figure-dialog.tsx")).FigureDialog);
 
 /** On a phone, the table would only have room for two columns. */
@@ -53,6 +54,10 @@ export function GradebookTable({ book }: { readonly book: Book }) {
   });
   const all = loaded.data ?? noRows;
   const { rows, layout, sorting, sortBy, state, show } = useView(book, all);
+  const hasEarlierMaximums = useMemo(
+    () => all.some(({ cells }) => cells.some((cell) => cell.earlierPointsMax !== undefined)),
+    [all],
+  );
   const saver = useCellSaver(book, all.length);
   const isNarrow = useMedia(narrow);
   const isOpenCourse = useIsOpen();
@@ -118,7 +123,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
 
   return (
     <>
-      {mayManage && isOpenCourse && <EarlierMaximums book={book} rows={all} />}
+      {mayManage && isOpenCourse && hasEarlierMaximums && <EarlierMaximums book={book} rows={all} />}
       <div className="progress-filters gradebook-filters">
         <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
         <Select

@@ -14,7 +14,7 @@ export const headStarts = [
             read("courses.listGroupSets", { courseId }),
             mayManage && read("grades.listCorrections", { courseId }),
           ])
-        : read("grades.getStudentGrades", { courseId }),
+        : Promise.all([read("grades.getStudentGrades", { courseId }), import("./get-student-grades.tsx")]),
     ),
     import("./get-gradebook.tsx"),
   ]),

@@ -1,6 +1,5 @@
 import grades from "./en/grades.json";
 import "../progress/messages.ts";
-import "../../shared/grading/grading-messages.ts";
 import { addMessages } from "../../ui/text.ts";
 
 addMessages(grades);

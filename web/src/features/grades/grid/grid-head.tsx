@@ -8,8 +8,8 @@ import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Book, Column, Row } from "../book.ts";
 import { ColumnFacts } from "../column-facts.tsx";
-import { figureText } from "../distribution.tsx";
 import { averagesOf, type Figure, type Sorting, valuesOf } from "../figures.ts";
+import { figureText } from "../grade-text.ts";
 import type { Layout } from "./layout.ts";
 
 interface HeadProps {

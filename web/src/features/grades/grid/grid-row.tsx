@@ -2,8 +2,7 @@
 import { Fragment, memo, type ReactNode } from "react";
 import { text } from "../../../ui/text.ts";
 import { cellIn, differsFromRecord, hasState, type Row } from "../book.ts";
-import { figureText } from "../distribution.tsx";
-import { type CellWords, cellLabel, gradeText, wordsOf } from "../grade-text.ts";
+import { type CellWords, cellLabel, figureText, gradeText, wordsOf } from "../grade-text.ts";
 import type { CellChange } from "../use-cells.ts";
 import type { Layout } from "./layout.ts";
 
