@@ -46,8 +46,7 @@ test("an instructor archives a course, reopens it, copies it, throws the copy aw
   );
   const graded = assignments.items.find(({ title }) => title === "Measure the Earth")?.assignmentId;
   await page.goto(`/courses/${courseId}/assignments/${graded}/grade`);
-  await page.getByText(say("grading.studentKeys")).waitFor();
-  assert.equal(await page.getByText(say("grading.keys")).count(), 0);
+  assert(await page.locator(".grade-side form input").first().isDisabled(), "no one can grade");
   await page.goto(`/courses/${courseId}/settings`);
 
   const student = await demo.openAs("mira", `/courses/${courseId}`);

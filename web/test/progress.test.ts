@@ -50,6 +50,7 @@ test("instructors see who may need help, with the reasons, and open one student"
   await page
     .getByRole("region", { name: say("today.waiting") })
     .getByRole("link", { name: "Measure the Earth" })
+    .first()
     .waitFor();
   // One missed essay names no one. Two failed labs on top of it do.
   const { person } = await demo.call<{ person: { id: string } }>("lena", "identity.whoAmI", {});
