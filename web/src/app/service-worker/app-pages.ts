@@ -20,5 +20,6 @@ const firstSegments: ReadonlySet<string> = new Set([
 ]);
 
 export function isAppPage(pathname: string): boolean {
-  return firstSegments.has(pathname.split("/")[1] ?? "");
+  // The other addresses below /oauth are endpoints.
+  return pathname === "/oauth/authorize" || firstSegments.has(pathname.split("/")[1] ?? "");
 }

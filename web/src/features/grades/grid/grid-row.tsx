@@ -103,7 +103,7 @@ export function totalNotes(row: Row): string[] {
 function CellText({ points, notes }: CellWords) {
   return (
     <>
-      {(points !== "" || notes.length === 0) && <span className="gradebook-points">{points || "–"}</span>}
+      {(points !== "" || notes.length === 0) && <span className="gradebook-points">{points || "–"}</span>}{" "}
       <Notes notes={notes} />
     </>
   );
