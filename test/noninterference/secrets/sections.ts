@@ -18,7 +18,8 @@ export const sectionSecrets = [
 ];
 
 /** These also differ in the work itself or in its graders, which every assistant may know. */
-const aboutContent = /key of|who grades|tool's draft|draft game|draft SCORM|review that is turned off/;
+const aboutContent =
+  /key of|who grades|graders share|tool's draft|draft game|draft SCORM|review that is turned off/;
 
 /** The assistant's only student is `classmate`, so the usual secrets of `student` and `friend` are closed to them. */
 export const otherSectionSecrets: readonly Secret[] = [

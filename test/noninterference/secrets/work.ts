@@ -89,10 +89,15 @@ export const workSecrets = [
       await player.does("games.answerHomework", { gameId, number: 1, answer: { text: text() } });
     },
   ),
+  secret("a deduction that graders share", staff, async ({ teacher, either, text }) => {
+    const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
+    const deduction = { activityId: assignmentId, title: text(), points: either(1, 2) };
+    await teacher.does("assignments.addDeduction", deduction);
+  }),
   secret("an unreleased grade", staff, async ({ teacher, student, either, text }) => {
     const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
     const submissionId = await submit(student, assignmentId);
-    const deduction = { activityId: assignmentId, title: text(), points: either(1, 2) };
+    const deduction = { activityId: assignmentId, title: "Sign error", points: 1 };
     const { deductionId } = await teacher.does("assignments.addDeduction", deduction);
     await teacher.does("assignments.gradeSubmission", {
       submissionId,
