@@ -114,6 +114,7 @@ export const unansweredReads: Excuses = {
     "course-import.getCourseImport",
     "course-import.listCourseImportLines",
   ],
+  "It needs a chat model, which these schools don't have.": ["tutor.measureModel"],
   "Only Lyceum itself calls them.": [
     "quizzes.getExamConfig",
     "lti.listKeys",

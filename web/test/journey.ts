@@ -218,7 +218,7 @@ async function walk({
     await teacher.getByText(say("grading.saved"), { exact: true }).waitFor();
     await student.goto(`${courseAt}/grades`);
     // The grade is not released yet, so nothing of it appears.
-    await student.getByText(say("gradebook.fate.ungraded")).waitFor();
+    await student.getByText(say("myGrades.awaitsGrade")).waitFor();
     await teacher
       .getByRole("link", { name: say("grading.submissions") })
       .first()
