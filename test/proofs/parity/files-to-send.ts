@@ -56,6 +56,7 @@ export async function makeThings(school: SchoolBehindTransport): Promise<Things>
   const { assignmentId } = await school.must<Things>("teacher", "assignments.createAssignment", {
     ...{ courseId, title: "Programs", pointsMax: 10, filesMax: 10, published: true },
   });
+  await school.must("teacher", "grades.finalizeGrades", { courseId });
   const quiz = await startQuiz(school, courseId);
   const options = [
     { id: "a", text: "Orion", credit: 1 },
