@@ -1,5 +1,6 @@
 /** What students have to read. The progress slice counts it, and shows where they left off. */
 
+import type { Time } from "#base/time.ts";
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
@@ -62,7 +63,7 @@ export interface ReaderQuestion {
   readonly studentId: string;
   /** Whether the answer is for people who grade this student. Then it must not reveal anonymous work. */
   readonly isForGraders: boolean;
-  readonly now: number;
+  readonly now: Time;
 }
 
 export interface StartedQuestion {
@@ -70,7 +71,7 @@ export interface StartedQuestion {
   /** Courses that the actor takes. Never empty. */
   readonly courseIds: readonly string[];
   readonly limit: number;
-  readonly now: number;
+  readonly now: Time;
 }
 
 /** Makes reading a kind of thing count as progress. */

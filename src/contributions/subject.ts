@@ -1,5 +1,6 @@
 /** What contributions are about: a kind of thing in a course that has a title and a page, such as an assignment. */
 
+import type { Time } from "#base/time.ts";
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -9,7 +10,7 @@ import type { Actor } from "#kernel/declare/actor.ts";
 export interface Viewing {
   readonly database: Database;
   readonly actor: Actor;
-  readonly now: number;
+  readonly now: Time;
   /** Policies and notifications have them. A rule that needs them refuses without. */
   readonly slices?: Contributors;
 }
@@ -21,7 +22,7 @@ export interface School {
 }
 
 /** The same at some time, without an actor. */
-export type Looking = School & { readonly now: number };
+export type Looking = School & { readonly now: Time };
 
 /** Who is looking, where the slices are always known. */
 export type Asking = Viewing & School;

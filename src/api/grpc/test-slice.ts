@@ -1,5 +1,6 @@
 /** A small slice with an operation of every kind that gRPC must support. */
 
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { integer, text } from "#kernel/declare/column.ts";
@@ -218,7 +219,7 @@ const downloadNotes = operation({
         bytes,
         sha256,
         text: null,
-        modifiedAt: now,
+        modifiedAt: exactTime(now),
       })),
     };
   },

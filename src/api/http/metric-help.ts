@@ -18,6 +18,7 @@ const helpTexts: Readonly<Record<string, string>> = {
   live_connections: "Open connections for live updates in the main process.",
   read_cache_hits_total: "Statements of reads whose rows came from the cache.",
   read_cache_misses_total: "Statements of reads whose rows weren't in the cache, or had changed.",
+  read_cache_answers_total: "Reads that got a kept answer, without running their handler.",
   read_cache_bytes: "The estimated size of the rows and answers in the cache.",
   live_checks_total: "Reads that were repeated to find out whether a page has changed.",
   room_connections: "Open connections to rooms in the main process.",

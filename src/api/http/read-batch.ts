@@ -5,11 +5,11 @@
 import { parse } from "node:querystring";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { batchPath, readsPerBatchMax } from "#base/batches.ts";
-import type { JsonValue } from "#base/json.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { hashOf } from "#kernel/live/protocol.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { Told } from "./position.ts";
-import { type ProblemDocument, problemFor } from "./problem.ts";
+import { problemFor } from "./problem.ts";
 import { queryReader } from "./query-input.ts";
 import {
   jsonOf,
@@ -18,8 +18,8 @@ import {
   type Query,
   type RouteDependencies,
   runRead,
-  sendRead,
 } from "./routes.ts";
+import { type Body, bodyOf, sendTagged } from "./send-tagged.ts";
 
 interface BatchDependencies extends RouteDependencies {
   /** Counts one more request toward the sender's rate limits. Throws if one is reached. */
@@ -31,7 +31,7 @@ interface BatchDependencies extends RouteDependencies {
 interface Answer {
   readonly status: number;
   readonly digest: string | null;
-  readonly body: JsonValue | ProblemDocument;
+  readonly body: Body;
 }
 
 /** Adds `GET /api/v1/reads?read=ADDRESS&read=ADDRESS`. */
@@ -54,8 +54,8 @@ export function addReadBatch(app: FastifyInstance, dependencies: BatchDependenci
       const result = await runRead(using, read.operation, reply, query);
       answered = { status: 200, digest: result.digest, body: await jsonOf(using, request, result) };
     } catch (error) {
-      const body = problemFor(request, error, (cause) => dependencies.onBug(request, cause));
-      answered = { status: body.status, digest: null, body };
+      const problem = problemFor(request, error, (cause) => dependencies.onBug(request, cause));
+      answered = { status: problem.status, digest: null, body: bodyOf(JSON.stringify(problem)) };
     }
     if (read !== undefined) measureRequest(read.operation, answered.status, reply.elapsedTime);
     return answered;
@@ -75,8 +75,18 @@ export function addReadBatch(app: FastifyInstance, dependencies: BatchDependenci
     const answers = await Promise.all(addresses.map((address) => answer(using, address, reply)));
     const [latest] = seen.sort((one, other) => other.position - one.position);
     if (latest !== undefined) dependencies.positions.tell(reply, latest);
-    return sendRead(request, reply, { answers });
+    return sendTagged(reply, joined(answers));
   });
+}
+
+/** The JSON of `{ answers }`, from parts that are JSON already. */
+function joined(answers: readonly Answer[]): Body {
+  const text = ({ status, digest, body }: Answer) =>
+    `{"status":${status},"digest":${JSON.stringify(digest)},"body":${body.text()}}`;
+  return {
+    hash: hashOf(answers.map(({ status, digest, body }) => `${status} ${digest} ${body.hash}`).join()),
+    text: () => `{"answers":[${answers.map(text).join()}]}`,
+  };
 }
 
 /** Downloads have responses of their own. */

@@ -1,6 +1,5 @@
 /** Serves the operations over HTTP, with one route each. There are no rules of any feature here. */
 
-import { hash } from "node:crypto";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
@@ -13,6 +12,7 @@ import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { TextFile } from "#kernel/files/text-file.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { canBeWatched, digestOf } from "#kernel/live/protocol.ts";
+import type { Serialized } from "#kernel/reads/read-cache.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
 import type { InputLimits } from "#kernel/run/input-limits.ts";
 import type { TicketedRead } from "#kernel/run/read-tickets.ts";
@@ -20,10 +20,11 @@ import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { wantsStrong } from "./consistency.ts";
 import { archiveUrl } from "./files/archives.ts";
 import { contentDisposition } from "./files/content-disposition.ts";
-import { translatedFor } from "./language.ts";
+import { acceptedLanguage, translatedFor } from "./language.ts";
 import { originOf } from "./origin.ts";
 import type { PositionCookies } from "./position.ts";
 import { queryReader } from "./query-input.ts";
+import { type Body, bodyOf, sendTagged } from "./send-tagged.ts";
 import { clientLeft, sendStream } from "./send-stream.ts";
 import type { Credentials, SessionCookies, SessionOperations } from "./session-cookie.ts";
 
@@ -32,6 +33,9 @@ const recordRequest = histogram<"operation">(
   "http_request_duration_seconds",
   "From the request's arrival to the end of the answer.",
 );
+
+/** They last as long as the kernel keeps the answer. That belongs to one session, so one language is enough. */
+const translations = new WeakMap<Serialized, { readonly language: string; readonly body: Body }>();
 
 export interface RouteDependencies {
   readonly kernel: Kernel;
@@ -114,8 +118,8 @@ function readRoute(dependencies: RouteDependencies, operation: RegisteredOperati
     }
     if (digest !== null) reply.header("lyceum-digest", digest);
     return operation.returns === "text" && !prefersJson(request.headers.accept)
-      ? sendText(request, reply, answer.output as TextFile)
-      : sendRead(request, reply, await jsonOf(dependencies, request, result));
+      ? sendText(reply, answer.output as TextFile)
+      : sendTagged(reply, await jsonOf(dependencies, request, result));
   };
 }
 
@@ -133,7 +137,7 @@ export async function runRead(
     const { token } = dependencies.cookies.credentialsOf(request);
     return dependencies.kernel.ticketedRead({ operation: operation.name, input, token }, answer.position);
   };
-  const digest = canBeWatched(operation) ? digestOf(operation, answer.output) : null;
+  const digest = canBeWatched(operation) ? (answer.serialized?.digest ?? digestOf(operation, answer.output)) : null;
   return { operation, answer, digest, ticketed };
 }
 
@@ -142,12 +146,17 @@ export async function jsonOf(
   dependencies: RouteDependencies,
   request: FastifyRequest,
   { operation, answer, ticketed }: Awaited<ReturnType<typeof runRead>>,
-): Promise<JsonValue> {
-  const output =
-    operation.returns === "blobs"
-      ? await withUrls(dependencies, answer.output, await ticketed())
-      : answer.output;
-  return translatedFor(request, operation.output, output);
+): Promise<Body> {
+  const translated = (output: JsonValue) => bodyOf(JSON.stringify(translatedFor(request, operation.output, output)));
+  const { serialized } = answer;
+  if (operation.returns === "blobs") return translated(await withUrls(dependencies, answer.output, await ticketed()));
+  if (serialized === undefined) return translated(answer.output);
+  const language = acceptedLanguage(request);
+  if (language === "en") return { hash: serialized.hash, text: () => serialized.json };
+  const known = translations.get(serialized);
+  const body = known?.language === language ? known.body : translated(answer.output);
+  translations.set(serialized, { language, body });
+  return body;
 }
 
 function commandRoute(dependencies: RouteDependencies, operation: RegisteredOperation): Route {
@@ -246,34 +255,12 @@ function moveToken(dependencies: RouteDependencies, reply: FastifyReply, answer:
   return rest;
 }
 
-/** Sends the output of a read, or 304 if the client already has it. */
-export function sendRead(request: FastifyRequest, reply: FastifyReply, output: unknown): FastifyReply {
-  return sendTagged(request, reply, "application/json; charset=utf-8", JSON.stringify(output));
-}
-
 /** Sends text with its media type, so that browsers don't run anything in it or show it as a page. */
-function sendText(request: FastifyRequest, reply: FastifyReply, file: TextFile): FastifyReply {
+function sendText(reply: FastifyReply, file: TextFile): Promise<FastifyReply> {
   reply
     .header("content-disposition", contentDisposition("attachment", file.fileName))
     .header("x-content-type-options", "nosniff");
-  return sendTagged(request, reply, `${file.mediaType}; charset=utf-8`, file.text);
-}
-
-function sendTagged(
-  request: FastifyRequest,
-  reply: FastifyReply,
-  contentType: string,
-  body: string,
-): FastifyReply {
-  const tag = `W/"${hash("sha1", body, "base64url")}"`;
-  reply
-    .header("etag", tag)
-    .header("cache-control", "private, no-cache")
-    .header("vary", "Accept, Authorization, Cookie");
-  const known = request.headers["if-none-match"];
-  if (known !== undefined && (known === tag || known.split(",").some((each) => each.trim() === tag)))
-    return reply.code(304).send();
-  return reply.header("content-type", contentType).send(body);
+  return sendTagged(reply, bodyOf(file.text), file.mediaType);
 }
 
 /** Sends the file's address to programs that ask for JSON, and redirects everyone else. */

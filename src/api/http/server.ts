@@ -41,6 +41,7 @@ import { createRequestCounts, type RequestCounts } from "./request-counts.ts";
 import { addRequestSpans } from "./request-spans.ts";
 import { addOperationRoutes, publicOperations, type RouteDependencies } from "./routes.ts";
 import { type Headers, securityHeaders } from "./security-headers.ts";
+import { compressedBytesMin, syncBytesMax } from "./send-tagged.ts";
 import { type SessionOperations, sessionCookies } from "./session-cookie.ts";
 import { addSisterNodes, connectingTo, sisterNodes } from "./sister-nodes.ts";
 import { addWebApp, inlineScriptsOf } from "./web-app.ts";
@@ -174,9 +175,8 @@ export async function createHttpTransport(options: HttpTransportOptions): Promis
   await app.register(compress, {
     globalDecompression: false,
     encodings: ["br", "gzip"],
-    threshold: 1_024,
-    // Up to this size, streams and a trip to another thread cost more than compressing.
-    syncThreshold: 32_768,
+    threshold: compressedBytesMin,
+    syncThreshold: syncBytesMax,
   });
   const webApp = await addWebApp(app, options.webRoot, () => pageHeaders(headers.page, sisters.origins()));
   addWellKnown(app, {

@@ -1,5 +1,6 @@
 /** A small slice for tests of this transport: notes with sign-in, to test cookies, keys and errors. */
 
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";
 import type { Authenticator } from "#kernel/access/authenticator.ts";
@@ -188,13 +189,13 @@ const downloadNotes = operation({
     return {
       fileName: "notes.zip",
       entries: [
-        textEntry("which.csv", "title\n", now),
+        textEntry("which.csv", "title\n", exactTime(now)),
         ...files.map(({ fileName, bytes, sha256 }, index) => ({
           path: `${index}/${fileName}`,
           bytes,
           sha256,
           text: null,
-          modifiedAt: now,
+          modifiedAt: exactTime(now),
         })),
       ],
     };

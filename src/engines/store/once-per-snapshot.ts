@@ -1,7 +1,8 @@
 /** Keeps a read from asking the database the same thing again. */
+import type { Time } from "#base/time.ts";
 import { type Database, isSnapshot } from "./port.ts";
 
-type Argument = string | number | boolean | readonly string[];
+type Argument = string | Time | boolean | readonly string[];
 
 /** Enough for a person's courses. A read of a whole school must not keep it all in memory. */
 const callsMax = 8;
@@ -16,6 +17,7 @@ export function oncePerSnapshot<Arguments extends readonly Argument[], Result>(
   const recentCalls = new WeakMap<Database, Map<string, Promise<Result>>>();
   return (database, ...values) => {
     if (database[isSnapshot] !== true) return load(database, ...values);
+    // A read's clock becomes `{}`. If its answer can be kept, it has `database` to itself.
     const key = JSON.stringify(values);
     const calls = recentCalls.get(database) ?? new Map<string, Promise<Result>>();
     const result = calls.get(key) ?? load(database, ...values);

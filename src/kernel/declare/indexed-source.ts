@@ -2,6 +2,7 @@
  * What a slice offers to search: a kind of thing with its text, the events that change it, and who can read it. Search
  * keeps the texts, but asks here every time whether someone can see a result, so the slice's own rules decide.
  */
+import type { Time } from "#base/time.ts";
 import { createHash } from "node:crypto";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SourceChange } from "#engines/text-index/port.ts";
@@ -58,7 +59,7 @@ export interface IndexedKind {
   ): Promise<readonly string[]>;
   /** The things in `sourceIds` that `actor` can read, by id. */
   readable(
-    question: { readonly database: Database; readonly actor: Actor; readonly now: number },
+    question: { readonly database: Database; readonly actor: Actor; readonly now: Time },
     sourceIds: readonly string[],
   ): Promise<ReadonlyMap<string, ReadableSource>>;
   /** The ids of the people whose words these things have. For a kind that the tutor reads and students can write. */

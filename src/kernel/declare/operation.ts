@@ -5,6 +5,7 @@
 
 import type { Kysely } from "kysely";
 import type { z } from "zod";
+import type { ReadClock } from "#base/time.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { ModelFiles } from "#engines/model-files/port.ts";
@@ -52,7 +53,9 @@ export interface CommonContext<Input, Found> {
 }
 
 export interface ReadContext<Tables, Input, Facts = undefined, Found = unknown>
-  extends CommonContext<Input, Found> {
+  extends Omit<CommonContext<Input, Found>, "now"> {
+  /** Not a number: ask it with the functions of `#base/time.ts`. The answer is kept until one of them would say otherwise. */
+  readonly now: ReadClock;
   /** A snapshot of committed data, with the types of the slice's own tables. */
   readonly db: Kysely<Tables>;
   /** The state of the cluster. Null unless Lyceum replicates the store itself. */
@@ -187,7 +190,7 @@ export interface ReadSpec<
   readonly tool?: true;
   /** For which inputs the answer must include everything that any node has confirmed. See `CallRequest.strong`. */
   strong?(input: z.output<Input>): boolean;
-  /** For an answer that can soon change without a commit: when to look again for open pages. Null if it can't. */
+  /** For an answer that follows `exactTime` or `prepare`: when to look again for open pages. Null if it can't change. */
   recheckMs?(output: z.output<Output>, now: number): number | null;
   /** For an answer that a job is about to replace: the call waits up to 10 seconds for one that isn't pending. */
   isPending?(output: z.output<Output>): boolean;
@@ -295,7 +298,7 @@ export interface Operation {
   readonly audience: Audience | AudienceOf<never, never> | null;
   readonly clockFields: readonly string[];
   readonly recheckMs: (output: never, now: number) => number | null;
-  readonly isPending: (output: never) => boolean;
+  readonly isPending: ((output: never) => boolean) | null;
   readonly accepts: "blob" | null;
   readonly returns: Returns | null;
   /** What a command does before its transaction. */
@@ -402,7 +405,7 @@ export function operationFor<Tables>() {
       strong: (spec.kind === "read" ? spec.strong?.bind(spec) : undefined) ?? (() => false),
       clockFields: spec.kind === "read" ? (spec.clockFields ?? []) : [],
       recheckMs: (spec.kind === "read" ? spec.recheckMs?.bind(spec) : undefined) ?? (() => null),
-      isPending: (spec.kind === "read" ? spec.isPending?.bind(spec) : undefined) ?? (() => false),
+      isPending: spec.kind === "read" ? (spec.isPending?.bind(spec) ?? null) : null,
       accepts: spec.kind === "command" ? (spec.accepts ?? null) : null,
       returns: spec.kind === "read" ? (spec.returns ?? null) : null,
       prepare: spec.kind === "command" ? (spec.prepare?.bind(spec) ?? null) : null,

@@ -67,7 +67,12 @@ export type LiveMessage =
 /** A short name for the output of a read. It's the same on every node. */
 export function digestOf({ clockFields }: Pick<Operation, "clockFields">, output: JsonValue): string {
   const fields = Object.entries(output ?? {}).filter(([name]) => !clockFields.includes(name));
-  return hash("sha1", JSON.stringify(clockFields.length === 0 ? output : fields), "base64url");
+  return hashOf(JSON.stringify(clockFields.length === 0 ? output : fields));
+}
+
+/** A short name for a text. */
+export function hashOf(text: string): string {
+  return hash("sha1", text, "base64url");
 }
 
 /** Long reads and archives cost too much to repeat. */

@@ -9,7 +9,7 @@ import { systemOnly } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import type { Topic } from "../declare/topic.ts";
 import type { KernelDependencies } from "../kernel.ts";
-import { type ReadCache, type Watched, watchedOf } from "../reads/read-cache.ts";
+import type { ReadCache, Watched } from "../reads/read-cache.ts";
 import { positionText } from "../run/position.ts";
 import { admit, type PlannedRead, type ReadDependencies } from "../run/read.ts";
 import type { RegisteredOperation, Registry } from "../run/registry.ts";
@@ -17,7 +17,7 @@ import { Check, type Checks } from "./checks.ts";
 import { canBeWatched, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
 import type { Listener, Topics } from "./topics.ts";
 
-/** Time alone can change answers and rights, so everything is checked at least this often. */
+/** Time alone can change rights, and answers that take the exact time. So everything is checked at least this often. */
 export const recheckMsMax = 5 * minuteMs;
 /** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
 const disagreeMs = 2_000;
@@ -138,7 +138,7 @@ export class Watch extends Subscription {
         if (refusal === null || refusal.kind === "unauthenticated") throw error;
         return null;
       });
-    const watched = answer && watchedOf(this.operation, answer.output, planned.now);
+    const watched = answer?.serialized ?? null;
     if (watched !== null) this.#recheck(watched, planned.now);
     const digest = watched?.digest ?? null;
     if (digest === this.digest || this.isEnded) return;

@@ -28,9 +28,9 @@ export class KeptValues<Value> {
     return this.#entries.calculatedSize;
   }
 
-  get(key: string, snapshot: SnapshotStamp): Kept<Value> | undefined {
+  get(key: string, snapshot: SnapshotStamp, fits?: (value: Value) => boolean): Kept<Value> | undefined {
     const kept = this.#entries.get(key);
-    if (kept === undefined || !snapshot.history.isUnchanged(kept.dependencies, kept.stamp, snapshot)) {
+    if (kept === undefined || !snapshot.history.isUnchanged(kept.dependencies, kept.stamp, snapshot) || fits?.(kept.value) === false) {
       this.misses++;
       return undefined;
     }

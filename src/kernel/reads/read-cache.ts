@@ -3,13 +3,14 @@
  * rows. `docs/design/reads.md` explains the design.
  */
 import { isDeepStrictEqual } from "node:util";
+import { present } from "#base/assert.ts";
 import type { JsonValue } from "#base/json.ts";
 import { ChangeHistory, type Dependency, type SnapshotStamp } from "#engines/store/change-history.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import { snapshotStamp } from "#engines/store/port.ts";
-import { digestOf } from "../live/protocol.ts";
+import { digestOf, hashOf } from "../live/protocol.ts";
 import type { CallAnswer } from "../run/call.ts";
-import { type Admitted, answerRead, type PlannedRead, type ReadDependencies } from "../run/read.ts";
+import { type Admitted, answerRead, type HandlerContext, type PlannedRead, type ReadDependencies } from "../run/read.ts";
 import type { RegisteredOperation } from "../run/registry.ts";
 import { isInHistory, Tracer } from "./dependency-tracer.ts";
 import { KeptValues } from "./kept-values.ts";
@@ -17,8 +18,8 @@ import { KeptValues } from "./kept-values.ts";
 const answerBytesMax = 16 << 20;
 /** A page begins to watch right after it has loaded. A later watch reads for itself. */
 const handOverMsMax = 10_000;
-/** The parts of a handler's context that can change without a commit. */
-const volatile = new Set<unknown>(["now", "origin", "cluster", "closedSince", "facts"]);
+/** The parts of a handler's context that can change without a commit, and don't say when. */
+const volatile = new Set<unknown>(["origin", "cluster", "closedSince", "facts"]);
 
 /** What a watch needs to know about an answer. */
 export interface Watched {
@@ -27,15 +28,34 @@ export interface Watched {
   readonly validUntil: number;
 }
 
-/** What a watch needs to know about `output`, which was read at `now`. */
-export function watchedOf(operation: RegisteredOperation, output: JsonValue, now: number): Watched {
-  const validUntil = now + (operation.recheckMs(output as never, now) ?? Infinity);
-  return { digest: digestOf(operation, output), validUntil };
+/** An answer as it's kept and sent. */
+export interface Serialized extends Watched {
+  readonly json: string;
+  /** Of `json`. The digest is the same, unless it leaves out `clockFields`. */
+  readonly hash: string;
+}
+
+type SerializedAnswer = CallAnswer & { readonly serialized: Serialized };
+
+interface KeptAnswer extends Admitted {
+  readonly serialized: Serialized;
+  readonly readAt: number;
+}
+
+function serialize(operation: RegisteredOperation, output: JsonValue, now: number, changesAt: number): Serialized {
+  const json = JSON.stringify(output);
+  const hash = hashOf(json);
+  return {
+    json,
+    hash,
+    digest: operation.clockFields.length === 0 ? hash : digestOf(operation, output),
+    validUntil: Math.min(changesAt, now + (operation.recheckMs(output as never, now) ?? Infinity)),
+  };
 }
 
 export class ReadCache {
   readonly tracer = new Tracer();
-  readonly #answers = new KeptValues<Admitted & { readonly json: string }>(answerBytesMax);
+  readonly answers = new KeptValues<KeptAnswer>(answerBytesMax);
   readonly #forWatches = new KeptValues<Watched & { readonly readAt: number }>(answerBytesMax);
   /** The changes that watches have been told, by their number. A new watch will hear the later ones itself. */
   readonly #told = new ChangeHistory(20_000);
@@ -62,7 +82,8 @@ export class ReadCache {
     const run = { dependencies, isWatched: false, strong };
     const { answer, isTraced } = await this.#run(environment, operation, read, run);
     if (isTraced && operation.prepareRead === null) {
-      const value = { ...watchedOf(operation, answer.output, read.now), readAt: read.now };
+      const { digest, validUntil } = answer.serialized;
+      const value = { digest, validUntil, readAt: read.now };
       this.#forWatches.set(keyOf(read), { value, dependencies, stamp }, 0);
     }
     return answer;
@@ -74,7 +95,7 @@ export class ReadCache {
     operation: RegisteredOperation,
     read: PlannedRead,
     dependencies: Dependency[],
-  ): Promise<CallAnswer> {
+  ): Promise<SerializedAnswer> {
     return (await this.#run(environment, operation, read, { dependencies, isWatched: true, strong: false }))
       .answer;
   }
@@ -94,7 +115,7 @@ export class ReadCache {
   /** Drops all rows and answers from memory. No answer depends on this. */
   clear(): void {
     this.tracer.rows.clear();
-    this.#answers.clear();
+    this.answers.clear();
   }
 
   /** For the metrics page. */
@@ -103,7 +124,8 @@ export class ReadCache {
     return {
       read_cache_hits_total: rows.hits,
       read_cache_misses_total: rows.misses,
-      read_cache_bytes: rows.bytes + this.#answers.bytes + this.#forWatches.bytes,
+      read_cache_answers_total: this.answers.hits,
+      read_cache_bytes: rows.bytes + this.answers.bytes + this.#forWatches.bytes,
     };
   }
 
@@ -112,7 +134,7 @@ export class ReadCache {
     operation: RegisteredOperation,
     read: PlannedRead,
     { dependencies, isWatched, strong }: { dependencies: Dependency[]; isWatched: boolean; strong: boolean },
-  ): Promise<{ readonly answer: CallAnswer; readonly isTraced: boolean }> {
+  ): Promise<{ readonly answer: SerializedAnswer; readonly isTraced: boolean }> {
     let stamp: SnapshotStamp | undefined;
     const store: ReadDependencies["store"] = {
       read: (work, options) =>
@@ -127,36 +149,55 @@ export class ReadCache {
           { ...options, wantsStamp: true },
         ),
     };
+    const key = keyOf(read);
+    let serialized: Serialized | undefined;
+    let output: JsonValue | undefined;
     // The session and the policy have been checked by now, with the present time.
     const reuse: ReadDependencies["reuse"] = async (context, handle) => {
-      if (stamp === undefined) return handle(context);
-      const { actor, found } = context;
-      const key = keyOf(read);
-      const kept = this.#answers.get(key, stamp);
-      if (kept !== undefined && isDeepStrictEqual([kept.value.actor, kept.value.found], [actor, found])) {
+      const { actor, found, now: clock } = context;
+      const kept = stamp && this.answers.get(key, stamp, (each) => fits(each, context, read.now));
+      if (kept !== undefined) {
         dependencies.push(...kept.dependencies);
-        return JSON.parse(kept.value.json);
+        [serialized, output] = [kept.value.serialized, undefined];
+        return null;
       }
       let isVolatile = false;
       const get = (target: object, name: string | symbol) => {
         isVolatile ||= volatile.has(name);
         return Reflect.get(target, name);
       };
-      const output = await handle(new Proxy<Admitted>(context, { get }));
-      if (!isVolatile && dependencies.every(isInHistory)) {
-        const json = JSON.stringify(output);
-        const bytes = json.length + JSON.stringify([actor, found]).length;
-        this.#answers.set(
-          key,
-          { value: { actor, found, json }, dependencies: [...dependencies], stamp },
-          bytes,
-        );
+      output = await handle(new Proxy<HandlerContext>(context, { get }));
+      serialized = serialize(operation, output, read.now, clock.changesAt);
+      if (stamp !== undefined && !isVolatile && !clock.isExact && dependencies.every(isInHistory)) {
+        const value = { actor, found, serialized, readAt: read.now };
+        const bytes = serialized.json.length + JSON.stringify([actor, found]).length;
+        this.answers.set(key, { value, dependencies: [...new Set(dependencies)], stamp }, bytes);
       }
-      return output;
+      return null;
     };
-    const answer = await answerRead({ ...environment, store, reuse }, operation, read, strong);
+    const { position } = await answerRead({ ...environment, store, reuse }, operation, read, strong);
+    const ready = present(serialized, "a read that isn't refused has an answer");
+    const answer = {
+      position,
+      replayed: false,
+      serialized: ready,
+      get output(): JsonValue {
+        output ??= JSON.parse(ready.json) as JsonValue;
+        return output;
+      },
+    };
     return { answer, isTraced: stamp !== undefined };
   }
+}
+
+/** Whether it was made for the same rights, and no instant that it asked about lies between then and now. */
+function fits(kept: KeptAnswer, { actor, found }: Admitted, now: number): boolean {
+  return (
+    now >= kept.readAt &&
+    now < kept.serialized.validUntil &&
+    isDeepStrictEqual(kept.actor, actor) &&
+    isDeepStrictEqual(kept.found, found)
+  );
 }
 
 function keyOf({ claims, operation, input }: PlannedRead): string {

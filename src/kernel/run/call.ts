@@ -28,7 +28,7 @@ import { parseInput } from "../declare/problems.ts";
 import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelDependencies } from "../kernel.ts";
 import { canBeWatched } from "../live/protocol.ts";
-import type { ReadCache } from "../reads/read-cache.ts";
+import type { ReadCache, Serialized } from "../reads/read-cache.ts";
 import type { CallQueue } from "./call-queue.ts";
 import { refuseIfUpdating } from "./during-update.ts";
 import type { FairShare } from "./fair-share.ts";
@@ -71,6 +71,8 @@ export interface CallAnswer {
   readonly position: number;
   /** Whether the answer is from the idempotency record of an earlier call with the same key. */
   readonly replayed: boolean;
+  /** The output of a read that can be watched, ready to send. With this, `output` may have to be parsed first. */
+  readonly serialized?: Serialized;
 }
 
 /** The answer to a ticket, and whose ticket it is. */

@@ -15,7 +15,7 @@ export async function whilePending(
 ): Promise<CallAnswer> {
   let answer = await read();
   for (const pauseMs of origin.transport === "internal" ? [] : pausesMs) {
-    if (!operation.isPending(answer.output as never) || signal?.aborted) break;
+    if (!operation.isPending?.(answer.output as never) || signal?.aborted) break;
     await new Promise<void>((resolve) => clock.after(pauseMs, resolve));
     answer = await read();
   }

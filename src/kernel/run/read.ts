@@ -2,6 +2,7 @@
  * Answers a read once its input and token are known: it identifies the person, checks the policy and reads, all on one
  * snapshot. It needs no keys for tokens, so a separate process can do it too.
  */
+import { ReadClock } from "#base/time.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
@@ -67,11 +68,16 @@ export interface ReadDependencies {
   readonly mediaServer?: Pick<MediaServer, "url"> | null | undefined;
   /** Missing in a separate process. The caller has already checked. */
   readonly restoredCopy?: Pick<RestoredCopy, "demandOpen" | "closedSince">;
-  /** Runs the handler for someone who was let in, unless it knows the output already. */
+  /** Takes the handler's place for someone who was let in. It needn't run it if it knows the output already. */
   readonly reuse?: (
-    context: Admitted,
-    handle: (context: Admitted) => Promise<JsonValue>,
+    context: HandlerContext,
+    handle: (context: HandlerContext) => Promise<JsonValue>,
   ) => Promise<JsonValue>;
+}
+
+/** What the kernel looks at in the context of a read's handler. */
+export interface HandlerContext extends Admitted {
+  readonly now: ReadClock;
 }
 
 /** Answers a read, or throws like `call`. */
@@ -88,7 +94,7 @@ export async function answerRead(
     ...(strong ? { strong } : { mayUseReplica: read.mayUseReplica === true }),
   };
   const refuse = (error: unknown) => refuseIfUpdating(dependencies, error);
-  const handle = async (context: Admitted) =>
+  const handle = async (context: HandlerContext) =>
     operation.output.parse(await operation.handle(context as never)) as JsonValue;
   const facts = await factsOf(dependencies, operation, read, options).catch(refuse);
   const { value, position } = await store
@@ -100,7 +106,7 @@ export async function answerRead(
         actor,
         found,
         origin,
-        now,
+        now: new ReadClock(now),
         db,
         cluster: clusterStatus,
         slices,

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
@@ -24,7 +25,7 @@ export function explainAccessWith(things: readonly ThingKind[]) {
       const { personId, kind, id } = input;
       const person = await requirePerson(db, personId);
       const thing = present(await findThing(things, db, { kind, id }), "the policy has found it");
-      return explain({ db, slices, now }, { person, thing, asked: actsOf(slices, kind, { id, personId }) });
+      return explain({ db, slices, now: exactTime(now) }, { person, thing, asked: actsOf(slices, kind, { id, personId }) });
     },
   });
 }

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
@@ -49,7 +50,7 @@ export const explainOperation = operation({
       operation: asked,
       input: parseInput(asked.input, parsed(input.input)) as JsonObject,
     };
-    return explain({ db, slices, now }, { person, thing: null, asked: [one] });
+    return explain({ db, slices, now: exactTime(now) }, { person, thing: null, asked: [one] });
   },
 });
 

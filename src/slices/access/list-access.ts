@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { CourseRole } from "#contributions/membership.ts";
@@ -58,7 +59,7 @@ export function listAccessWith(things: readonly ThingKind[]) {
           id: input.id,
           personId,
         })) {
-          const question = { actor: asking, input: about as never, database: db, now, slices };
+          const question = { actor: asking, input: about as never, database: db, now: exactTime(now), slices };
           decided.push({ act, ...outcome(await decideOperation(asked, question), asked, person) });
         }
         const [first] = decided;

@@ -3,6 +3,7 @@
  * tutor's modes and the limits of teaching assistants all follow from this and from the activity's row.
  */
 
+import type { Time } from "#base/time.ts";
 import { present } from "#base/assert.ts";
 import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
 import type { ItemUse } from "#contributions/grades.ts";
@@ -141,7 +142,7 @@ export interface ActivityKind {
   /** What it asks from the question bank, drafts included. */
   questions?(
     database: Database,
-    question: { readonly courseId: string; readonly now: number },
+    question: { readonly courseId: string; readonly now: Time },
   ): Promise<readonly ItemUse[]>;
   /** Offers it for grading with AI. Returns null if the slice has no such task in that course. */
   gradableTask?(database: Database, address: TaskAddress): Promise<GradableTask | null>;

@@ -4,6 +4,7 @@
  * policies.
  */
 
+import { hasCome, type Time } from "#base/time.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Fact, withFact } from "#kernel/access/explain-policy.ts";
@@ -73,10 +74,10 @@ export type Visibility = "nothing" | "outline" | "everything";
 export function visibilityOf(
   access: CourseAccess,
   { published, availableFrom }: { readonly published: boolean; readonly availableFrom: number | null },
-  now: number,
+  now: Time,
 ): Visibility {
   if (!decideSee(access, { published }).allowed) return "nothing";
-  return teaches(access) || availableFrom === null || now >= availableFrom ? "everything" : "outline";
+  return teaches(access) || availableFrom === null || hasCome(availableFrom, now) ? "everything" : "outline";
 }
 
 /** Whether someone may submit to an assignment and see their own submission. */

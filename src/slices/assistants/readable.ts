@@ -1,4 +1,5 @@
 /** Decides which materials an AI assistant reads. */
+import type { Time } from "#base/time.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Actor, assistantOf } from "#kernel/declare/actor.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
@@ -12,7 +13,7 @@ import {
 interface Reader {
   /** Someone who teaches the course, or their assistant. */
   readonly actor: Actor;
-  readonly now: number;
+  readonly now: Time;
   readonly input: { readonly courseId: string };
 }
 

@@ -1,4 +1,5 @@
 /** Collects everything with a date that someone may see in a period, from all slices. */
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { calendarDates, type DatedThing, dateKinds } from "#contributions/calendar.ts";
 import type { AttendedCourse } from "#contributions/membership.ts";
@@ -14,7 +15,7 @@ export interface Stretch {
   readonly to: number;
   readonly limit: number;
   /** Decides what a person can see. */
-  readonly now: number;
+  readonly now: Time;
 }
 
 export interface Gathered {

@@ -1,3 +1,4 @@
+import { startOfToday } from "#base/time.ts";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { anyone, personOf } from "#kernel/declare/policy.ts";
@@ -42,7 +43,7 @@ export const readFeed = operation({
     const { id: personId, roles } = person;
     const actor = { kind: "person", personId, sessionId: "", roles, scope: "full" } as const;
     // Rounded to whole days, so that an unchanged calendar keeps its text and ETag for a day.
-    const today = now - (now % 86_400_000);
+    const today = startOfToday(now);
     const { items, courses } = await gatherItems(
       { db, actor, slices },
       {

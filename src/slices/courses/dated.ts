@@ -1,5 +1,6 @@
 /** Announcements by date, for calendars and the home page. */
 
+import { hasCome } from "#base/time.ts";
 import type { CalendarQuestion, DatedThing } from "#contributions/calendar.ts";
 import type { NewsQuestion, NewThing } from "#contributions/news.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -42,8 +43,8 @@ export async function announcementsBetween({
 
 /** Announcements posted after `since`, including those at exactly `now`. */
 export async function announcementsSince(question: NewsQuestion): Promise<NewThing[]> {
-  const found = await announcementsBetween({ ...question, from: question.since + 1, to: question.now + 1 });
+  const found = await announcementsBetween({ ...question, from: question.since + 1, to: Number.MAX_SAFE_INTEGER });
   return found
-    .filter(({ isDraft }) => !isDraft)
+    .filter(({ isDraft, updatedAt }) => !isDraft && hasCome(updatedAt, question.now))
     .map(({ id, courseId, title, updatedAt }) => ({ id, courseId, title, at: updatedAt }));
 }

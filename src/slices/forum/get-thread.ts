@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { seesThread } from "./policy.ts";
 import { repliesMax, replyIdField, ThreadDetail, threadIdField } from "./schema.ts";
@@ -25,5 +26,5 @@ export const getThread = operation({
   // "Is answering" ends after a few minutes.
   recheckMs: ({ answering }) => (answering.length > 0 ? 10_000 : null),
   policy: seesThread,
-  handle: async ({ input, found, actor, db, now }) => threadDetailOf(db, found.row, actor, now, input),
+  handle: async ({ input, found, actor, db, exactTime(now) }) => threadDetailOf(db, found.row, actor, exactTime(now), input),
 });

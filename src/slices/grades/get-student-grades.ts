@@ -1,3 +1,4 @@
+import type { Time } from "#base/time.ts";
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
@@ -51,7 +52,7 @@ interface GradesQuestion {
   readonly courseId: string;
   readonly studentId: string;
   readonly reader: "own" | "staff_as_student";
-  readonly now: number;
+  readonly now: Time;
   readonly slices: Contributors;
 }
 

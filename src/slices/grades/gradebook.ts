@@ -1,5 +1,6 @@
 /** Builds a gradebook from a few queries: its scheme, its columns, and a row for each student. */
 
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -84,7 +85,7 @@ export interface Line {
 export async function loadLines(
   db: Db,
   book: Book,
-  { now, ...question }: StandingsQuestion & { readonly now: number },
+  { now, ...question }: StandingsQuestion & { readonly now: Time },
 ): Promise<ReadonlyMap<string, Line>> {
   const standings = await loadStandings(
     { database: db, slices: book.slices, now },

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { personById } from "#slices/identity/api.ts";
@@ -35,7 +36,7 @@ export const getObservers = operation({
       .selectFrom("pairing_codes")
       .select(["id", "made_at", "expires_at"])
       .where("student_id", "=", personId)
-      .where("expires_at", ">", now)
+      .where("expires_at", ">", exactTime(now))
       .orderBy("id", "desc")
       .limit(pairingCodesMax)
       .execute();

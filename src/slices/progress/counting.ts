@@ -1,4 +1,5 @@
 /** Calculates progress and the next step. */
+import { hasCome, hasPassed, type Time } from "#base/time.ts";
 import { readingStates } from "#contributions/reading.ts";
 import type { NextStep, ProgressCount, ProgressItem } from "./schema.ts";
 
@@ -35,21 +36,21 @@ const soonMs = 3 * 86_400_000;
  */
 export function nextStepOf(
   items: readonly ProgressItem[],
-  { now, untilOf }: { readonly now: number; readonly untilOf: ReadonlyMap<string, number | null> },
+  { now, untilOf }: { readonly now: Time; readonly untilOf: ReadonlyMap<string, number | null> },
 ): NextStep | null {
   const open = items.filter((item) => {
     if (item.isDone || !item.isCounted) return false;
     const until = untilOf.get(item.id) ?? null;
     return isReading(item)
       ? item.state !== "locked"
-      : item.state !== "upcoming" && (until === null || now <= until);
+      : item.state !== "upcoming" && (until === null || !hasPassed(until, now));
   });
   const assignments = open
     .filter(({ dueAt }) => dueAt !== null)
     .sort((one, other) => (one.dueAt ?? 0) - (other.dueAt ?? 0));
   const overdue = assignments.find(({ state }) => state === "missing");
   if (overdue !== undefined) return { why: "overdue", item: overdue };
-  const soon = assignments.find(({ dueAt }) => dueAt !== null && dueAt >= now && dueAt - now <= soonMs);
+  const soon = assignments.find(({ dueAt }) => dueAt !== null && !hasPassed(dueAt, now) && hasCome(dueAt - soonMs, now));
   if (soon !== undefined) return { why: "due_soon", item: soon };
   const begun = open.find(({ state }) => state === "opened" || state === "draft");
   if (begun !== undefined) return { why: "go_on", item: begun };

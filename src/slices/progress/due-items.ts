@@ -1,5 +1,6 @@
 /** What is due for one person, most urgent first. */
 
+import type { Time } from "#base/time.ts";
 import type { AttendedCourse } from "#contributions/membership.ts";
 import type { NewThing } from "#contributions/news.ts";
 import type { OwnWork } from "#slices/activities/api.ts";
@@ -34,7 +35,7 @@ export function newGrades(all: readonly OwnWork[], courses: Courses, since: numb
 export function dueItems(
   all: readonly OwnWork[],
   courses: Courses,
-  { now, timeZone }: { readonly now: number; readonly timeZone: string },
+  { now, timeZone }: { readonly now: Time; readonly timeZone: string },
 ): DueItem[] {
   const items = all.flatMap((work): DueItem[] => {
     const {

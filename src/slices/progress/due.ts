@@ -1,5 +1,6 @@
 /** When something is due, in days of the reader's time zone. */
 
+import { hasPassed, startOfToday, type Time } from "#base/time.ts";
 import { Temporal } from "temporal-polyfill";
 import { dayMs } from "#base/time-units.ts";
 import type { DueBucket } from "./schema.ts";
@@ -21,16 +22,15 @@ const laterDaysMax = 28;
  */
 export function bucketOf(
   { dueAt, untilAt, isDone }: DueFacts,
-  { now, timeZone }: { readonly now: number; readonly timeZone: string },
+  { now, timeZone }: { readonly now: Time; readonly timeZone: string },
 ): DueBucket | null {
-  const isClosed = untilAt !== null && now > untilAt;
+  const isClosed = untilAt !== null && hasPassed(untilAt, now);
   if (dueAt === null) return isDone || isClosed ? null : "undated";
-  if (!isDone && now > dueAt)
-    return now - dueAt <= (isClosed ? closedShownMs : overdueShownMs) ? "overdue" : null;
-  // Most work is long done, and time zones are slow.
-  if (now - dueAt > 2 * dayMs) return null;
-  const days = daysBetween(now, dueAt, timeZone);
-  if (days < 0) return null;
+  if (!isDone && hasPassed(dueAt, now))
+    return hasPassed(dueAt + (isClosed ? closedShownMs : overdueShownMs), now) ? null : "overdue";
+  const today = startOfToday(now, timeZone);
+  if (dueAt < today) return null;
+  const days = daysBetween(today, dueAt, timeZone);
   if (days === 0) return "today";
   if (days < 7) return "week";
   return days <= laterDaysMax && !isDone ? "later" : null;

@@ -1,3 +1,4 @@
+import { startOfToday, type Time } from "#base/time.ts";
 import { z } from "zod";
 import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Actor, Person } from "#kernel/declare/actor.ts";
@@ -30,7 +31,6 @@ export const getToday = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField.optional().meta({ description: "Only this course." }) }),
   output: Today,
-  clockFields: ["now", "newsSince"],
   policy: signedIn,
   underView: "narrowed",
   async handle({ input, actor, db, now, slices }) {
@@ -69,7 +69,7 @@ export const getToday = operation({
       studies: studied.length > 0,
       teaches: taught.length > 0,
       timeZone,
-      now,
+      now: startOfToday(now, timeZone),
       live: (await liveThings(sources, actor, all)).map(({ courseId, title, path }) => ({
         title,
         path,
@@ -117,7 +117,7 @@ async function newsItems(
   }: {
     readonly studied: readonly string[];
     readonly since: number;
-    readonly now: number;
+    readonly now: Time;
     readonly work: readonly OwnWork[];
   },
 ): Promise<NewsItem[]> {

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
@@ -37,7 +38,7 @@ export const listStudentProgress = operation({
   async handle({ input, found, db, now, slices }) {
     const { courseId, filter, sort, limit } = input;
     const among = await visibleStudents(db, found, input.sectionId);
-    const { students, unnamed } = await loadClassProgress({ db, slices }, found, now, among);
+    const { students, unnamed } = await loadClassProgress({ db, slices }, found, exactTime(now), among);
     const search = foldText(input.search.trim());
     const members = input.groupId === undefined ? null : await membersInCourse(db, courseId, input.groupId);
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);

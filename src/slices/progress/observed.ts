@@ -1,5 +1,6 @@
 /** How a student is doing, for their observers, read on the request's snapshot. */
 
+import { startOfToday, type Time } from "#base/time.ts";
 import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Person } from "#kernel/declare/actor.ts";
@@ -28,7 +29,7 @@ export async function observedNow(
     studentId,
     now,
     timeZone,
-  }: { readonly studentId: string; readonly now: number; readonly timeZone: string },
+  }: { readonly studentId: string; readonly now: Time; readonly timeZone: string },
 ): Promise<ObservedNow> {
   const all = await coursesStudiedBy(sources.db, studentId);
   const open: Courses = new Map(
@@ -43,7 +44,7 @@ export async function observedNow(
   return {
     courses: all,
     due: dueItems(work, open, { now, timeZone }),
-    newGrades: newGrades(work, open, now - newGradesMs),
+    newGrades: newGrades(work, open, startOfToday(now, timeZone) - newGradesMs),
   };
 }
 

@@ -59,18 +59,19 @@ test("what is due stands under overdue, today, this week or later; done work sta
 });
 
 test("what was new at the beginning of a visit stays new in it", () => {
-  const first = at("2026-11-01T08:00:00Z");
+  const midnight = at("2026-11-01T00:00:00Z");
+  const first = midnight + 8 * hourMs;
   assert.equal(isNewVisit(undefined, first), true);
-  assert.equal(newsSince(undefined, first), first - 14 * dayMs);
+  assert.equal(newsSince(undefined, first), midnight - 14 * dayMs);
   const during = { since_at: null, seen_at: first };
   assert.equal(isNewVisit(during, first + hourMs), false);
-  assert.equal(newsSince(during, first + hourMs), first - 14 * dayMs);
+  assert.equal(newsSince(during, first + hourMs), midnight - 14 * dayMs);
   const nextDay = first + dayMs;
   assert.equal(isNewVisit(during, nextDay), true);
   assert.equal(newsSince(during, nextDay), first);
   const second = { since_at: first, seen_at: nextDay };
   assert.equal(newsSince(second, nextDay + hourMs), first);
-  assert.equal(newsSince(second, nextDay + 100 * dayMs), nextDay + 70 * dayMs, "a month of news is enough");
+  assert.equal(newsSince(second, nextDay + 100 * dayMs), midnight + 71 * dayMs, "a month of news is enough");
 });
 
 const item = (id: string, rest: Partial<ProgressItem> = {}): ProgressItem => ({

@@ -128,7 +128,7 @@ export const Today = z
     studies: z.boolean().meta({ description: "Whether you're a student in any course." }),
     teaches: z.boolean().meta({ description: "Whether you teach any course." }),
     timeZone: z.string().meta({ description: "Your time zone." }),
-    now: instant("The time of this response"),
+    now: instant("When today began in your time zone"),
     due: z.array(DueItem),
     news: z.array(NewsItem).meta({ description: "What is new since your last visit, latest first." }),
     newsSince: instant("When the period for news starts"),

@@ -1,5 +1,6 @@
 /** What one student can study in a course, and what they have already opened. */
 
+import type { Time } from "#base/time.ts";
 import { studyItems } from "#contributions/study-items.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
@@ -17,7 +18,7 @@ export interface StudentInCourse {
   readonly actor: Person;
   readonly courseId: string;
   readonly slices: Contributors;
-  readonly now: number;
+  readonly now: Time;
 }
 
 /** Only what the student can open now, as the slice that owns it decides, in the order of the outline. */

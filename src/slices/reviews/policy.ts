@@ -1,5 +1,6 @@
 /** Who may write and read reviews. A review is the only way in which a student reads a classmate's work. */
 
+import { hasPassed, type Time } from "#base/time.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import {
@@ -33,9 +34,9 @@ const reviewRows = roundRows.child({
 /** Students only read classmates' work once they have submitted their own, and can no longer replace it on time. */
 export function mayReview(
   student: Submitter,
-  now: number,
+  now: Time,
 ): student is Submitter & { readonly deadline: number; readonly submissionId: string } {
-  return student.submissionId !== null && student.deadline !== null && now > student.deadline;
+  return student.submissionId !== null && student.deadline !== null && hasPassed(student.deadline, now);
 }
 
 /** Reviews would tell graders who wrote what, and who was late. */

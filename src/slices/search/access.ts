@@ -1,5 +1,6 @@
 /** What a person may find. It's decided before anything is scored, and again before anything is shown. */
 
+import type { Time } from "#base/time.ts";
 import { batchesOf } from "#base/batches.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { AllowedSource, Source } from "#engines/text-index/port.ts";
@@ -21,7 +22,7 @@ export interface Search extends SearchEngines {
   readonly read: <Result>(work: (database: Database) => Promise<Result>) => Promise<Result>;
   readonly slices: Contributors;
   readonly actor: Actor;
-  readonly now: number;
+  readonly now: Time;
 }
 
 /** By kind and id. */

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { courseTimeZone, isLimited, studies, teaches } from "#slices/courses/api.ts";
 import { seesSurvey } from "./policy.ts";
 import { countResponses, resultsState } from "./responses.ts";
@@ -27,7 +26,6 @@ export const getSurvey = operation({
       }),
   }),
   policy: seesSurvey,
-  recheckMs: ({ opensAt, closesAt }, now) => msUntilNext([opensAt, closesAt], now),
   async handle({ found, db, actor, now, slices }) {
     const { row, access, courseId } = found;
     const survey = await surveyFor({ database: db, actor, now, slices }, found);

@@ -1,5 +1,6 @@
 /** Loads surveys, and works out what they are for one person. */
 
+import { hasCome, type Time } from "#base/time.ts";
 import { present } from "#base/assert.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -57,7 +58,7 @@ export async function surveyFor(asking: Asking, found: FoundRow<ListedRow>): Pro
 /** The row for the API. */
 export function shownSurvey(
   row: ListedRow,
-  now: number,
+  now: Time,
   own: Own = { ...datesOf(row), hasAnswered: false },
 ): Survey {
   return {
@@ -76,9 +77,9 @@ export function shownSurvey(
 }
 
 /** Students can only answer while it's `open` for them. */
-function stateOf(row: ListedRow, { opensAt, closesAt }: Own, now: number): Survey["state"] {
+function stateOf(row: ListedRow, { opensAt, closesAt }: Own, now: Time): Survey["state"] {
   if (!row.published) return "draft";
   if (row.ended_at !== null) return "ended";
   if (now < (opensAt ?? now)) return "upcoming";
-  return closesAt !== null && closesAt <= now ? "closed" : "open";
+  return closesAt !== null && hasCome(closesAt, now) ? "closed" : "open";
 }

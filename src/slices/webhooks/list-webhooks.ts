@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { namesOf } from "#slices/identity/api.ts";
 import { operation } from "./tables.ts";
@@ -47,7 +48,7 @@ export const listWebhooks = operation({
     );
     const webhooks: z.output<typeof Webhook>[] = [];
     for (const row of rows) {
-      const hasToken = (await actorOfToken(db, row.access_token_id, now)) !== null;
+      const hasToken = (await actorOfToken(db, row.access_token_id, exactTime(now))) !== null;
       const state = row.paused_because === null ? "on" : pausedStates[row.paused_because];
       webhooks.push({
         webhookId: row.id,

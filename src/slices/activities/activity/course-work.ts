@@ -1,5 +1,6 @@
 /** A course's work of all kinds: what is in the gradebook, what someone may know of, and what a student has open. */
 
+import { hasCome } from "#base/time.ts";
 import type { Asking, School } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { loadCourseAccess, studies, takesPart } from "#slices/courses/api.ts";
@@ -77,7 +78,7 @@ async function openByDates(asking: Asking, all: readonly Activity[]): Promise<Op
   return all.flatMap((work) => {
     const { state, dueAt, closesAt, releasedAt } = standingIn(work);
     const endsAt = closesAt ?? dueAt;
-    const isOpen = asking.now < (endsAt ?? 0) || (closesAt === null && releasedAt === null);
+    const isOpen = !hasCome(endsAt ?? 0, asking.now) || (closesAt === null && releasedAt === null);
     return isOpen && state !== "upcoming" ? { id: work.id, endsAt } : [];
   });
 }

@@ -5,7 +5,6 @@ import { present } from "#base/assert.ts";
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import type { InCourse } from "#slices/courses/api.ts";
 import {
   belongsToCourse,
@@ -126,7 +125,6 @@ export const listActivities = operation({
     ...pageFields,
   }),
   output: pageOf(CourseActivity),
-  recheckMs: ({ items }, now) => msUntilNextDate(items, now),
   policy: belongsToCourse,
   async handle({ input, found, actor, db, now, slices }) {
     const asking = { database: db, actor, now, slices };
@@ -170,23 +168,9 @@ export const getActivity = operation({
   kind: "read",
   input: z.strictObject({ activityId: activityIdField }),
   output: CourseActivity,
-  recheckMs: (activity, now) => msUntilNextDate([activity], now),
   policy: seesActivity,
   async handle({ found, actor, db, now, slices }) {
     const [shown] = await shownActivities({ database: db, actor, now, slices }, found, [found.row]);
     return present(shown, "one row makes one activity");
   },
 });
-
-/** The time until a state can change without a commit. */
-function msUntilNextDate(activities: readonly CourseActivity[], now: number): number | null {
-  const moments = activities
-    .flatMap((each) => [each, ...each.assignedDates])
-    .flatMap(({ opensAt, dueAt, closesAt }) => [
-      opensAt,
-      closesAt,
-      dueAt && dueAt + 1,
-      closesAt && closesAt + 1,
-    ]);
-  return msUntilNext(moments, now);
-}

@@ -3,6 +3,7 @@
  * calendar, forecast and export asks this function, and nothing else decides what is late or missing.
  */
 
+import { hasCome, hasPassed, type Time } from "#base/time.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import type { Absence } from "#slices/courses/api.ts";
@@ -113,7 +114,7 @@ export const noFacts: Facts = {
 };
 
 /** The standing at `now`, as far as the reader may know it. */
-export function standingOf(situation: Situation, reader: Reader, now: number): Standing {
+export function standingOf(situation: Situation, reader: Reader, now: Time): Standing {
   const { kind, activity, stoppedAt } = situation;
   const isStudents = reader === "own" || reader === "staff_as_student";
   const isConcealed = activity.hides_names && (reader === "staff" || reader === "staff_as_student");
@@ -125,12 +126,12 @@ export function standingOf(situation: Situation, reader: Reader, now: number): S
   const deadline = dates.dueAt ?? dates.closesAt;
   const acceptsLate = kind.dates.includes("dueAt") || activity.due_after_ms !== null;
   // A due date includes its last millisecond. A window that only closes doesn't.
-  const isAfter = (at: number, limit: number | null) =>
-    limit !== null && (acceptsLate ? at > limit : at >= limit);
-  const isOverdue = isAfter(Math.min(now, stoppedAt ?? now), deadline);
+  const isAfter = (at: Time, limit: number | null) =>
+    limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
+  const isOverdue = (stoppedAt === null || isAfter(stoppedAt, deadline)) && isAfter(now, deadline);
   const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;
 
-  const isShown = facts.hundredths !== null && facts.released_at !== null && situation.shownFrom <= now;
+  const isShown = facts.hundredths !== null && facts.released_at !== null && hasCome(situation.shownFrom, now);
   const override = isStudents && !activity.posted ? null : (cell?.hundredths ?? null);
   const isReleased = activity.posted && (override !== null || isShown);
   const isExcused = cell?.excused === true;
@@ -152,7 +153,7 @@ export function standingOf(situation: Situation, reader: Reader, now: number): S
     if (stoppedAt !== null || isAfter(now, dates.closesAt)) return "closed";
     const isWaiting = activity.due_after_ms !== null && facts.own_due_at === null;
     if (isWaiting) return isOverdue ? "closed" : "upcoming";
-    if (now < (dates.opensAt ?? now)) return "upcoming";
+    if (dates.opensAt !== null && !hasCome(dates.opensAt, now)) return "upcoming";
     return facts.is_in_progress ? "draft" : "to_do";
   }
 

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { placeAddress } from "#base/place-address.ts";
 import { pathField } from "#contributions/subject.ts";
@@ -48,7 +49,7 @@ export const getMistakes = operation({
     const entries = byCopy(await loadEntries(db, await loadTask(db, slices, row)));
     const ids = issues.flatMap(({ passages }) => passages.map(({ sourceId }) => sourceId));
     const seen = ids.length === 0 ? null : await materialSubject.seenBy({ database: db, actor, now }, ids);
-    const open = await openToAllStudents(db, courseId, { materialIds: ids, now });
+    const open = await openToAllStudents(db, courseId, { materialIds: ids, now: exactTime(now) });
     const mistakes = issues.map(({ title, description, examples, passages }) => ({
       title,
       description,

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
@@ -69,7 +70,7 @@ export const getTask = operation({
       pointsMax: owner.pointsMax,
       hasRubric: owner.criteria.length > 0,
       byHandBecause: owner.byHandBecause,
-      showsGrades: await owner.showsGrades(now),
+      showsGrades: await owner.showsGrades(exactTime(now)),
       notes: row.notes,
       reference: row.reference,
       version: row.version,

@@ -1,12 +1,12 @@
 /** Reads the rows of assignments and submissions for the operations of this slice. */
 
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import type { Standing } from "#slices/activities/api.ts";
 import { withActivities } from "#slices/activities/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
-import { isLate, windowStarts } from "../deadlines/dates.ts";
+import { isLate } from "../deadlines/dates.ts";
 import { shownDeductions } from "../deductions/deducted.ts";
 import { feedbackFileOf, loadFeedbackFiles } from "../grading/feedback-files.ts";
 import type { ChosenLevel } from "../grading/grading-schema.ts";
@@ -50,7 +50,7 @@ export function assignmentOf(
     now,
     timeZone,
     visibility,
-  }: { readonly now: number; readonly timeZone: string; readonly visibility: Visibility },
+  }: { readonly now: Time; readonly timeZone: string; readonly visibility: Visibility },
 ): Assignment {
   return {
     assignmentId: row.id,
@@ -68,12 +68,6 @@ export function assignmentOf(
     createdAt: row.created_at,
     updatedAt: row.updated_at,
   };
-}
-
-/** The time until one of these assignments opens, is due or closes, for everyone or for the reader. */
-export function msUntilNextWindow(assignments: readonly Assignment[], now: number): number | null {
-  const dates = assignments.flatMap((each) => [each, { ...each, ...each.mine }]);
-  return msUntilNext(dates.flatMap(windowStarts), now);
 }
 
 /** What we need to show grades: the names of graders, the chosen levels and the feedback files. */

@@ -5,7 +5,7 @@ import { attachmentsOf } from "../attachments/attachments.ts";
 import { seesAssignment } from "../policy.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { assignmentOf, msUntilNextWindow, myStateOf } from "./assignments.ts";
+import { assignmentOf, myStateOf } from "./assignments.ts";
 import { asAssignedTo, visibilityOfRow } from "./seen-assignments.ts";
 import { activityOf } from "./settings.ts";
 
@@ -16,7 +16,6 @@ export const getAssignment = operation({
   kind: "read",
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: Assignment,
-  recheckMs: (assignment, now) => msUntilNextWindow([assignment], now),
   policy: seesAssignment,
   async handle({ found, actor, db, now, slices }) {
     const { access } = found;

@@ -16,7 +16,7 @@ import { takesPartInCourse } from "../policy.ts";
 import { Assignment, AssignmentFilter, AssignmentSort } from "../schema.ts";
 import { assignmentSubject } from "../subjects.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
-import { assignmentOf, msUntilNextWindow, myStateOf } from "./assignments.ts";
+import { assignmentOf, myStateOf } from "./assignments.ts";
 import { asAssignedTo, visibilityOfRow } from "./seen-assignments.ts";
 import { activityOf } from "./settings.ts";
 
@@ -36,7 +36,6 @@ export const listAssignments = operation({
     ...pageFields,
   }),
   output: pageOf(Assignment),
-  recheckMs: ({ items }, now) => msUntilNextWindow(items, now),
   policy: takesPartInCourse,
   async handle({ input, found: { access }, actor, db, now, slices }) {
     const { courseId, filter } = input;

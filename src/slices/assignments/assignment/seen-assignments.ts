@@ -1,5 +1,6 @@
 /** How much someone may read of assignments from any courses, given their ids. */
 
+import { hasCome, type Time } from "#base/time.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
 import type { Viewing } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
@@ -20,7 +21,7 @@ export interface SeenAssignment {
 export async function assignmentsSeenBy(
   database: Database,
   actor: Actor,
-  { assignmentIds, now }: { readonly assignmentIds: readonly string[]; readonly now: number },
+  { assignmentIds, now }: { readonly assignmentIds: readonly string[]; readonly now: Time },
 ): Promise<ReadonlyMap<string, SeenAssignment>> {
   if (assignmentIds.length === 0) return new Map();
   const rows = await activitiesByIds(database, assignmentIds, "assignment");
@@ -62,7 +63,7 @@ export async function hiddenTaskIds(
   const personId = changedBy(actor);
   const assigned = await loadAssigned(database, courseIds, [personId]);
   const unread = rows.filter(
-    (row) => !isVisible(row) || now < (assigned.datesOf(row.id, personId, commonDates(row)).opensAt ?? 0),
+    (row) => !isVisible(row) || !hasCome(assigned.datesOf(row.id, personId, commonDates(row)).opensAt ?? 0, now),
   );
   return [...unread.map(({ id }) => id), ...assigned.hiddenFrom(personId)];
 }
@@ -84,7 +85,7 @@ export async function asAssignedTo(
 export function visibilityOfRow(
   access: CourseAccess,
   row: Pick<AssignmentsTable, "published" | "opens_at">,
-  now: number,
+  now: Time,
 ): Visibility {
   return visibilityOf(access, { published: row.published, availableFrom: row.opens_at }, now);
 }

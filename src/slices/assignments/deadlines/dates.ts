@@ -3,6 +3,7 @@
  * so that no one is told one date and graded by another.
  */
 
+import { hasCome, hasPassed, type Time } from "#base/time.ts";
 import { type Problem, Refusal } from "#kernel/declare/errors.ts";
 
 /** The dates for everyone. Milliseconds UTC, or null if not set. */
@@ -38,24 +39,15 @@ export function datesGained(
 /** Where a moment falls. The exact millisecond of a deadline still counts as on time. */
 export type Window = "upcoming" | "open" | "late" | "closed";
 
-export function windowAt(dates: AssignmentDates, now: number): Window {
-  if (dates.availableFrom !== null && now < dates.availableFrom) return "upcoming";
-  if (dates.untilAt !== null && now > dates.untilAt) return "closed";
+export function windowAt(dates: AssignmentDates, now: Time): Window {
+  if (dates.availableFrom !== null && !hasCome(dates.availableFrom, now)) return "upcoming";
+  if (dates.untilAt !== null && hasPassed(dates.untilAt, now)) return "closed";
   return isLate(dates.dueAt, now) ? "late" : "open";
 }
 
-/** The first moment of each window after `upcoming`. */
-export function windowStarts({
-  availableFrom,
-  dueAt,
-  untilAt,
-}: Omit<AssignmentDates, "attemptsMax">): (number | null)[] {
-  return [availableFrom, ...[dueAt, untilAt].map((at) => (at === null ? null : at + 1))];
-}
-
 /** Whether a submission received at `receivedAt` is late. The exact millisecond of the due date is on time. */
-export function isLate(dueAt: number | null, receivedAt: number): boolean {
-  return dueAt !== null && receivedAt > dueAt;
+export function isLate(dueAt: number | null, receivedAt: Time): boolean {
+  return dueAt !== null && hasPassed(dueAt, receivedAt);
 }
 
 /** The moment from which missing work counts as missing, or null for never. */

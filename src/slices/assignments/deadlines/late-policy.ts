@@ -1,5 +1,7 @@
 /** Late deductions: from the points given to the points that count. */
+import { hasPassed, startOfToday, type Time } from "#base/time.ts";
 import { Temporal } from "temporal-polyfill";
+import { dayMs } from "#base/time-units.ts";
 
 export interface LatePolicy {
   readonly kind: "none" | "per_day" | "fixed";
@@ -20,7 +22,7 @@ export function latePolicyOf(row: {
 
 export interface Lateness {
   readonly dueAt: number | null;
-  readonly receivedAt: number;
+  readonly receivedAt: Time;
   /** The course's time zone, which decides when a day ends. */
   readonly timeZone: string;
 }
@@ -42,12 +44,12 @@ export function percentForDays({ kind, percent, floorPercent }: LatePolicy, days
  * what was due on Saturday at 23:59 is one day late until Sunday at 23:59, even if the clocks change.
  */
 export function startedDaysLate({ dueAt, receivedAt, timeZone }: Lateness): number {
-  if (dueAt === null || receivedAt <= dueAt) return 0;
+  if (dueAt === null || !hasPassed(dueAt, receivedAt)) return 0;
   const due = Temporal.Instant.fromEpochMilliseconds(dueAt).toZonedDateTimeISO(timeZone);
-  const received = Temporal.Instant.fromEpochMilliseconds(receivedAt).toZonedDateTimeISO(timeZone);
-  const whole = due.until(received, { largestUnit: "day" }).days;
-  const isExact = due.add({ days: whole }).epochMilliseconds === receivedAt;
-  return isExact ? whole : whole + 1;
+  // At most as many as have started, even if the clocks have changed.
+  let days = Math.max(1, Math.floor((startOfToday(receivedAt) - dueAt) / dayMs));
+  while (hasPassed(due.add({ days }).epochMilliseconds, receivedAt)) days++;
+  return days;
 }
 
 /** The points that count after losing `percent` of them. A late revision never gets less than the work earned on time. */

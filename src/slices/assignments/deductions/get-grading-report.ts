@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { managesActivity } from "#slices/activities/api.ts";
 import { PersonName } from "#slices/courses/api.ts";
@@ -42,7 +43,7 @@ export const getGradingReport = operation({
   async handle({ input: { partId = "" }, found: { row: activity }, db, slices, now }) {
     const part = { activity, partId };
     const { papers, hundredthsMax } = await papersOf(db, slices, part);
-    const graded = await papers.graded(db, part, now);
+    const graded = await papers.graded(db, part, exactTime(now));
     const compared = compareGraders(
       graded.flatMap((paper) =>
         paper.givenBy.map(({ graderId, hundredths }) => ({

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { fromHundredths, toHundredths } from "../grading/points.ts";
@@ -31,7 +32,7 @@ export const previewDeduction = operation({
   async handle({ input, found: { row }, db, slices, now }) {
     const part = await partOf(db, row);
     const { papers } = await papersOf(db, slices, part);
-    const using = (await papers.graded(db, part, now)).filter((paper) => appliedIn(paper.deductions, row.id));
+    const using = (await papers.graded(db, part, exactTime(now))).filter((paper) => appliedIn(paper.deductions, row.id));
     const change = {
       deductionId: row.id,
       current: { ...appliedOf(row), hundredths: toHundredths(input.points) },

@@ -1,5 +1,6 @@
 /** Offers submissions for grading with AI. Decisions take the same way as grades from the grading page. */
 
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type {
   Deciding,
@@ -90,7 +91,7 @@ export async function gradableAssignment(
     },
 
     async ownGrade({ actor, now }, id) {
-      const seen = await submitsAssignment.decide({ actor, now, database, input: { assignmentId: workId } });
+      const seen = await submitsAssignment.decide({ actor, now: exactTime(now), database, input: { assignmentId: workId } });
       if (!seen.allowed || !(await isVisibleToStudents(database, seen.found.row))) return null;
       const grade = await db
         .selectFrom("grades")

@@ -1,4 +1,5 @@
 /** The life of a regrade request, for every kind of work: when it can be opened, and how it's answered. */
+import { exactTime, hasCome, hasPassed, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -23,16 +24,16 @@ export function mayRequestRegrade({
   readonly regradeRequestDays: number | null;
   /** The latest regrade request for this grade. */
   readonly earlier: Pick<RegradeRequestColumns, "released_at" | "state" | "reopened"> | null;
-  readonly now: number;
+  readonly now: Time;
 }): MayRequestRegrade {
   if (releasedAt === null) return { may: false, why: "not_released" };
   const until = releasedAt + (regradeRequestDays ?? 0) * dayMs;
   if (earlier?.state === "open") return { may: false, why: "open" };
   const isSameRelease = earlier !== null && earlier.released_at === releasedAt;
-  if (isSameRelease && earlier.reopened) return { may: true, until: Math.max(until, now) };
+  if (isSameRelease && earlier.reopened) return { may: true, until: hasCome(until, now) ? exactTime(now) : until };
   if (regradeRequestDays === null) return { may: false, why: "not_offered" };
   if (isSameRelease) return { may: false, why: "answered" };
-  return now > until ? { may: false, why: "over" } : { may: true, until };
+  return hasPassed(until, now) ? { may: false, why: "over" } : { may: true, until };
 }
 
 const sentences = {

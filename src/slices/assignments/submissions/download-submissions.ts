@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
@@ -78,7 +79,7 @@ export const downloadSubmissions = operation({
       const folder = folderName(line.studentName === "" ? line.studentId : line.studentName);
       const fileName = uniqueNames();
       // The time of submission would reveal the student.
-      const modifiedAt = names.hidesNames ? now : attempt.received_at;
+      const modifiedAt = names.hidesNames ? exactTime(now) : attempt.received_at;
       const inFolder: ArchiveEntry[] = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
         path: `${folder}/${fileName(names.fileNameOf(studentId, file.fileName, at + 1))}`,
         bytes: file.bytes,
@@ -112,7 +113,7 @@ export const downloadSubmissions = operation({
       );
     return {
       fileName: `${safeName(assignment.title)}.zip`,
-      entries: [textEntry("manifest.csv", csvText(list, { bom: true }), now), ...found],
+      entries: [textEntry("manifest.csv", csvText(list, { bom: true }), exactTime(now)), ...found],
     };
   },
 });

@@ -1,15 +1,15 @@
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { gradeKey } from "#contributions/grades.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import type { Standing } from "#slices/activities/api.ts";
 import { ownStandings } from "#slices/activities/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
-import { isLate, windowAt, windowStarts } from "../deadlines/dates.ts";
+import { isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
 import { latePercentAt } from "../deadlines/late-now.ts";
 import { afterLateDays } from "../deadlines/late-work.ts";
@@ -57,8 +57,6 @@ export const getMySubmission = operation({
       terms: MyTerms,
     })
     .meta({ id: "MySubmissionAnswer" }),
-  // The late deduction grows with time.
-  recheckMs: ({ terms }, now) => msUntilNext([...windowStarts(terms), now + 60_000], now),
   policy: submitsAssignment,
   async handle({ input, found, actor, db, now, slices }) {
     const { personId } = personOf(actor);
@@ -97,7 +95,7 @@ async function mySubmissionOf(
     personId,
     now,
     standing,
-  }: { readonly personId: string; readonly now: number; readonly standing: Standing },
+  }: { readonly personId: string; readonly now: Time; readonly standing: Standing },
 ): Promise<MySubmission> {
   const attempts = (await ownAttempts(db, personId, [row.id])).toReversed();
   const { dueAt } = await datesOfWork(db, assignment, row);
@@ -147,7 +145,7 @@ async function myRegradeRequests(
     readonly submissionId: string;
     readonly personId: string;
     readonly grade: GradesTable | undefined;
-    readonly now: number;
+    readonly now: Time;
   },
 ): Promise<Pick<MySubmission, "regradeRequests" | "regradeRequestUntil">> {
   const { assignment, submissionId, personId, grade, now } = facts;

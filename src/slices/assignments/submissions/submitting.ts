@@ -1,5 +1,6 @@
 /** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
 
+import type { Time } from "#base/time.ts";
 import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import { uuidv4 } from "#base/ids.ts";
@@ -65,7 +66,7 @@ export async function loadSubmissionContext(
 }
 
 /** Refuses work before the assignment opens, after it closes for this student, and from students without a group. */
-export function requireOpen({ owner, dates }: Pick<SubmissionContext, "owner" | "dates">, now: number): void {
+export function requireOpen({ owner, dates }: Pick<SubmissionContext, "owner" | "dates">, now: Time): void {
   const window = windowAt(dates, now);
   if (window === "upcoming")
     throw new Refusal("not_open", "This assignment isn't open yet. Nothing was submitted.");

@@ -1,4 +1,5 @@
 /** Whether a submission can be withdrawn. The page that offers it and the command both ask here. */
+import type { Time } from "#base/time.ts";
 import { isLate } from "../deadlines/dates.ts";
 import { type Allowance, refusalOf, type SubmissionState, submit, withdraw } from "./submission.ts";
 import { requireOpen, type SubmissionContext } from "./submitting.ts";
@@ -8,7 +9,7 @@ export function withdrawn(
   submitter: SubmissionContext,
   state: SubmissionState,
   allowance: Allowance,
-  now: number,
+  now: Time,
 ): SubmissionState {
   const { assignment, dates } = submitter;
   const whyNoOther = refusalOf(() => {

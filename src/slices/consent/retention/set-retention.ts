@@ -1,4 +1,5 @@
 /** How admins see, preview and change retention periods. */
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -30,7 +31,7 @@ export const listRetentionPeriods = operation({
   policy: seesPrivacy,
   handle: async ({ db, slices, now }) => ({
     periods: await gather(retentionRules.of(slices), async (rule) => [
-      { kind: rule.kind, daysMin: rule.daysMin, daysMax: rule.daysMax, ...(await periodOf(db, rule, now)) },
+      { kind: rule.kind, daysMin: rule.daysMin, daysMax: rule.daysMax, ...(await periodOf(db, rule, exactTime(now))) },
     ]),
   }),
 });
@@ -51,7 +52,7 @@ export const previewRetention = operation({
   clockFields: ["startsAt"],
   policy: seesPrivacy,
   async handle(context) {
-    const { isShorter, startsAt, count } = await planPeriod(context.db, context, context.input);
+    const { isShorter, startsAt, count } = await planPeriod(context.db, { ...context, now: exactTime(context.now) }, context.input);
     return { isShorter, startsAt, count, isCapped: count === previewCountMax };
   },
 });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { portableContent } from "#contributions/portable.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -37,7 +38,7 @@ export const exportCourse = operation({
     );
     const course = await courseName(db, courseId);
     const { writeCartridge } = await import("./write-cartridge.ts");
-    const entries = writeCartridge({ courseId, title: course.title }, items, now);
+    const entries = writeCartridge({ courseId, title: course.title }, items, exactTime(now));
     if (
       entries.length > archiveEntriesMax ||
       entries.reduce((sum, { text }) => sum + (text?.length ?? 0), 0) > textLengthMax

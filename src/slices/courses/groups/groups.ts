@@ -1,4 +1,5 @@
 /** Reads and names groups and group sets for the operations of this slice. */
+import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
@@ -13,9 +14,9 @@ type Db = Kysely<CoursesTables>;
 /** Whether students can choose their group in the set at `now`. */
 function isSignUpOpen(
   set: Pick<GroupSetsTable, "sign_up" | "sign_up_until" | "removed_at">,
-  now: number,
+  now: Time,
 ): boolean {
-  return set.sign_up && set.removed_at === null && (set.sign_up_until === null || now < set.sign_up_until);
+  return set.sign_up && set.removed_at === null && (set.sign_up_until === null || !hasCome(set.sign_up_until, now));
 }
 
 /** Refuses with `sign_up_closed`, and says whom to ask, unless students can choose their group now. */
@@ -31,7 +32,7 @@ export function requireSignUpOpen(set: GroupSetsTable, now: number): void {
 
 interface Asking {
   readonly actor: Actor;
-  readonly now: number;
+  readonly now: Time;
 }
 
 /** The group sets of one course as the person sees them, with counts, in a fixed number of queries. */

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { managesCourse } from "../policy.ts";
@@ -17,6 +18,6 @@ export const listCourseLinks = operation({
   async handle({ input, db, now }) {
     const select = db.selectFrom("course_links").selectAll().where("course_id", "=", input.courseId);
     const page = await pageById(select, input, "newest first");
-    return { items: await linksOf(db, page.items, now), nextCursor: page.nextCursor };
+    return { items: await linksOf(db, page.items, exactTime(now)), nextCursor: page.nextCursor };
   },
 });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { Temporal } from "temporal-polyfill";
 import { z } from "zod";
 import { courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
@@ -37,12 +38,12 @@ export const getForumHealth = operation({
   }),
   policy: teachesCourse,
   async handle({ input: { courseId }, db, now }) {
-    const today = Temporal.Instant.fromEpochMilliseconds(now)
+    const today = Temporal.Instant.fromEpochMilliseconds(exactTime(now))
       .toZonedDateTimeISO(await courseTimeZone(db, courseId))
       .startOfDay();
     const starts = Array.from({ length: weeksMax }, (_, at) => today.add({ days: 1 - 7 * (weeksMax - at) }));
     const startTimes = starts.map((start) => start.epochMilliseconds);
-    const posts = await studentPosts(db, courseId, startTimes[0] ?? now);
+    const posts = await studentPosts(db, courseId, startTimes[0] ?? exactTime(now));
     const byWeek = Map.groupBy(posts, ({ at }) => startTimes.findLastIndex((start) => start <= at));
     const weeks = starts.map((start, at) => ({
       firstDay: start.toPlainDate().toString(),

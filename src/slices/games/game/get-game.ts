@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { seesGame } from "../policy.ts";
 import { gameIdField, ListedGame } from "../schema.ts";
@@ -11,5 +12,5 @@ export const getGame = operation({
   input: z.strictObject({ gameId: gameIdField }),
   output: ListedGame,
   policy: seesGame,
-  handle: ({ found: { row }, actor, db, now }) => listedGame(db, row, { actor, now }),
+  handle: ({ found: { row }, actor, db, now }) => listedGame(db, row, { actor, now: exactTime(now) }),
 });

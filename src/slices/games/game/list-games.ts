@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { courseIdField, coursesOf, optionalCoursePolicy } from "#slices/courses/api.ts";
 import { onlyParticipants } from "../policy.ts";
@@ -20,6 +21,6 @@ export const listGames = operation({
         : [input.courseId];
     if (courseIds.length === 0) return { games: [] };
     const rows = await gamesOf(db, selectGames(db).where("course_id", "in", courseIds).limit(gamesMax));
-    return { games: await listedGames(db, rows, { actor, now }) };
+    return { games: await listedGames(db, rows, { actor, now: exactTime(now) }) };
   },
 });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
@@ -35,8 +36,8 @@ export const getHomework = operation({
     const row = await withOwnDate(db, found.row, changedBy(actor));
     const personId = changedBy(actor);
     const keys = await requireGameKeys({ database: db, actor, now, slices }, found);
-    const progress = await loadProgress(db, row, personId, now);
-    const phase: GameStage["phase"] = progress?.phase ?? (isOver(row, now) ? "podium" : "lobby");
+    const progress = await loadProgress(db, row, personId, exactTime(now));
+    const phase: GameStage["phase"] = progress?.phase ?? (isOver(row, exactTime(now)) ? "podium" : "lobby");
     const ranked = phase === "podium" ? await rankPlayers(db, row) : [];
     const own = ranked.find(({ entry }) => entry.id === progress?.player.id);
     const standing = { place: own?.place ?? null, behind: own?.behind ?? 0, playerCount: ranked.length };
@@ -68,8 +69,8 @@ export const getHomework = operation({
       },
       player: progress && { ...playerView(progress, keys !== null), ...standing },
       suggestedName: phase === "lobby" ? suggestedName((await personById(db, personId))?.name ?? "") : "",
-      canPlayAgain: row.practice_of !== null && !isOver(row, now),
-      now,
+      canPlayAgain: row.practice_of !== null && !isOver(row, exactTime(now)),
+      now: exactTime(now),
     };
   },
 });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { idField, PersonDetails } from "../schema.ts";
@@ -12,6 +13,6 @@ export const getPerson = operation({
   output: PersonDetails,
   policy: hasRole("admin"),
   async handle({ input, db, now }) {
-    return personDetails(db, input.personId, now);
+    return personDetails(db, input.personId, exactTime(now));
   },
 });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { Archive } from "#kernel/files/archive.ts";
@@ -49,7 +50,7 @@ export const getPersonExport = operation({
         "area",
         `There is no area named ${input.area}. The areas are: ${slices.map(({ name }) => name).join(", ")}.`,
       );
-    const day = new Date(now).toISOString().slice(0, 10);
+    const day = new Date(exactTime(now)).toISOString().slice(0, 10);
     return {
       fileName: `${person?.name ?? "person"} ${day}.zip`,
       entries: await exportPerson(db, {
@@ -60,7 +61,7 @@ export const getPersonExport = operation({
         mergedIds: merged.map(({ id }) => id),
         personName: person?.name ?? "",
         schoolName: school?.name ?? "",
-        now,
+        now: exactTime(now),
       }),
     };
   },

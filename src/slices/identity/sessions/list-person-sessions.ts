@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
@@ -19,7 +20,7 @@ export const listPersonSessions = operation({
       .selectAll()
       .where("person_id", "=", input.personId)
       .where("revoked_at", "is", null)
-      .where("expires_at", ">", now);
+      .where("expires_at", ">", exactTime(now));
     const page = await pageById(select, input, "newest first");
     return { ...page, items: page.items.map(sessionOfRow) };
   },

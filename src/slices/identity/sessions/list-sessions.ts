@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -29,7 +30,7 @@ export const listSessions = operation({
       .selectAll()
       .where("person_id", "=", personId)
       .where("revoked_at", "is", null)
-      .where("expires_at", ">", now);
+      .where("expires_at", ">", exactTime(now));
     const page = await pageById(select, input, "newest first");
     const items = page.items.map((row) => ({ ...sessionOfRow(row), isCurrent: row.id === sessionId }));
     return { ...page, items };

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { CourseName, courseNames } from "#slices/courses/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
@@ -25,7 +26,7 @@ export const getUsage = operation({
     const months = await usage.where("course_id", "is", null).orderBy("month", "desc").limit(12).execute();
     const top = await usage
       .where("course_id", "is not", null)
-      .where("month", "=", monthOf(await schoolDay(db, now)))
+      .where("month", "=", monthOf(await schoolDay(db, exactTime(now))))
       .$narrowType<{ course_id: string }>()
       .orderBy("cost", "desc")
       .orderBy("answers", "desc")

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
@@ -38,7 +39,7 @@ export const listRequests = operation({
       db,
       items.map((row) => row.course_id),
     );
-    const isVisible = await loadVisibility(db, items, { now, readerId: changedBy(actor) });
+    const isVisible = await loadVisibility(db, items, { now: exactTime(now), readerId: changedBy(actor) });
     return {
       items: items.map((request) => {
         const { person_id: _person, course_id: courseId, sent_at: sentAt, text, ...row } = request;

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { costOf } from "#engines/chat/cost.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
@@ -34,7 +35,7 @@ export const getCourseModel = operation({
     const charge = {
       person: changedBy(actor),
       course: input.courseId,
-      day: await schoolDay(db, now),
+      day: await schoolDay(db, exactTime(now)),
       answers: 1,
       cost: costOf(chat, smallCall),
       isBatch: true,

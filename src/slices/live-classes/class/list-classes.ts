@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField, coursePolicy, notAssignedTo } from "#slices/courses/api.ts";
@@ -23,7 +24,7 @@ export const listClasses = operation({
       .where("course_id", "=", courseId)
       .$if(hidden.length > 0, (all) => all.where("id", "not in", hidden))
       .where((row) => {
-        const isAhead = row("ended_at", "is", null).and("ends_at", ">", now);
+        const isAhead = row("ended_at", "is", null).and("ends_at", ">", exactTime(now));
         const isCurrent = row("live_since", "is not", null).or(isAhead);
         return isPast ? row.not(isCurrent) : isCurrent;
       });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { hostsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
@@ -22,7 +23,7 @@ export const getCheckInCode = operation({
   policy: hostsClass,
   recheckMs: ({ code }, now) => (code === null ? null : codeMs - (now % codeMs)),
   handle: async ({ found: { row, access }, db, now }) => ({
-    code: codeAt(row, now),
+    code: codeAt(row, exactTime(now)),
     attendedCount: (await loadRoll(db, row, access)).attendedCount,
   }),
 });

@@ -1,4 +1,5 @@
 /** Deep linking, as the tool: an instructor chooses activities, and the platform gets them as a signed message. */
+import { hasCome } from "#base/time.ts";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import { formPost } from "#kernel/declare/endpoint.ts";
@@ -116,7 +117,7 @@ export const getSelection = operation({
     if (row === undefined) return { isExpected: true, selection: null };
     const incoming = await loadIncoming(db, row.id);
     const url = incoming?.message[claim.deepLinking]?.deep_link_return_url;
-    if (incoming === null || url === undefined || incoming.launch.created_at + choosingMs <= now)
+    if (incoming === null || url === undefined || hasCome(incoming.launch.created_at + choosingMs, now))
       return { isExpected: false, selection: null };
     const claims = incoming.launch.response;
     return { isExpected: true, selection: claims === null ? null : { url, claims: JSON.stringify(claims) } };

@@ -1,5 +1,6 @@
 /** What tools do with their line items. A tool never sees those of another tool, or any other column. */
 
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
@@ -59,7 +60,7 @@ export const listLineItems = operation({
   output: z.object({ items: z.array(LineItem) }),
   policy: systemOnly,
   async handle({ input, db, now }) {
-    await requireToolInCourse(db, input, now);
+    await requireToolInCourse(db, input, exactTime(now));
     const rows = await lineItemsIn(db, input.courseId, input.toolId);
     return { items: rows.map(lineItemOfRow) };
   },

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { CourseRole } from "#contributions/membership.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
@@ -31,7 +32,7 @@ export const listMembers = operation({
   policy: systemOnly,
   async handle({ input, db, now }) {
     const { courseId, role, limit, cursor } = input;
-    const tool = await requireToolInCourse(db, input, now);
+    const tool = await requireToolInCourse(db, input, exactTime(now));
     const { code: label, title } = await courseName(db, courseId);
     const context = { id: courseId, label, title };
     const roles = CourseRole.options.filter(

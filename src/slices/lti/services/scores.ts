@@ -1,5 +1,6 @@
 /** Scores from tools, and the results that they read back (Assignment and Grade Services 2.0 §3.3 and §3.4). */
 
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { sanitizeText } from "#base/folding.ts";
 import { dayMs } from "#base/time-units.ts";
@@ -117,7 +118,7 @@ export const listResults = operation({
   ),
   policy: systemOnly,
   async handle({ input, db, now }) {
-    await requireToolInCourse(db, input, now);
+    await requireToolInCourse(db, input, exactTime(now));
     const item = await requireLineItem(db, input);
     const select = db
       .selectFrom("lti_scores")

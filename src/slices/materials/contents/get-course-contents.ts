@@ -1,11 +1,12 @@
+import { hasCome, type Time } from "#base/time.ts";
+import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, stableLimit } from "#kernel/declare/paging.ts";
 import { courseIdField, courseName } from "#slices/courses/api.ts";
-import { msUntilOpenedOrClosed } from "../material/materials.ts";
 import { seesAsStudent, seesContents } from "../policy.ts";
 import { materialsAsSeen, seenModuleIds, studentViewer, viewerOf } from "../reading/viewing.ts";
 import { asPersonField, CourseContents } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type MaterialsTables, operation } from "../tables.ts";
 
 const courseNamed = "Name the course either by courseId, or by code and term.";
 
@@ -53,7 +54,6 @@ export const getCourseContents = operation({
       { error: courseNamed, path: ["courseId"] },
     ),
   output: CourseContents,
-  recheckMs: ({ items }, now) => msUntilOpenedOrClosed(items, now),
   policy: seesAsStudent(seesContents),
   examples: [{ summary: "By code and term", input: { code: "ASTRO-101", term: "Autumn 2026" } }],
   async handle({ input, found: { courseId, access }, actor, db, now }) {
@@ -67,10 +67,12 @@ export const getCourseContents = operation({
       .orderBy("place")
       .orderBy("id");
     if (input.moduleId !== undefined) select = select.where("module_id", "=", input.moduleId);
-    if (!viewer.seesAll)
+    if (!viewer.seesAll) {
+      const publishedAt = await lastPublishedAt(db, courseId, now);
       select = select
         .where("module_id", "in", await seenModuleIds(db, courseId))
-        .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", now)]));
+        .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", publishedAt)]));
+    }
     if (input.cursor !== undefined) {
       const [moduleId, place, id] = decodeCursor(input.cursor, ["text", "integer", "text"]);
       select = select.where((each) =>
@@ -95,3 +97,14 @@ export const getCourseContents = operation({
     };
   },
 });
+
+/** The latest of the course's dates for publishing that has come, or 0. In a query, it selects the same as the time would. */
+async function lastPublishedAt(db: Kysely<MaterialsTables>, courseId: string, now: Time): Promise<number> {
+  const rows = await db
+    .selectFrom("materials")
+    .select("publish_at")
+    .distinct()
+    .where("course_id", "=", courseId)
+    .execute();
+  return Math.max(0, ...rows.map((row) => row.publish_at ?? 0).filter((at) => hasCome(at, now)));
+}

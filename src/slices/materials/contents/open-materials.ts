@@ -1,4 +1,5 @@
 /** Which materials someone can open now, for other slices that know their ids. */
+import type { Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { loadAccessByCourse } from "#slices/courses/api.ts";
@@ -13,7 +14,7 @@ import type { MaterialsTable, MaterialsTables } from "../tables.ts";
 export async function openMaterials(
   database: Database,
   actor: Actor,
-  { materialIds, now }: { readonly materialIds: readonly string[]; readonly now: number },
+  { materialIds, now }: { readonly materialIds: readonly string[]; readonly now: Time },
 ): Promise<ReadonlyMap<string, Material>> {
   if (materialIds.length === 0) return new Map();
   const rows = await tablesOf<MaterialsTables>(database)
@@ -31,7 +32,7 @@ export async function seenOf(
   database: Database,
   actor: Actor,
   rows: readonly MaterialsTable[],
-  now: number,
+  now: Time,
 ): Promise<Material[]> {
   const courses = Map.groupBy(rows, (row) => row.course_id);
   const courseIds = [...courses.keys()];
@@ -57,7 +58,7 @@ export async function seenOf(
 export async function openToAllStudents(
   database: Database,
   courseId: string,
-  { materialIds, now }: { readonly materialIds: readonly string[]; readonly now: number },
+  { materialIds, now }: { readonly materialIds: readonly string[]; readonly now: Time },
 ): Promise<ReadonlySet<string>> {
   if (materialIds.length === 0) return new Set();
   const rows = await tablesOf<MaterialsTables>(database)

@@ -1,4 +1,5 @@
 /** When a material is visible and open to a student, from its rules and what we know about the reader. */
+import { hasCome, type Time } from "#base/time.ts";
 import type { RevisionAccess } from "../schema.ts";
 import { type MaterialRevisionsTable, type PrerequisiteKindName, wasShown } from "../tables.ts";
 
@@ -23,7 +24,7 @@ export interface ReleaseRules extends Dates {
 }
 
 export interface ReaderFacts {
-  readonly now: number;
+  readonly now: Time;
   /** Observers don't submit and aren't in groups, so only dates apply to them. */
   readonly boundBy: "all rules" | "dates";
   readonly readIds: ReadonlySet<string>;
@@ -37,20 +38,20 @@ export type Lock =
   | { readonly kind: "group"; readonly groupIds: readonly string[] };
 
 /** The state at a given time. A draft whose date has come is published, even if no schedule has run. */
-export function stateAt(dates: Dates, now: number): "draft" | "scheduled" | "published" {
+export function stateAt(dates: Dates, now: Time): "draft" | "scheduled" | "published" {
   if (dates.published) return "published";
   if (dates.publishAt === null) return "draft";
-  return dates.publishAt <= now ? "published" : "scheduled";
+  return hasCome(dates.publishAt, now) ? "published" : "scheduled";
 }
 
 /** What keeps a reader out of a published material, in the order of the rules. Empty if it is open. */
 export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
   const { availableFrom, availableUntil, after, groupIds } = rules;
   const locks: Lock[] = [];
-  if (availableUntil !== null && reader.now >= availableUntil)
+  if (availableUntil !== null && hasCome(availableUntil, reader.now))
     // Once it has closed, nothing else matters.
     return [{ kind: "until", at: availableUntil }];
-  if (availableFrom !== null && reader.now < availableFrom) locks.push({ kind: "from", at: availableFrom });
+  if (availableFrom !== null && !hasCome(availableFrom, reader.now)) locks.push({ kind: "from", at: availableFrom });
   if (reader.boundBy === "dates") return locks;
   for (const { kind, id, removed } of after) {
     const done = kind === "material" ? reader.readIds : reader.submittedIds;

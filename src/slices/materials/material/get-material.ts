@@ -4,7 +4,7 @@ import { seesAsStudent, seesMaterial } from "../policy.ts";
 import { materialsAsSeen, studentViewer, viewerOf } from "../reading/viewing.ts";
 import { asPersonField, Material, materialIdField, revisionField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { msUntilOpenedOrClosed, rowAtRevision } from "./materials.ts";
+import { rowAtRevision } from "./materials.ts";
 
 /** Returns the details of a material, without its bytes. If it is locked, only its title and what unlocks it. */
 export const getMaterial = operation({
@@ -17,7 +17,6 @@ export const getMaterial = operation({
     asPersonId: asPersonField,
   }),
   output: Material,
-  recheckMs: (material, now) => msUntilOpenedOrClosed([material], now),
   policy: seesAsStudent(seesMaterial),
   async handle({ input, found: { row: current, access }, actor, db, now }) {
     const viewer = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);

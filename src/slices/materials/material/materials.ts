@@ -1,10 +1,10 @@
 /** Reads the rows of materials for the operations of this slice. */
 
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { accessOf, stateAt } from "../contents/release.ts";
 import type { Material } from "../schema.ts";
@@ -15,7 +15,7 @@ type Db = Kysely<MaterialsTables>;
 /** The material for the API, without what depends on the reader. */
 export function materialOf(
   row: MaterialsTable,
-  now: number,
+  now: Time,
 ): Omit<Material, "captions" | "locks" | "release" | "myReading"> {
   return {
     materialId: row.id,
@@ -116,12 +116,4 @@ export function requireFile(row: MaterialsTable): FileReference {
 export function requireThere(row: MaterialsTable): void {
   if (row.removed_at !== null)
     throw new Refusal("material_removed", "This material was removed. Restore it first.");
-}
-
-/** The time until a date opens or closes one of these materials. */
-export function msUntilOpenedOrClosed(materials: readonly Material[], now: number): number | null {
-  return msUntilNext(
-    materials.flatMap(({ locks, closesAt }) => [...locks.map(({ at }) => at), closesAt]),
-    now,
-  );
 }

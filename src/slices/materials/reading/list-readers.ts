@@ -1,4 +1,5 @@
 /** Who has read what. For instructors; students only see their own. */
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
@@ -88,7 +89,7 @@ export const listStudentReading = operation({
       among: await visibleStudents(db, found),
     });
     const ids = students.items.map(({ personId }) => personId);
-    const counts = ids.length === 0 ? [] : await countsByPerson(db, courseId, ids, now);
+    const counts = ids.length === 0 ? [] : await countsByPerson(db, courseId, ids, exactTime(now));
     const byPerson = new Map(counts.map((row) => [row.person_id, row]));
     const { all } = await db
       .selectFrom("materials")

@@ -1,3 +1,4 @@
+import type { Time } from "#base/time.ts";
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person } from "#kernel/declare/actor.ts";
@@ -43,7 +44,7 @@ export async function recentReading(
     courseIds,
     limit,
     now,
-  }: { readonly courseIds: readonly string[]; readonly limit: number; readonly now: number },
+  }: { readonly courseIds: readonly string[]; readonly limit: number; readonly now: Time },
 ): Promise<Material[]> {
   if (courseIds.length === 0) return [];
   const db = tablesOf<MaterialsTables>(database);

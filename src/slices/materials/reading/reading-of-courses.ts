@@ -1,4 +1,5 @@
 /** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
+import { exactTime, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { NewsQuestion, NewThing } from "#contributions/news.ts";
 import type {
@@ -34,7 +35,7 @@ async function rowsInSeenModules(database: Database, courseId: string): Promise<
 }
 
 const materialsOfStudent = oncePerSnapshot(
-  async (database, courseIds: readonly string[], studentId: string, isForGraders: boolean, now: number) => {
+  async (database, courseIds: readonly string[], studentId: string, isForGraders: boolean, now: Time) => {
     const rows: MaterialsTable[] = [];
     for (const courseId of courseIds) rows.push(...(await rowsInSeenModules(database, courseId)));
     return materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
@@ -99,7 +100,7 @@ export async function startedReading(
     title,
     pages,
     place: myReading?.place ?? null,
-    openedAt: myReading?.openedAt ?? question.now,
+    openedAt: myReading?.openedAt ?? exactTime(question.now),
   }));
 }
 

@@ -3,6 +3,7 @@
  * for many rows together.
  */
 
+import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { z } from "zod";
 import { present } from "#base/assert.ts";
@@ -85,7 +86,7 @@ export async function materialsAsSeen(
   database: Database,
   viewer: Viewer,
   rows: readonly MaterialsTable[],
-  now: number,
+  now: Time,
 ): Promise<Material[]> {
   const db = tablesOf<MaterialsTables>(database);
   const shown = viewer.seesAll ? rows : rows.filter((row) => isShown(row, now));
@@ -134,7 +135,7 @@ async function loadFacts(
   db: Db,
   viewer: Viewer,
   rows: readonly RuledRow[],
-  now: number,
+  now: Time,
 ): Promise<(row: RuledRow) => Facts> {
   const ids = rows.map((row) => row.id);
   const after = await db
@@ -194,7 +195,7 @@ async function loadFacts(
       ({ title, published, publishAt, moduleId }) =>
         title !== null &&
         seenModules.has(moduleId ?? "") &&
-        (published === true || (publishAt !== null && publishAt <= now)),
+        (published === true || (publishAt !== null && hasCome(publishAt, now))),
     );
     const groupIds = withGroups.includes(courseId) ? [...new Set(ofCourse.flatMap(groupIdsOf))].sort() : [];
     facts.set(courseId, {
@@ -257,7 +258,7 @@ function releaseOf(row: MaterialsTable, rules: ReleaseRules | undefined): NonNul
 }
 
 /** Whether students see a row in a visible module. */
-function isShown(row: RuledRow, now: number): boolean {
+function isShown(row: RuledRow, now: Time): boolean {
   return row.removed_at === null && stateAt(datesOf(row), now) === "published";
 }
 

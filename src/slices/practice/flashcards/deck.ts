@@ -1,4 +1,5 @@
 /** The flashcards of one student in a course. */
+import { hasCome, type Time } from "#base/time.ts";
 import { hourMs } from "#base/time-units.ts";
 import type { Attending, Catalog, Practicing } from "../questions/catalog.ts";
 import type { CardReview } from "../stored-values.ts";
@@ -14,8 +15,8 @@ export const reviewsOf = (row: Pick<PracticeCardsTable, "reviews"> | undefined):
   row?.reviews ?? [];
 
 /** Whether a card that has been reviewed can be reviewed again. */
-export const isDue = (row: Pick<PracticeCardsTable, "due_at">, now: number): boolean =>
-  row.due_at - earlyMs <= now;
+export const isDue = (row: Pick<PracticeCardsTable, "due_at">, now: Time): boolean =>
+  hasCome(row.due_at - earlyMs, now);
 
 /** The student's rows, as a query. */
 export function ownCards({ db, courseId, studentId }: Pick<Practicing, "db" | "courseId" | "studentId">) {

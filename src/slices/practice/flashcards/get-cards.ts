@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { courseIdField } from "#slices/courses/api.ts";
@@ -51,10 +52,10 @@ export const getCards = operation({
         .select("reviews")
         .where("card_id", "=", card.id)
         .executeTakeFirst();
-      const dueAt = schedule(reviewsOf(row), now);
+      const dueAt = schedule(reviewsOf(row), exactTime(now));
       const intervals = CardRating.options.map((rating) => ({
         rating,
-        days: Math.max(1, Math.round((dueAt[rating] - now) / dayMs)),
+        days: Math.max(1, Math.round((dueAt[rating] - exactTime(now)) / dayMs)),
       }));
       cards.push({
         cardId: card.id,

@@ -1,4 +1,5 @@
 /** A student's wrong answers in quizzes and games. They come from evidence, so only those count that the student may know of. */
+import { hasCome, type Time } from "#base/time.ts";
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import type { SourcedEvidence, StudentMastery } from "#slices/skills/api.ts";
@@ -21,7 +22,7 @@ export interface Mistake {
 export const isMissed = ({ credit }: SourcedEvidence): boolean => credit !== null && credit < 1;
 
 /** The latest first. */
-export function mistakesIn({ shown, evidence }: StudentMastery, now: number): Mistake[] {
+export function mistakesIn({ shown, evidence }: StudentMastery, now: Time): Mistake[] {
   const skillOfTask = new Map(evidence.map(({ taskId, skillId }) => [taskId, skillId]));
   /** The ids of tasks and skills. */
   const settled = new Set<string>();
@@ -32,7 +33,7 @@ export function mistakesIn({ shown, evidence }: StudentMastery, now: number): Mi
     if (kind === "practice" && skillId !== undefined) settled.add(skillId);
     if (!isMissed(answer)) settled.add(taskId);
     else if (askingKinds.includes(kind)) {
-      const isRecent = now - Math.max(at, shownFrom) < waitingMsMax;
+      const isRecent = !hasCome(Math.max(at, shownFrom) + waitingMsMax, now);
       mistakes.push({
         answer,
         skillId,

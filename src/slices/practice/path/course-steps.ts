@@ -1,5 +1,6 @@
 /** What a student could do next in their courses, each with its reason. */
 
+import { hasCome, startOfToday } from "#base/time.ts";
 import { present } from "#base/assert.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { OwnReading } from "#contributions/reading.ts";
@@ -90,13 +91,13 @@ async function studySteps(practicing: Practicing, { recent, dueDates, ...facts }
 async function loadPostponed({ db, courseIds, studentId, now }: Attending) {
   const rows = await db
     .selectFrom("practice_suggestions")
-    .select(["course_id", "step_id"])
+    .select(["course_id", "step_id", "reason", "updated_at"])
     .where("course_id", "in", courseIds)
     .where("person_id", "=", studentId)
     .where("outcome", "=", "postponed")
-    .where((row) => row.or([row("updated_at", ">", now - dayMs), row("reason", "=", "placement")]))
+    .where((row) => row.or([row("updated_at", ">", startOfToday(now) - dayMs), row("reason", "=", "placement")]))
     .execute();
-  const postponed = new Set(rows.map((row) => `${row.course_id} ${row.step_id}`));
+  const postponed = new Set(rows.filter((row) => row.reason === "placement" || !hasCome(row.updated_at + dayMs, now)).map((row) => `${row.course_id} ${row.step_id}`));
   return ({ courseId, stepId }: NextStep) => postponed.has(`${courseId} ${stepId}`);
 }
 
@@ -105,7 +106,7 @@ async function workSteps({ db, slices, courseIds, studentId, now }: Attending): 
     await workOfStudent({ database: db, slices, now }, { personId: studentId, courseIds, reader: "own" })
   )
     .filter(({ state }) => state === "to_do" || state === "draft")
-    .filter(({ dueAt }) => dueAt !== null && dueAt > now && dueAt <= now + dueSoonMs)
+    .filter(({ dueAt }) => dueAt !== null && !hasCome(dueAt, now) && hasCome(dueAt - dueSoonMs, now))
     .map(({ id, courseId, title, dueAt, path }) =>
       completed(courseId, { kind: "work", reason: "due_soon", subjectId: id, title, dueAt, path }),
     );

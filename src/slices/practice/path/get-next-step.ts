@@ -1,3 +1,4 @@
+import { startOfToday } from "#base/time.ts";
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
 import { isLocked } from "#kernel/access/view.ts";
@@ -61,7 +62,7 @@ export const getNextStep = operation({
         .select("outcome")
         .where("course_id", "=", step.courseId)
         .where("person_id", "=", studentId)
-        .where("day", "=", Math.floor(now / dayMs))
+        .where("day", "=", startOfToday(now) / dayMs)
         .where("step_id", "=", step.stepId)
         .executeTakeFirst());
     return {

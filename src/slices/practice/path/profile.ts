@@ -1,4 +1,5 @@
 /** What a person said in the onboarding, and how much they have practiced this week. */
+import { hasCome, startOfToday } from "#base/time.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
@@ -31,19 +32,20 @@ export async function loadWeek(
   { db, studentId, now }: Pick<Practicing, "db" | "studentId" | "now">,
   profile: Profile | null,
 ): Promise<Week> {
-  const since = now - 7 * dayMs;
+  const since = startOfToday(now) - 7 * dayMs;
+  const isRecent = (at: number | null) => at !== null && !hasCome(at + 7 * dayMs, now);
   const answers = await db
     .selectFrom("practice_answers")
-    .select(({ fn }) => fn.sum("duration_ms").as("ms"))
+    .select(["answered_at", "duration_ms"])
     .where("person_id", "=", studentId)
     .where("answered_at", ">", since)
-    .executeTakeFirstOrThrow();
+    .execute();
   const cards = await db
     .selectFrom("practice_cards")
-    .select(({ fn }) => fn.countAll().as("count"))
+    .select("reviewed_at")
     .where("person_id", "=", studentId)
     .where("reviewed_at", ">", since)
-    .executeTakeFirstOrThrow();
-  const ms = Number(answers.ms ?? 0) + Number(cards.count) * cardMs;
+    .execute();
+  const ms = answers.filter((row) => isRecent(row.answered_at)).reduce((sum, row) => sum + (row.duration_ms ?? 0), 0) + cards.filter((row) => isRecent(row.reviewed_at)).length * cardMs;
   return { minutes: Math.ceil(ms / minuteMs), goalMinutes: profile?.minutesPerWeek ?? null };
 }

@@ -1,5 +1,6 @@
 /** What one student can practice in a course right now: skills, questions and flashcards. */
 
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { OwnReading } from "#contributions/reading.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -24,7 +25,7 @@ export interface Practicing {
   readonly slices: Contributors;
   readonly courseId: string;
   readonly studentId: string;
-  readonly now: number;
+  readonly now: Time;
   /** Whether someone views the course as the student. Then anonymous work must not open anything. */
   readonly isForGraders: boolean;
 }

@@ -1,4 +1,5 @@
 /** Chooses the skills of a round, each with its reason. Pure, so that `eval/path.ts` runs the same code. */
+import { hasCome, type Time } from "#base/time.ts";
 import { rightInARowToMoveOn } from "#slices/skills/api.ts";
 import { isInReview, type Standing, untouched } from "./standing.ts";
 
@@ -39,7 +40,7 @@ export interface Learner {
   readonly standings: ReadonlyMap<string, Standing>;
   /** The skills of mistakes in quizzes and games that wait for practice, the latest first. */
   readonly missedSkillIds?: readonly string[];
-  readonly now: number;
+  readonly now: Time;
 }
 
 export interface Slot {
@@ -83,7 +84,7 @@ export function planRound(learner: Learner): Slot[] {
     return repeated(skill, Math.max(1, rightInARowToMoveOn - streak), skill.isPinned ? "pinned" : reason);
   });
   const reviews = skills
-    .filter((skill) => reviewAt(skill) <= now && !missed.includes(skill))
+    .filter((skill) => hasCome(reviewAt(skill), now) && !missed.includes(skill))
     .toSorted(
       (one, other) => Number(other.isPinned) - Number(one.isPinned) || reviewAt(one) - reviewAt(other),
     )

@@ -1,5 +1,6 @@
 /** Loads a person's rounds, and turns their rows into questions and results. */
 
+import type { Time } from "#base/time.ts";
 import { present } from "#base/assert.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -23,7 +24,7 @@ import type { PracticeAnswersTable, PracticeRoundsTable } from "../tables.ts";
 
 interface Call {
   readonly actor: Actor;
-  readonly now: number;
+  readonly now: Time;
   readonly slices: Contributors;
   readonly input: { readonly courseId: string };
 }

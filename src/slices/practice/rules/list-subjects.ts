@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -46,7 +47,7 @@ export const listSubjects = operation({
     const ruleOf = (id: string) => Rule.options.find((rule) => rules[rule].has(id)) ?? null;
     const page =
       input.list === "bank"
-        ? await bankPage(db, input, { slices, now, rules })
+        ? await bankPage(db, input, { slices, now: exactTime(now), rules })
         : pageOfList(await listed(db, input), input);
     return {
       items: page.items.map((each) => ({ availability: null, ...each, rule: ruleOf(each.subjectId) })),

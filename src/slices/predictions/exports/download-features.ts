@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
@@ -33,7 +34,7 @@ export const downloadFeatures = operation({
       .executeTakeFirst();
     if (row === undefined || !isPerson(actor, row.created_by))
       throw new Refusal("not_found", "You have no export with this id.");
-    const state = stateOfExport(row, now);
+    const state = stateOfExport(row, exactTime(now));
     if (state !== "ready") throw new Refusal("no_file", whyNoFile[state]);
     return FileReference.parse(row.file ?? null);
   },

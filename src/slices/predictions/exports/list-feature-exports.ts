@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { gather } from "#kernel/contributions/point.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
@@ -62,7 +63,7 @@ export const listFeatureExports = operation({
         createdBy: nameOf(row.created_by),
         createdAt: row.created_at,
         isOwn: isPerson(actor, row.created_by),
-        state: stateOfExport(row, now),
+        state: stateOfExport(row, exactTime(now)),
         rowCount: row.row_count,
         studentCount: row.student_count,
         suppressedCount: row.suppressed_count,
@@ -70,6 +71,6 @@ export const listFeatureExports = operation({
         job: row.state === "working" ? await jobProgress(db, row.job_id) : null,
       },
     ]);
-    return { exports, consentCount: (await consentingAt(db, now)).size, groupSizeMin };
+    return { exports, consentCount: (await consentingAt(db, exactTime(now))).size, groupSizeMin };
   },
 });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { courseIdField, courseTimeZone, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { classMastery, type MasteryLevel } from "#slices/skills/api.ts";
@@ -26,12 +27,12 @@ export const getDashboard = operation({
   policy: seesEverybodysProgress,
   async handle({ input: { courseId, sectionId }, found, db, now, slices }) {
     const among = await visibleStudents(db, found, sectionId);
-    const activity = await loadActivity(db, courseId, await loadClass({ db, slices }, found, now));
+    const activity = await loadActivity(db, courseId, await loadClass({ db, slices }, found, exactTime(now)));
     const { skills, students } = await classMastery(db, courseId, among);
     const shown = [...activity].filter(([id]) => among?.has(id) ?? true).map(([, days]) => days);
     return {
       students: students.size,
-      weeks: weeksOfActivity(shown, { now, timeZone: await courseTimeZone(db, courseId) }),
+      weeks: weeksOfActivity(shown, { now: exactTime(now), timeZone: await courseTimeZone(db, courseId) }),
       skills: skills.map(({ skillId, title, moduleId, moduleTitle }) => {
         const levels = [...students.values()].map((own) => own.get(skillId)?.level ?? "not_started");
         const atLevel = (level: MasteryLevel) => levels.filter((each) => each === level).length;

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { courseIdField, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { classMastery } from "#slices/skills/api.ts";
@@ -22,10 +23,10 @@ export const listDecisions = operation({
   async handle({ input: { courseId, sectionId }, found, db, now, slices }) {
     const among = await visibleStudents(db, found, sectionId);
     const sources = { db, slices };
-    const { students, record } = await loadClassProgress(sources, found, now, among);
+    const { students, record } = await loadClassProgress(sources, found, exactTime(now), among);
     const studentIds = students.map(({ progress }) => progress.student.personId);
     const items = decisionsFor({
-      now,
+      now: exactTime(now),
       students: students
         .toSorted((one, other) => one.urgencyKey - other.urgencyKey)
         .map(({ progress: { student, band } }) => ({
@@ -35,9 +36,9 @@ export const listDecisions = operation({
         })),
       workTitles: await subjectTitles(sources, courseId, "missing_work"),
       moduleTitles: await subjectTitles(sources, courseId, "unopened_module"),
-      openings: await moduleOpenings(sources, { courseId, studentIds, now }),
+      openings: await moduleOpenings(sources, { courseId, studentIds, now: exactTime(now) }),
       mastery: await classMastery(db, courseId, among),
-      isHandled: await loadHandled(db, courseId, now),
+      isHandled: await loadHandled(db, courseId, exactTime(now)),
     });
     return { items };
   },

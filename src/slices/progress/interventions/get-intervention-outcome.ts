@@ -1,3 +1,4 @@
+import { exactTime, hasCome } from "#base/time.ts";
 import { z } from "zod";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { loadPersonalized, type MasteryLevel, masteryOfStudents } from "#slices/skills/api.ts";
@@ -45,8 +46,8 @@ export const getInterventionOutcome = operation({
   async handle({ found, db, now, slices }) {
     const { row } = found;
     const sources = { db, slices };
-    const period = { before: row.created_at, after: Math.min(now, row.created_at + followUpMs) };
-    const record = await loadClass(sources, found, now);
+    const period = { before: row.created_at, after: Math.min(exactTime(now), row.created_at + followUpMs) };
+    const record = await loadClass(sources, found, exactTime(now));
     const enrolled = record.students
       .filter((student) => isEnrolledAt(student, period.before))
       .map(({ personId }) => personId);
@@ -61,7 +62,7 @@ export const getInterventionOutcome = operation({
     const studentIds = [...contacted, ...others];
     const measures = { ...(await topicMeasures(sources, { row, record, period }, studentIds)), ...general };
     return {
-      isFinal: now >= row.created_at + followUpMs,
+      isFinal: hasCome(row.created_at + followUpMs, now),
       measures: OutcomeMeasure.shape.measure.options.flatMap((measure) => {
         const holds = measures[measure];
         const counted = measure === "needs_help" ? contacted.filter(isPersonalized) : contacted;

@@ -1,5 +1,6 @@
 /** Which work asks the questions of the bank, and whether a student may have their keys. */
 
+import { hasPassed } from "#base/time.ts";
 import { assert } from "#base/assert.ts";
 import type { ItemUse } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
@@ -84,7 +85,7 @@ export async function loadKeys(asking: Asking, showing: Showing): Promise<Keys> 
   const open = await workOpenTo(asking, courseId, (work) => pending.some(({ id }) => id === work.id));
   const isReserved = open.some(
     ({ id, endsAt, attempt }) =>
-      unconfirmed.includes(id) || attempt === "running" || (!isLive && asking.now <= (endsAt ?? Infinity)),
+      unconfirmed.includes(id) || attempt === "running" || (!isLive && !hasPassed(endsAt ?? Infinity, asking.now)),
   );
   return isReserved ? null : solutionOf;
 }

@@ -3,6 +3,7 @@
  * told one time and given another.
  */
 
+import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
@@ -159,9 +160,9 @@ export function classRulesOf(assigned: Assigned, rows: readonly ExtensionRow[]):
 }
 
 /** Whether a student can start an attempt at this time. */
-export function windowAt({ opensAt, closesAt }: QuizRules, now: number): "upcoming" | "open" | "closed" {
-  if (opensAt !== null && now < opensAt) return "upcoming";
-  return closesAt !== null && now >= closesAt ? "closed" : "open";
+export function windowAt({ opensAt, closesAt }: QuizRules, now: Time): "upcoming" | "open" | "closed" {
+  if (opensAt !== null && !hasCome(opensAt, now)) return "upcoming";
+  return closesAt !== null && hasCome(closesAt, now) ? "closed" : "open";
 }
 
 /** When the time is up for an attempt, or null for never. */

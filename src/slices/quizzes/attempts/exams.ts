@@ -1,5 +1,6 @@
 /** Which graded quizzes ask certain items, for features that would show students the answers. */
 
+import type { Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { quizzesIn } from "../quiz/quizzes.ts";
@@ -9,7 +10,7 @@ import { isRunning } from "./holder.ts";
 interface ExamQuestion {
   readonly courseId: string;
   readonly itemIds: readonly string[];
-  readonly now: number;
+  readonly now: Time;
 }
 
 /** The titles of graded quizzes in which a student is being asked one of the items right now. */

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
 import { isMonitored } from "../exams/presence.ts";
@@ -29,9 +30,9 @@ export const getAttemptStatus = operation({
       found: { row, parent: quiz },
       actor,
       db,
-      now,
     } = context;
-    const { state, rules } = await loadAttemptState(db, context);
+    const now = exactTime(context.now);
+    const { state, rules } = await loadAttemptState(db, { ...context, now });
     const needsPassword = quiz.password !== null && !isInSession(row, actor);
     return {
       title: quiz.title,

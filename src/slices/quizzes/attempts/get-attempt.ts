@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { ItemImage, loadKeys } from "#slices/question-bank/api.ts";
 import { loadReview } from "../quiz/review.ts";
@@ -25,7 +26,7 @@ export const getAttempt = operation({
   refusals: heldRefusals,
   async handle(context) {
     const { found, db, now } = context;
-    await requireHeld(db, context);
+    await requireHeld(db, { ...context, now: exactTime(now) });
     const { scoring } = found.row;
     const { solutions } = await loadReview(db, found.parent, now);
     const keys =

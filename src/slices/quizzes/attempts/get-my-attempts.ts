@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
@@ -43,7 +44,7 @@ export const getMyAttempts = operation({
       unmet: await unmetRequirement(quiz, { database: db, origin }),
       needsPassword: quiz.password !== null,
       rules,
-      now,
+      now: exactTime(now),
     };
   },
 });

@@ -1,4 +1,5 @@
 /** An open attempt belongs to one tab of one session, until its time is up. Only that tab reads or changes it. */
+import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -43,9 +44,9 @@ export function isInSession({ holder }: QuizAttemptsTable, actor: Actor): boolea
 export function isRunning(
   attempt: Pick<QuizAttemptsTable, "started_at" | "submitted_at">,
   rules: QuizRules,
-  now: number,
+  now: Time,
 ): boolean {
-  return attempt.submitted_at === null && now < (deadlineOf(rules, attempt.started_at) ?? Infinity);
+  return attempt.submitted_at === null && !hasCome(deadlineOf(rules, attempt.started_at) ?? Infinity, now);
 }
 
 /** The state of an attempt for the tab that asks, and the student's rules. */

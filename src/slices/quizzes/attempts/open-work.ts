@@ -1,5 +1,6 @@
 /** The quizzes that a student is taking, or can take again. The tutor and search follow their rules, on every device. */
 
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -55,7 +56,7 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
   // The quiz that is being taken comes first, then the most recent ones.
   const recency = ({ id }: QuizzesTable) => {
     const last = byQuiz.get(id)?.at(-1);
-    return (last?.started_at ?? 0) + (last?.submitted_at === null ? now : 0);
+    return (last?.started_at ?? 0) + (last?.submitted_at === null ? Number.MAX_SAFE_INTEGER / 2 : 0);
   };
   return quizzes
     .toSorted((one, other) => recency(other) - recency(one))
@@ -76,7 +77,7 @@ interface Taking {
   readonly rules: QuizRules;
   /** The student's, oldest first. At least one. */
   readonly attempts: readonly QuizAttemptsTable[];
-  readonly now: number;
+  readonly now: Time;
 }
 
 /** Until when a quiz is open for a student, or null if it's over. */

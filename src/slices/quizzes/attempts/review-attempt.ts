@@ -1,3 +1,4 @@
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import {
@@ -145,7 +146,7 @@ export const reviewAttempt = operation({
 async function reviewOf(
   db: Kysely<QuizzesTables>,
   { row, parent, access }: FoundAttempt,
-  now: number,
+  now: Time,
 ): Promise<Review> {
   if (teaches(access)) return { grade: true, answers: true, solutions: true };
   return loadOwnReview(db, parent, { studentId: row.student_id, now });

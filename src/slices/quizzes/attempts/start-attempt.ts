@@ -1,3 +1,4 @@
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -127,7 +128,7 @@ async function requireStartable(
 }
 
 /** Why a student who has `used` this many attempts can't start another, or null. */
-export function obstacleOf(rules: QuizRules, used: number, now: number): z.output<typeof Obstacle> | null {
+export function obstacleOf(rules: QuizRules, used: number, now: Time): z.output<typeof Obstacle> | null {
   const window = windowAt(rules, now);
   if (window !== "open") return window === "closed" ? "quiz_closed" : "quiz_not_open";
   return used >= (rules.attemptsMax ?? attemptsMax) ? "no_attempts_left" : null;

@@ -1,5 +1,6 @@
 /** Which questions the quizzes keep secret, and which they have revealed. */
 
+import { hasCome, type Time } from "#base/time.ts";
 import type { UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { ActivityKind } from "#slices/activities/api.ts";
@@ -54,8 +55,8 @@ export const itemsInQuizzes: Required<ActivityKind>["questions"] = async (databa
   });
 };
 
-const isOver = (quiz: QuizzesTable, rules: ClassRules, now: number) =>
-  Math.max(...rules.closingDates(quiz)) <= now;
+const isOver = (quiz: QuizzesTable, rules: ClassRules, now: Time) =>
+  hasCome(Math.max(...rules.closingDates(quiz)), now);
 
 /**
  * Exams stay secret for good, because instructors use their questions again. A closed quiz that no one took has shown
@@ -64,7 +65,7 @@ const isOver = (quiz: QuizzesTable, rules: ClassRules, now: number) =>
 function stateOf(
   quiz: QuizzesTable,
   rules: ClassRules,
-  { now, wasTaken }: { readonly now: number; readonly wasTaken: boolean },
+  { now, wasTaken }: { readonly now: Time; readonly wasTaken: boolean },
 ): UseState {
   if (quiz.is_exam) return { state: "reserved" };
   const { closes_at: closesAt } = asAssigned(quiz, rules.assigned.all(quiz.id));
@@ -72,7 +73,7 @@ function stateOf(
     wasTaken &&
     closesAt !== null &&
     isOver(quiz, rules, now) &&
-    Math.max(...partsShownFrom(quiz, rules)) <= now
+    hasCome(Math.max(...partsShownFrom(quiz, rules)), now)
   )
     return { state: "revealed", askedAt: closesAt };
   return { state: quiz.graded ? "reserved" : "open" };

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import {
   onlyAmong,
@@ -75,6 +76,6 @@ export const monitorExam = operation({
         extraMinutes: rules.extraMinutes,
       };
     });
-    return { students, hasMore: page.nextCursor !== null, quitPassword: quiz.quit_password, now };
+    return { students, hasMore: page.nextCursor !== null, quitPassword: quiz.quit_password, now: exactTime(now) };
   },
 });

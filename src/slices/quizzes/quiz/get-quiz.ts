@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { changedBy, courseTimeZone, teaches } from "#slices/courses/api.ts";
@@ -35,7 +36,6 @@ export const getQuiz = operation({
   output: Quiz,
   policy: seesQuiz,
   clockFields: ["opensInMs"],
-  recheckMs: ({ opensInMs }) => opensInMs,
   async handle(context) {
     const { db, actor, now, found } = context;
     const { row } = found;
@@ -48,7 +48,7 @@ export const getQuiz = operation({
       settings: settingsOf(teaches(found.access) ? row : { ...asOwn(row), ...hidden }),
       review: await loadReview(db, row, now),
       isReleased: row.released_at !== null,
-      opensInMs: isUpcoming ? (summary.rules.opensAt ?? now) - now : null,
+      opensInMs: isUpcoming ? (summary.rules.opensAt ?? 0) - exactTime(now) : null,
       isMonitored: isMonitored(row),
       timeZone: await courseTimeZone(db, row.course_id),
       version: row.version,

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { knownTo } from "#slices/activities/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { takesPartInCourse } from "../policy.ts";
@@ -15,11 +14,6 @@ export const listQuizzes = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(QuizSummary),
-  recheckMs: ({ items }, now) =>
-    msUntilNext(
-      items.flatMap(({ rules }) => [rules.opensAt, rules.closesAt]),
-      now,
-    ),
   policy: takesPartInCourse,
   async handle(context) {
     const { db, actor, input } = context;

@@ -1,5 +1,6 @@
 /** Quizzes as lists and pages show them: with a student's own rules and grade, or with counts for instructors. */
 
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -64,7 +65,7 @@ export async function summariesOf(
     now,
     found,
     slices,
-  }: { db: Kysely<QuizzesTables>; actor: Actor; now: number; slices: Contributors; found: InCourse },
+  }: { db: Kysely<QuizzesTables>; actor: Actor; now: Time; slices: Contributors; found: InCourse },
   quizzes: readonly QuizzesTable[],
 ): Promise<QuizSummary[]> {
   if (quizzes.length === 0) return [];

@@ -1,5 +1,6 @@
 /** What students may see of submitted attempts. Pages, the gradebook, notifications and exports all ask here. */
 
+import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { activitiesByIds, shownFrom } from "#slices/activities/api.ts";
 import { type ClassRules, datesOfQuiz, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
@@ -32,19 +33,19 @@ type ReviewedQuiz = RuledQuiz &
 export async function loadReview(
   db: Kysely<QuizzesTables>,
   quiz: ReviewedQuiz,
-  now: number,
+  now: Time,
 ): Promise<Review> {
   const rules = await loadClassRules(db, [quiz.course_id]);
-  const grade = gradeShownFrom(quiz, rules) <= now;
-  const answers = answersShownFrom(quiz, rules) <= now;
-  return { grade, answers, solutions: answers && shownAt(quiz.review_solutions, quiz, rules) <= now };
+  const grade = hasCome(gradeShownFrom(quiz, rules), now);
+  const answers = hasCome(answersShownFrom(quiz, rules), now);
+  return { grade, answers, solutions: answers && hasCome(shownAt(quiz.review_solutions, quiz, rules), now) };
 }
 
 /** The same for one student. While they have an attempt open, earlier ones would give its answers away. */
 export async function loadOwnReview(
   db: Kysely<QuizzesTables>,
   quiz: ReviewedQuiz,
-  { studentId, now }: { readonly studentId: string; readonly now: number },
+  { studentId, now }: { readonly studentId: string; readonly now: Time },
 ): Promise<Review> {
   const review = await loadReview(db, quiz, now);
   const isTaking = (await attemptsOf(db, quiz.id, studentId)).some((row) => row.submitted_at === null);
@@ -123,14 +124,14 @@ export function partsShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number[] 
 export function reviewWaitsFor(
   quiz: ReviewedQuiz,
   own: Review,
-  { rules, now }: { readonly rules: ClassRules; readonly now: number },
+  { rules, now }: { readonly rules: ClassRules; readonly now: Time },
 ): "open_attempt" | "never" | "release" | "close" | null {
   if (own.solutions) return null;
-  if (answersShownFrom(quiz, rules) <= now && !own.answers) return "open_attempt";
+  if (hasCome(answersShownFrom(quiz, rules), now) && !own.answers) return "open_attempt";
   const times = own.answers ? [quiz.review_solutions] : [quiz.grade_release, quiz.review_answers];
   if (times.includes("never")) return "never";
   const held = heldUntil(quiz, rules);
-  if (held > now && quiz.released_at !== null) return "close";
+  if (!hasCome(held, now) && quiz.released_at !== null) return "close";
   return held === Infinity || times.some((time) => needsRelease(time, quiz, rules)) ? "release" : "close";
 }
 

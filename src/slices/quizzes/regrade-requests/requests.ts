@@ -1,4 +1,5 @@
 /** Regrade requests for single answers. Their rules are those of assignments. */
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
@@ -34,7 +35,7 @@ interface ReviewedAttempt {
   readonly rules: ClassRules;
   /** From `requestsOf`. */
   readonly requests: readonly QuizRegradeRequestsTable[];
-  readonly now: number;
+  readonly now: Time;
 }
 
 /** Whether the student may ask about this answer: it lost points in a graded quiz. The days count from when they could see that. */

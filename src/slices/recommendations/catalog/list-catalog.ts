@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
@@ -23,7 +24,7 @@ export const listCatalog = operation({
   policy: signedIn,
   async handle({ input, actor, db, now }) {
     const words = foldText(input.search).split(/\s+/u).filter(Boolean);
-    const found = (await listedCourses(db, now))
+    const found = (await listedCourses(db, exactTime(now)))
       .filter(({ code, term, title, summary }) => {
         const text = words.length === 0 ? "" : foldText(`${code} ${term} ${title} ${summary}`);
         return words.every((word) => text.includes(word));

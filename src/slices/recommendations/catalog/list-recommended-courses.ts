@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
@@ -39,7 +40,7 @@ export const listRecommendedCourses = operation({
   },
   async handle({ input: { limit }, actor, db, now, facts: byContent }) {
     const { personId } = personOf(actor);
-    const { candidates, recent, isPersonal } = await situationOf(db, actor, now);
+    const { candidates, recent, isPersonal } = await situationOf(db, actor, exactTime(now));
     const byCourse = (signal: Signal): Signal => ({
       ...signal,
       scores: new Map(candidates.map(({ courseId, codeKey }) => [courseId, signal.scores.get(codeKey) ?? 0])),

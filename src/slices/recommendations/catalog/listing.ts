@@ -1,4 +1,5 @@
 /** Lets instructors see and choose how their course appears in the catalog. */
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { courseIdField, managesCourse } from "#slices/courses/api.ts";
@@ -24,7 +25,7 @@ export const getCatalogListing = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: CourseListing,
   policy: managesCourse,
-  handle: ({ input, db, now }) => listingOf(db, input.courseId, now),
+  handle: ({ input, db, exactTime(now) }) => listingOf(db, input.courseId, exactTime(now)),
 });
 
 export const setCatalogListing = operation({

@@ -1,5 +1,6 @@
 /** Reads reviews, and says how far a student is with theirs. */
 
+import { hasPassed, type Time } from "#base/time.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -73,7 +74,7 @@ export async function receivedReviews(
 }
 
 /** How far one student is with their reviews in a round, without optional ones. Null if they have none. */
-export function progressOf(round: ActivityRow, reviews: readonly ReviewHead[], now: number) {
+export function progressOf(round: ActivityRow, reviews: readonly ReviewHead[], now: Time) {
   const required = reviews.filter(({ is_extra }) => !is_extra);
   if (required.length === 0) return null;
   const times = required.flatMap(({ submitted_at }) => submitted_at ?? []);
@@ -85,7 +86,7 @@ export function progressOf(round: ActivityRow, reviews: readonly ReviewHead[], n
     submitted: times.length,
     dueAt,
     finishedAt,
-    isOverdue: finishedAt === null && now > dueAt,
+    isOverdue: finishedAt === null && hasPassed(dueAt, now),
     isLate: finishedAt !== null && finishedAt > dueAt,
     hundredths: Math.round((round.points_max_hundredths * counted) / required.length),
   };

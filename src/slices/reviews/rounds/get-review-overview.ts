@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { fromHundredths, loadRubric, loadSubmitters } from "#slices/assignments/api.ts";
 import { PersonName, sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
 import { teachesRound } from "../policy.ts";
@@ -54,11 +53,6 @@ export const getReviewOverview = operation({
     reviewers: z.array(Reviewer),
     submissions: z.array(ReviewedWork),
   }),
-  recheckMs: ({ reviewers }, now) =>
-    msUntilNext(
-      reviewers.map(({ dueAt }) => (dueAt === null ? null : dueAt + 1)),
-      now,
-    ),
   policy: teachesRound,
   async handle({ input, found, db, now }) {
     const round = await loadRound(db, found.row);

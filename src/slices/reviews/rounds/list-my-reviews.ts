@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
-import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { loadSubmitters } from "#slices/assignments/api.ts";
 import { mayReview, takesPartInRound } from "../policy.ts";
 import { emptiedReview, progressOf, receivedReviews, selectReviews, stateOf } from "../review/reviews.ts";
@@ -32,7 +31,6 @@ export const listMyReviews = operation({
     ),
     receivedIds: z.array(z.string()),
   }),
-  recheckMs: ({ opensAt }, now) => msUntilNext([opensAt === null ? null : opensAt + 1], now),
   policy: takesPartInRound,
   async handle({ found, actor, db, now }) {
     const { personId } = personOf(actor);

@@ -1,5 +1,6 @@
 /** Reads the skills of a course, and decides which of them a student may see. */
 
+import type { Time } from "#base/time.ts";
 import type { OwnReading } from "#contributions/reading.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -23,7 +24,7 @@ export interface Skill {
 export interface StudentQuestion {
   readonly courseId: string;
   readonly studentId: string;
-  readonly now: number;
+  readonly now: Time;
   /**
    * Whether staff see the answer, also by viewing the course as the student. A skill that anonymous work has unlocked
    * would tell them who submitted.

@@ -1,4 +1,5 @@
 /** Gathers evidence from all slices. Every path to mastery starts here, so this alone decides what may count. */
+import { hasCome, type Time } from "#base/time.ts";
 import { present } from "#base/assert.ts";
 import { type Evidence, learningEvidence } from "#contributions/evidence.ts";
 import type { Database } from "#engines/store/port.ts";
@@ -17,7 +18,7 @@ export interface StudentsQuestion {
   /** At most 100. A student can have thousands of answers, so jobs ask for a few at a time. */
   readonly studentIds: readonly string[];
   /** Can be in the past. Then only what was done and shown by that time counts. */
-  readonly now: number;
+  readonly now: Time;
 }
 
 export interface ShownEvidence {
@@ -63,7 +64,7 @@ export async function shownEvidenceByCourse(
       if (student === undefined || seen.has(key)) continue;
       seen.add(key);
       const countsFrom = Math.max(observation.at, observation.shownFrom);
-      if (countsFrom <= now) student.evidence.push({ ...observation, kind: source.kind });
+      if (hasCome(countsFrom, now)) student.evidence.push({ ...observation, kind: source.kind });
       else student.nextAt = Math.min(student.nextAt, countsFrom);
     }
   }

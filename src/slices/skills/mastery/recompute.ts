@@ -1,4 +1,5 @@
 /** Calculates and stores the mastery of students: a few after their answers, or a whole class from the beginning. */
+import { exactTime } from "#base/time.ts";
 import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
 import { isSameJson } from "#base/json.ts";
@@ -36,7 +37,7 @@ export async function calculateStudents(
       person_id: studentId,
       skills: skillsColumn(foldMastery(model, assign(evidence)).skills),
       days: daysColumn(evidence, timeZone),
-      calculated_at: now,
+      calculated_at: exactTime(now),
     },
   }));
 }

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
@@ -49,7 +50,7 @@ export const getTestResult = operation({
       .where("person_id", "=", personOf(actor).personId)
       .where("provider_id", "=", provider.id)
       .where("purpose", "=", "test")
-      .where("expires_at", ">", now)
+      .where("expires_at", ">", exactTime(now))
       .executeTakeFirst();
     if (attempt?.profile == null) return { signIn: null, failure: attempt?.failure_detail ?? null };
     const { subject, name, email, claims } = vouchedFor({ attempt, provider }).profile;

@@ -1,5 +1,6 @@
 /** Reads stored turns. An old answer is only shown while its reader can still read what it rests on. */
 
+import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
@@ -16,7 +17,7 @@ import { Answer, type Turn } from "./schema.ts";
 export interface Reading {
   readonly database: Kysely<TutorTables>;
   readonly actor: Actor;
-  readonly now: number;
+  readonly now: Time;
   readonly slices: Contributors;
 }
 

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { TextFile } from "#kernel/files/text-file.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
@@ -20,7 +21,7 @@ export const exportRatings = operation({
   whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, actor, db, now }) {
-    const { turns: shared } = await sharedTurns(db, input, now);
+    const { turns: shared } = await sharedTurns(db, input, exactTime(now));
     const rated = shared.filter(({ rating, result }) => rating !== null && result !== "hinted");
     const materialIds = [...new Set(rated.flatMap(({ source_id }) => source_id ?? []))];
     const materials = await openMaterials(db, actor, { materialIds, now });

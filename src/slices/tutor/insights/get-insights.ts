@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
@@ -24,7 +25,7 @@ export const getInsights = operation({
   whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, db, now }) {
-    const { turns, isPartial, showsNames } = await sharedTurns(db, input, now);
+    const { turns, isPartial, showsNames } = await sharedTurns(db, input, exactTime(now));
     const count = (wanted: Result) => turns.filter(({ result }) => result === wanted).length;
     const durations = turns.map(({ duration_ms }) => duration_ms).sort((one, other) => one - other);
     return {

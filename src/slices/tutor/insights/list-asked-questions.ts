@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
@@ -52,7 +53,7 @@ export const listAskedQuestions = operation({
   policy: teachesCourse,
   async handle({ input, actor, db, now, slices }) {
     const { courseId, topic } = input;
-    const listed = (await sharedTurns(db, input, now)).turns.filter(lists[input.list]);
+    const listed = (await sharedTurns(db, input, exactTime(now))).turns.filter(lists[input.list]);
     const placeOf = await placesOf({ database: db, actor, now, slices }, courseId, listed);
     const chosen = listed.filter((turn) => topic === undefined || placeOf(turn)?.path === topic);
     const { questions, redact } = await askedQuestions(db, courseId, chosen);

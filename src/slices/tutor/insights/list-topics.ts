@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
@@ -24,7 +25,7 @@ export const listTopics = operation({
   whileLocked: "open",
   policy: teachesCourse,
   async handle({ input, actor, db, now, slices }) {
-    const { turns } = await sharedTurns(db, input, now);
+    const { turns } = await sharedTurns(db, input, exactTime(now));
     const placeOf = await placesOf({ database: db, actor, now, slices }, input.courseId, turns);
     const topics = [...Map.groupBy(turns, (turn) => placeOf(turn)?.path).values()].flatMap((here) => {
       const place = here[0] && placeOf(here[0]);

@@ -1,5 +1,6 @@
 /** What admins and instructors have set, with defaults for the rest. */
 
+import { hasCome } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { hundredthsMaxOf, instructorSettings, usualDates } from "#slices/activities/api.ts";
@@ -69,7 +70,7 @@ export const closedBookDates = instructorSettings(async ({ database, now }, cour
         id,
         title,
         values: [isVisible, new Set(all.map((own) => `${own.opensAt} ${own.closesAt ?? own.dueAt}`))],
-        isStarted: async () => isVisible && all.some(({ opensAt }) => (opensAt ?? 0) <= now),
+        isStarted: async () => isVisible && all.some(({ opensAt }) => hasCome(opensAt ?? 0, now)),
       };
     });
 });

@@ -1,3 +1,4 @@
+import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { Archive, textEntry } from "#kernel/files/archive.ts";
 import { pageHeads, shownPage } from "../pages/pages.ts";
@@ -30,7 +31,7 @@ export const exportWebsite = operation({
     return {
       fileName: `${new URL(website.url).hostname}.zip`,
       entries: [
-        textEntry("pages.json", JSON.stringify(index, null, 2), now),
+        textEntry("pages.json", JSON.stringify(index, null, 2), exactTime(now)),
         ...files.map(({ row: { bytes, sha256, fetched_at }, file }) => ({
           path: file,
           bytes,

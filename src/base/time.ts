@@ -1,0 +1,88 @@
+/**
+ * The time, for code that reads share. A read never gets it as a number. It asks with these functions, and each question
+ * notes when its answer will change. So the kernel knows how long the read's answer is right, and no date can be forgotten.
+ */
+import { Temporal } from "temporal-polyfill";
+import { dayMs } from "./time-units.ts";
+
+/** The time of one read. */
+export class ReadClock {
+  readonly #now: number;
+  #changesAt = Infinity;
+  #isExact = false;
+
+  constructor(now: number) {
+    this.#now = now;
+  }
+
+  /** The first instant at which one of the questions so far has another answer. */
+  get changesAt(): number {
+    return this.#changesAt;
+  }
+
+  /** Whether the read took the exact time. Then its answer can't be kept. */
+  get isExact(): boolean {
+    return this.#isExact;
+  }
+
+  hasCome(instant: number): boolean {
+    if (instant > this.#now) this.#changesAt = Math.min(this.#changesAt, instant);
+    return instant <= this.#now;
+  }
+
+  startOfToday(timeZone: string): number {
+    const { start, end } = dayAround(this.#now, timeZone);
+    this.#changesAt = Math.min(this.#changesAt, end);
+    return start;
+  }
+
+  /** JavaScript calls this too, if a cast has let the clock pass for a number. */
+  valueOf(): number {
+    this.#isExact = true;
+    return this.#now;
+  }
+}
+
+/** Commands, policies and jobs have milliseconds UTC, because nothing that they find is kept. */
+export type Time = number | ReadClock;
+
+/** Whether it's `instant` or later. */
+export function hasCome(instant: number, now: Time): boolean {
+  return typeof now === "number" ? instant <= now : now.hasCome(instant);
+}
+
+/** Whether it's later than `instant`. Work that is due at an instant is only late after it. */
+export function hasPassed(instant: number, now: Time): boolean {
+  return hasCome(instant + 1, now);
+}
+
+/** When today began, in milliseconds UTC. */
+export function startOfToday(now: Time, timeZone = "UTC"): number {
+  return typeof now === "number" ? dayAround(now, timeZone).start : now.startOfToday(timeZone);
+}
+
+/** Milliseconds UTC. A read that asks this runs again for every request, and its watch doesn't know when to look. */
+export function exactTime(now: Time): number {
+  return now.valueOf();
+}
+
+interface Day {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The day that was last asked for in each time zone, because time zones are slow. */
+const lastDays = new Map<string, Day>();
+
+function dayAround(instant: number, timeZone: string): Day {
+  if (timeZone === "UTC") {
+    const start = Math.floor(instant / dayMs) * dayMs;
+    return { start, end: start + dayMs };
+  }
+  const last = lastDays.get(timeZone);
+  if (last !== undefined && last.start <= instant && instant < last.end) return last;
+  const start = Temporal.Instant.fromEpochMilliseconds(instant).toZonedDateTimeISO(timeZone).startOfDay();
+  const day = { start: start.epochMilliseconds, end: start.add({ days: 1 }).startOfDay().epochMilliseconds };
+  lastDays.set(timeZone, day);
+  return day;
+}
