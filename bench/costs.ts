@@ -4,6 +4,7 @@
  */
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { ChildNode } from "#app/cluster/local/child-node.ts";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
 import { cpuMsOfTree, median } from "./cluster/figures.ts";
 import { type ActionName, actions, questionCount, type User } from "./crowd/actions.ts";
@@ -45,7 +46,9 @@ async function measure(options: BenchOptions, serverUrl: string | null): Promise
     }
     for (let round = 1; round <= rounds; round++)
       for (const { side, size, costs } of round % 2 === 1 ? runs : runs.toReversed())
-        costs.push(await costsOf(side, side.users.slice(round * size, (round + 1) * size), databasePids));
+        costs.push(
+          await costsOf([side.node], side.users.slice(round * size, (round + 1) * size), databasePids),
+        );
 
     print(
       serverUrl === null
@@ -83,7 +86,11 @@ async function doAll(crowd: Users, action: ActionName): Promise<void> {
 }
 
 /** Gives the node time to compile its code. Returns how many users it served, which makes a round about as long. */
-async function warmUp({ node, users }: Side, usersMax: number, durationMs: number): Promise<number> {
+export async function warmUp(
+  { node, users }: Pick<Side, "node" | "users">,
+  usersMax: number,
+  durationMs: number,
+): Promise<number> {
   const endsAt = performance.now() + durationMs;
   let count = 0;
   do {
@@ -96,22 +103,24 @@ async function warmUp({ node, users }: Side, usersMax: number, durationMs: numbe
   return count;
 }
 
-/** For each step of a visit, and then for the average action: milliseconds on the node, and in the database. */
-async function costsOf(
-  { node }: Side,
+/** For each step of a visit, and then for the average action: milliseconds on the nodes, and in the database. */
+export async function costsOf(
+  nodes: readonly ChildNode[],
   users: readonly User[],
   databasePids: readonly number[],
 ): Promise<number[][]> {
-  const pids = [node.pid, ...databasePids];
+  const parts = [nodes.map(({ pid }) => pid), ...databasePids.map((pid) => [pid])];
+  const spent = () => parts.map((pids) => pids.reduce((sum, pid) => sum + cpuMsOfTree(pid), 0));
+  const settle = () => Promise.all(nodes.map((node) => untilIdle(node, settleMs)));
   const crowd = new Users();
-  await crowd.add(node.url, users);
-  await untilIdle(node, settleMs);
+  for (const [at, user] of users.entries()) await crowd.add(nodes[at % nodes.length]?.url ?? "", [user]);
+  await settle();
   const costs: number[][] = [];
   for (const [, action] of visit) {
-    const before = pids.map(cpuMsOfTree);
+    const before = spent();
     await doAll(crowd, action);
-    await untilIdle(node, settleMs);
-    costs.push(pids.map((pid, at) => (cpuMsOfTree(pid) - (before[at] ?? 0)) / users.length));
+    await settle();
+    costs.push(spent().map((ms, at) => (ms - (before[at] ?? 0)) / users.length));
   }
   await crowd.keep(0);
   const weights = visit.map(
@@ -119,7 +128,7 @@ async function costsOf(
   );
   return [
     ...costs,
-    pids.map((_, part) => weights.reduce((sum, weight, at) => sum + weight * (costs[at]?.[part] ?? 0), 0)),
+    parts.map((_, part) => weights.reduce((sum, weight, at) => sum + weight * (costs[at]?.[part] ?? 0), 0)),
   ];
 }
 
@@ -158,7 +167,7 @@ async function conflictsInQuiz({ node }: Side, users: readonly User[]): Promise<
 }
 
 /** The process that starts all others of the server. */
-async function postmasterPid(url: string): Promise<number> {
+export async function postmasterPid(url: string): Promise<number> {
   const [row] = await queryOnce(url, "show data_directory");
   return Number.parseInt(await readFile(`${row?.data_directory}/postmaster.pid`, "latin1"), 10);
 }

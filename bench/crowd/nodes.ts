@@ -11,15 +11,20 @@ import { schoolClient } from "#app/cluster/school-client.ts";
 import { cpuMsOfTree } from "../cluster/figures.ts";
 import { untilAllProcessesRun } from "../game/school.ts";
 import type { BenchOptions } from "../run.ts";
+import type { SchoolSize } from "../school/seed.ts";
 import { type CrowdSchool, createCrowdSchool } from "./school.ts";
 
-export interface Side extends Pick<CrowdSchool, "users"> {
+export interface Side extends CrowdSchool {
   readonly name: string;
   readonly node: ChildNode;
+  /** The settings that the node was started with. */
+  readonly environment: NodeJS.ProcessEnv;
 }
 
 export interface SidesOptions extends Pick<BenchOptions, "against" | "keep"> {
   readonly users: number;
+  /** Default: a school of the crowd for that many users. */
+  readonly size?: SchoolSize;
   readonly processes: number;
   /** A PostgreSQL server on which we may create databases, or null for SQLite. */
   readonly serverUrl: string | null;
@@ -33,7 +38,7 @@ export async function withSides(
   options: SidesOptions,
   work: (sides: readonly Side[]) => Promise<void>,
 ): Promise<void> {
-  const { against, keep, users: count, processes, serverUrl } = options;
+  const { against, keep, users: count, size, processes, serverUrl } = options;
   await using cleanUp = new AsyncDisposableStack();
   const parent = keep ?? (await mkdtemp(join(tmpdir(), "lyceum-crowd-")));
   if (keep === null) cleanUp.defer(() => rm(parent, { recursive: true, force: true }));
@@ -41,9 +46,12 @@ export async function withSides(
     ...(against !== null && { before: resolve(against) }),
     now: join(import.meta.dirname, "../.."),
   };
-  const sides: (Side & CrowdSchool)[] = [];
+  const sides: Side[] = [];
   for (const [name, checkout] of Object.entries(checkouts)) {
-    const home = join(parent, `${serverUrl === null ? "sqlite" : "postgres"}-${name}`);
+    const home = join(
+      parent,
+      `${serverUrl === null ? "sqlite" : "postgres"}-${size?.people ?? "crowd"}-${name}`,
+    );
     const [folder, file] = [await nodeFolder(home, 1, {}), join(home, "crowd.json")];
     const database = `crowd_${name}`;
     const databaseUrl = serverUrl && Object.assign(new URL(serverUrl), { pathname: database }).href;
@@ -55,10 +63,10 @@ export async function withSides(
         );
       await writeFile(
         file,
-        JSON.stringify(await createCrowdSchool(checkout, { ...folder.config, databaseUrl }, count)),
+        JSON.stringify(await createCrowdSchool(checkout, { ...folder.config, databaseUrl }, count, size)),
       );
     }
-    const { admin, users }: CrowdSchool = JSON.parse(await readFile(file, "utf8"));
+    const { admin, users, teachers }: CrowdSchool = JSON.parse(await readFile(file, "utf8"));
     if (users.length < count)
       throw new RangeError(`The school in ${home} has only ${users.length} students.`);
     const environment = {
@@ -67,7 +75,7 @@ export async function withSides(
     };
     const node = startChildNode(folder, environment, "serve", join(checkout, "bin/lyceum.js"));
     cleanUp.defer(async () => void (await node.stop()));
-    sides.push({ name, node, admin, users: users.slice(0, count) });
+    sides.push({ name, node, environment, admin, teachers, users: users.slice(0, count) });
   }
   for (const { node, admin } of sides) {
     await untilAllProcessesRun(node, processes);
@@ -84,7 +92,11 @@ export async function queryOnce(connectionString: string, sql: string): Promise<
   return (await client.query(sql).finally(() => client.end())).rows;
 }
 
-async function untilIndexed({ url }: ChildNode, { email, password }: CrowdSchool["admin"]): Promise<void> {
+/** Resolves when the node's search index has everything. */
+export async function untilIndexed(
+  { url }: ChildNode,
+  { email, password }: CrowdSchool["admin"],
+): Promise<void> {
   const { token } = (await schoolClient([url], null)("identity.signIn", { email, password })) as {
     token: string;
   };

@@ -70,6 +70,15 @@ export const pages = {
         ...reads({ courseId }, "grades.getStudentGrades"),
       ],
     }),
+  /** As an instructor sees it. */
+  gradebook: (courseId: string) =>
+    page({
+      first: courseHeader(courseId),
+      later: [
+        ...reads({ courseId }, "grades.getGradebook", "courses.listGroupSets", "grades.listCorrections"),
+        ...reads({ courseId, search: "" }, "grades.listGradebookRows"),
+      ],
+    }),
   /** Only the tab that holds the attempt also loads its questions. */
   attempt: (courseId: string, held: { readonly attemptId: string; readonly tab: string }) =>
     page({
@@ -89,6 +98,21 @@ export const pages = {
 export function beforeBatches({ first, later, unwatched }: Page): Page {
   const older = ({ read, input: { stablePages: _, ...input } }: Read) => ({ read, input });
   return { first: first.map(older), later, unwatched: unwatched.map(older) };
+}
+
+/** Reads that a version which we compare with may not have. */
+const newerReads = ["activities.getActivity", "grades.listCorrections"];
+const missingByUrl = new Map<string, Promise<string[]>>();
+
+/** The page without the reads that the node at `url` doesn't know. */
+export async function servedBy(url: string, page: Page): Promise<Page> {
+  const ifMissing = async (read: string) =>
+    (await fetch(url + addressOf({ read, input: {} }), { method: "HEAD" })).status === 404 ? read : "";
+  const asked = missingByUrl.get(url) ?? Promise.all(newerReads.map(ifMissing));
+  missingByUrl.set(url, asked);
+  const missing = await asked;
+  const served = (all: readonly Read[]) => all.filter(({ read }) => !missing.includes(read));
+  return { ...page, first: served(page.first), later: served(page.later) };
 }
 
 /** The address of an operation, with the input of a read. */

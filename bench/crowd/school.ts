@@ -22,6 +22,8 @@ import { type Course, questionCount, type User } from "./actions.ts";
 export interface CrowdSchool {
   readonly admin: { readonly email: string; readonly password: string };
   readonly users: readonly User[];
+  /** One for each course. */
+  readonly teachers: readonly User[];
 }
 
 const coursesPerStudent = 3;
@@ -35,21 +37,29 @@ export async function createCrowdSchool(
   checkout: string,
   config: Config,
   count: number,
+  size = sizeFor(count),
 ): Promise<CrowdSchool> {
   // Its sandboxed processes inherit our import hook, but may only read their own checkout.
   process.execArgv = process.execArgv.filter((flag) => !flag.startsWith("--import="));
   const { seedSchool }: typeof import("../school/seed.ts") = await import(`${checkout}/bench/school/seed.ts`);
-  const studentsPerCourse = Math.min(studentsPerCourseMax, Math.ceil(count / 2));
-  const courses = Math.ceil((count * coursesPerStudent) / studentsPerCourse);
-  // One in twenty teaches.
-  const people = Math.ceil(count * 1.06);
-  const size = { people, courses, studentsPerCourse, assignments: 9, materials: 10, threads: 4 };
   const { data, databaseUrl } = config;
   const { admin: email, password } = await seedSchool({ data, databaseUrl, size, seed: 1, print() {} });
-  return { admin: { email, password }, users: await signInStudents(checkout, config, count) };
+  return { admin: { email, password }, ...(await signInPeople(checkout, config, count)) };
 }
 
-async function signInStudents(checkout: string, config: Config, count: number): Promise<User[]> {
+function sizeFor(students: number) {
+  const studentsPerCourse = Math.min(studentsPerCourseMax, Math.ceil(students / 2));
+  const courses = Math.ceil((students * coursesPerStudent) / studentsPerCourse);
+  // One in twenty teaches.
+  const people = Math.ceil(students * 1.06);
+  return { people, courses, studentsPerCourse, assignments: 9, materials: 10, threads: 4 };
+}
+
+async function signInPeople(
+  checkout: string,
+  config: Config,
+  count: number,
+): Promise<Omit<CrowdSchool, "admin">> {
   const { openNode }: typeof import("#app/compose.ts") = await import(`${checkout}/src/app/compose.ts`);
   const theirs: { openSessions: typeof openSessions } = await import(`${checkout}/bench/crowd/school.ts`);
   const { kernel, close } = await openNode({
@@ -88,10 +98,14 @@ async function signInStudents(checkout: string, config: Config, count: number): 
       students.map(([personId]) => personId),
     );
     await kernel.settle();
-    return students.map(([personId, courseId]) => ({
-      token: present(tokens.get(personId), "a session"),
+    const userOf = (personId: string, courseId: string) => ({
+      token: present(tokens.get(personId) ?? teacherTokens.get(personId), "a session"),
       course: present(courses.get(courseId), "each course has an instructor"),
-    }));
+    });
+    return {
+      users: students.map(([personId, courseId]) => userOf(personId, courseId)),
+      teachers: teachers.map((row) => userOf(row.person_id, row.course_id)),
+    };
   } finally {
     await close();
   }

@@ -7,12 +7,13 @@ import { once } from "node:events";
 import { type Agent, type IncomingMessage, request } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { brotliDecompressSync } from "node:zlib";
 import { batchPath } from "#base/batches.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { latestPosition } from "#kernel/run/position.ts";
 import { ClientSocket } from "../game/socket.ts";
-import { addressOf, beforeBatches, type Page, type Read } from "./pages.ts";
+import { addressOf, beforeBatches, type Page, type Read, servedBy } from "./pages.ts";
 
 const triesMax = 4;
 const timeoutMs = 30_000;
@@ -51,8 +52,9 @@ export class Tab {
   }
 
   /** Opens a page with a head start, as in a new tab. */
-  async open(page: Page): Promise<void> {
+  async open(wanted: Page): Promise<void> {
     this.close();
+    const page = await servedBy(this.#options.url, wanted);
     if (this.#options.hasBatches) {
       const query = new URLSearchParams(
         page.first.map((read): [string, string] => ["read", addressOf(read)]),
@@ -70,7 +72,8 @@ export class Tab {
   }
 
   /** Goes to a page inside the app, which keeps the reads that both pages have. */
-  async follow(page: Page): Promise<void> {
+  async follow(wholePage: Page): Promise<void> {
+    const page = await servedBy(this.#options.url, wholePage);
     const { first, later, unwatched } = this.#options.hasBatches ? page : beforeBatches(page);
     const wanted = [...first, ...later].map(addressOf);
     const drop = [...this.#shown.keys()].filter((id) => !wanted.includes(id));
@@ -176,6 +179,7 @@ export class Tab {
     const { url, token, agent, onAnswer, onRefusal } = this.#options;
     const headers = {
       authorization: `Bearer ${token}`,
+      "accept-encoding": "br",
       ...(this.#position !== null && { "lyceum-position": this.#position }),
       ...(input && { "content-type": "application/json", "idempotency-key": randomUUID() }),
     };
@@ -190,7 +194,8 @@ export class Tab {
       sent.on("timeout", () => sent.destroy(new Error("no answer in time")));
       sent.end(JSON.stringify(input));
       const [response] = (await once(sent, "response")) as [IncomingMessage];
-      const bytes = await buffer(response);
+      const received = await buffer(response);
+      const bytes = response.headers["content-encoding"] === "br" ? brotliDecompressSync(received) : received;
       // A file has an address of its own.
       if (response.headers.location !== undefined) return this.#request(response.headers.location);
       const {

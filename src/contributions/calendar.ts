@@ -49,5 +49,5 @@ export const calendarDates = contributionPoint<{
    * The things with a date in the period that the actor may see. `limit` different ones are enough. A thing with several
    * sets of dates is listed once for each.
    */
-  between(question: CalendarQuestion): Promise<readonly DatedThing[]>;
+  readonly between: (question: CalendarQuestion) => Promise<readonly DatedThing[]>;
 }>();

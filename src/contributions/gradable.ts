@@ -84,8 +84,8 @@ export interface GradableTask {
   /** Replaces the feedback of a graded answer, and leaves its points alone. */
   setFeedback(deciding: Deciding, id: string, feedback: string): Promise<void>;
   /** The grade of the actor's own answer, which can be for an earlier edition. Null unless the actor can see it now. */
-  ownGrade(
+  readonly ownGrade: (
     viewing: Omit<Viewing, "database">,
     id: string,
-  ): Promise<(GivenGrade & { readonly edition: string; readonly by: string }) | null>;
+  ) => Promise<(GivenGrade & { readonly edition: string; readonly by: string }) | null>;
 }

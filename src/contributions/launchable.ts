@@ -7,7 +7,7 @@ import type { Subject, Viewing } from "./subject.ts";
 export const launchable = contributionPoint<{
   readonly about: Subject;
   /** The ids of all in the course. `about.seenBy` decides who sees which. */
-  idsIn(viewing: Viewing, courseId: string): Promise<readonly string[]>;
+  readonly idsIn: (viewing: Viewing, courseId: string) => Promise<readonly string[]>;
   /** After which a grade may have changed. Changes without an event are found a few minutes later. */
   readonly gradeEvents: readonly EventType<{ courseId: string }>[];
 }>();

@@ -28,7 +28,7 @@ export const news = contributionPoint<{
   readonly kind: string;
   readonly about: Subject;
   /** Up to `limit` new things that the actor may see. */
-  since(question: NewsQuestion): Promise<readonly NewThing[]>;
+  readonly since: (question: NewsQuestion) => Promise<readonly NewThing[]>;
 }>();
 
 export interface UnansweredQuestion extends Omit<NewThing, "at"> {

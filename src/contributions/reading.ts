@@ -1,7 +1,7 @@
 /** What students have to read. The progress slice counts it, and shows where they left off. */
 
-import type { Time } from "#base/time.ts";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
@@ -78,9 +78,9 @@ export interface StartedQuestion {
 export const courseReading = contributionPoint<{
   readonly about: Subject;
   /** All that the student can see in the course, locked or not. */
-  ofStudent(database: Database, question: ReaderQuestion): Promise<readonly OwnReading[]>;
+  readonly ofStudent: (database: Database, question: ReaderQuestion) => Promise<readonly OwnReading[]>;
   /** The same, summed up for each student in a fixed number of queries. */
   ofClass(database: Database, question: ClassQuestion): Promise<ReadonlyMap<string, StudentReading>>;
   /** For the home page: what the actor has started and can still open, latest first. */
-  started(database: Database, question: StartedQuestion): Promise<readonly StartedReading[]>;
+  readonly started: (database: Database, question: StartedQuestion) => Promise<readonly StartedReading[]>;
 }>();

@@ -1,6 +1,7 @@
 /** What students can choose to study, and who has. It's recommended to students, and shows instructors who opened what. */
-import type { Time } from "#base/time.ts";
+
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { ContentsPosition } from "./contents.ts";
@@ -28,7 +29,7 @@ export interface StudyItemUse {
 export const studyItems = contributionPoint<{
   readonly about: Subject;
   /** Can include what some or all students can't see. `about.seenBy` decides that. */
-  inCourse(database: Database, courseId: string, now: Time): Promise<readonly StudyItem[]>;
+  readonly inCourse: (database: Database, courseId: string, now: Time) => Promise<readonly StudyItem[]>;
   /** For things that a class is expected to open: those of `ids` that every student can open now. */
   openToAll?(
     database: Database,

@@ -1,7 +1,7 @@
 /** What contributions are about: a kind of thing in a course that has a title and a page, such as an assignment. */
 
-import type { Time } from "#base/time.ts";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
@@ -50,7 +50,7 @@ export interface Subject {
   /** Its page in the web app. Emails and the pages of other slices link to it. */
   path(address: SubjectAddress): string;
   /** Those of `ids` that the actor may see, by id. Must decide like the slice's own reads. `ids` is never empty. */
-  seenBy(viewing: Viewing, ids: readonly string[]): Promise<ReadonlyMap<string, SeenSubject>>;
+  readonly seenBy: (viewing: Viewing, ids: readonly string[]) => Promise<ReadonlyMap<string, SeenSubject>>;
 }
 
 /** A subject's kind and path in outputs. */

@@ -200,6 +200,21 @@ test("each page stays within its budget of statements", async (t) => {
   assert.deepEqual(over, []);
 });
 
+test("on a return, every answer is kept whole", async (t) => {
+  const made = [];
+  for (const [as, { first, later }] of [
+    ...Object.values(shown).map((page) => ["student", page] as const),
+    ...[shown.home, pages.gradebook(work.courseId)].map((page) => ["instructor", page] as const),
+  ])
+    for (const read of [...first, ...later]) {
+      const [cache, page] = [new ReadCache(), { first: [read], later: [], unwatched: [] }];
+      await load(t, cache, as, page);
+      if ((await load(t, cache, as, page)).length > cache.answers.hits) made.push(read.read);
+    }
+  // These tell the state of the node, which isn't in the store.
+  assert.deepEqual([...new Set(made)], ["identity.getSchool", "cluster.getLeader"]);
+});
+
 test("more courses add no statements to a visit that follows a classmate's", async (t) => {
   const countAll = async () => {
     const counts = [];

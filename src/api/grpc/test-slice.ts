@@ -1,8 +1,8 @@
 /** A small slice with an operation of every kind that gRPC must support. */
 
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { exactTime } from "#base/time.ts";
 import { integer, text } from "#kernel/declare/column.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { operationFor } from "#kernel/declare/operation.ts";

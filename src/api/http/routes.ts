@@ -24,8 +24,8 @@ import { acceptedLanguage, translatedFor } from "./language.ts";
 import { originOf } from "./origin.ts";
 import type { PositionCookies } from "./position.ts";
 import { queryReader } from "./query-input.ts";
-import { type Body, bodyOf, sendTagged } from "./send-tagged.ts";
 import { clientLeft, sendStream } from "./send-stream.ts";
+import { type Body, bodyOf, sendTagged } from "./send-tagged.ts";
 import type { Credentials, SessionCookies, SessionOperations } from "./session-cookie.ts";
 
 const countRequest = counter<"operation" | "status">("http_requests_total", "Requests answered.");
@@ -137,7 +137,9 @@ export async function runRead(
     const { token } = dependencies.cookies.credentialsOf(request);
     return dependencies.kernel.ticketedRead({ operation: operation.name, input, token }, answer.position);
   };
-  const digest = canBeWatched(operation) ? (answer.serialized?.digest ?? digestOf(operation, answer.output)) : null;
+  const digest = canBeWatched(operation)
+    ? (answer.serialized?.digest ?? digestOf(operation, answer.output))
+    : null;
   return { operation, answer, digest, ticketed };
 }
 
@@ -147,9 +149,11 @@ export async function jsonOf(
   request: FastifyRequest,
   { operation, answer, ticketed }: Awaited<ReturnType<typeof runRead>>,
 ): Promise<Body> {
-  const translated = (output: JsonValue) => bodyOf(JSON.stringify(translatedFor(request, operation.output, output)));
+  const translated = (output: JsonValue) =>
+    bodyOf(JSON.stringify(translatedFor(request, operation.output, output)));
   const { serialized } = answer;
-  if (operation.returns === "blobs") return translated(await withUrls(dependencies, answer.output, await ticketed()));
+  if (operation.returns === "blobs")
+    return translated(await withUrls(dependencies, answer.output, await ticketed()));
   if (serialized === undefined) return translated(answer.output);
   const language = acceptedLanguage(request);
   if (language === "en") return { hash: serialized.hash, text: () => serialized.json };

@@ -1,7 +1,7 @@
 /** A small slice for tests of this transport: notes with sign-in, to test cookies, keys and errors. */
 
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { hourMs } from "#base/time-units.ts";
 import type { Authenticator } from "#kernel/access/authenticator.ts";
 import { text } from "#kernel/declare/column.ts";

@@ -20,6 +20,8 @@ export interface Stamp {
 /** The state that a snapshot sees, with the history to compare it to others. */
 export interface SnapshotStamp extends Stamp {
   readonly history: Pick<ChangeHistory, "isUnchanged">;
+  /** It may lack commits that this node has already heard of. */
+  readonly isOfReplica?: true;
 }
 
 const anyTableKey = keyNumber(anyTable);
@@ -73,6 +75,14 @@ export class ChangeHistory {
     const since = Math.min(one.version, other.version);
     if (since < this.#from || Math.max(one.version, other.version) > this.#to) return false;
     const hasChanged = (key: number) => (this.#recent.get(key) ?? this.#older.get(key) ?? since) > since;
-    return !dependencies.some(({ keys }) => keys.every((list) => list.some(hasChanged)));
+    return !isAffected(dependencies, hasChanged);
   }
+}
+
+/** Whether commits with these keys can have changed any of these rows. */
+export function isAffected(
+  dependencies: readonly Dependency[],
+  hasChanged: (key: number) => boolean,
+): boolean {
+  return dependencies.some(({ keys }) => keys.every((list) => list.some(hasChanged)));
 }

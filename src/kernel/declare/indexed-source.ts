@@ -2,8 +2,9 @@
  * What a slice offers to search: a kind of thing with its text, the events that change it, and who can read it. Search
  * keeps the texts, but asks here every time whether someone can see a result, so the slice's own rules decide.
  */
-import type { Time } from "#base/time.ts";
+
 import { createHash } from "node:crypto";
+import type { Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SourceChange } from "#engines/text-index/port.ts";
 import { contributionPoint } from "../contributions/point.ts";
@@ -58,10 +59,10 @@ export interface IndexedKind {
     range: { readonly after: string; readonly limit: number; readonly courseId?: string | undefined },
   ): Promise<readonly string[]>;
   /** The things in `sourceIds` that `actor` can read, by id. */
-  readable(
+  readonly readable: (
     question: { readonly database: Database; readonly actor: Actor; readonly now: Time },
     sourceIds: readonly string[],
-  ): Promise<ReadonlyMap<string, ReadableSource>>;
+  ) => Promise<ReadonlyMap<string, ReadableSource>>;
   /** The ids of the people whose words these things have. For a kind that the tutor reads and students can write. */
   authorsOf?(database: Database, sourceIds: readonly string[]): Promise<readonly string[]>;
 }

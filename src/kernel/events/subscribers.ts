@@ -59,10 +59,18 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
   const names = subscribers.map((subscriber) => subscriber.name);
   assert(new Set(names).size === names.length, `two subscribers have the same name: ${names.join(", ")}`);
   assert(!names.includes(trimmedMark), `no subscriber is called ${trimmedMark}`);
+  /**
+   * On PostgreSQL, every node runs the subscribers of the cluster. Each is left to the node that took its last events, and
+   * the others only look at their regular times. One that then finds events takes over.
+   */
+  const leftToOthers = new Set<Subscriber>();
   const loops = subscribers.map((subscriber) =>
     createWorkLoop({
       clock,
-      step: subscriber.where === "once" ? clusterStep(options, subscriber) : localStep(options, subscriber),
+      step:
+        subscriber.where === "once"
+          ? clusterStep(options, subscriber, leftToOthers)
+          : localStep(options, subscriber),
       failed: (error, retryInMs) =>
         log("error", "a subscriber of the event log failed", {
           subscriber: subscriber.name,
@@ -91,8 +99,10 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
       });
       if (value.end === knownEnd) return restMs;
       knownEnd = value.end;
-      for (const [at, loop] of loops.entries())
-        if (value.events?.some(({ type }) => wanted[at]?.has(type) ?? true) ?? true) loop.wake();
+      for (const [at, subscriber] of subscribers.entries()) {
+        const hasNews = value.events?.some(({ type }) => wanted[at]?.has(type) ?? true) ?? true;
+        if (hasNews && !leftToOthers.has(subscriber)) loops[at]?.wake();
+      }
       return restMs;
     },
     failed: (error, retryInMs) => log("error", "the event log can't be read", { retryInMs, err: error }),
@@ -129,7 +139,11 @@ function wantedBy({ events }: Subscriber, services: Services): ReadonlySet<strin
   return new Set((typeof events === "function" ? events(services.slices) : events).map(({ type }) => type));
 }
 
-function clusterStep(options: SubscribersOptions, subscriber: ClusterSubscriber): () => Promise<number> {
+function clusterStep(
+  options: SubscribersOptions,
+  subscriber: ClusterSubscriber,
+  leftToOthers: Set<Subscriber>,
+): () => Promise<number> {
   const { store, clock, services } = options;
   const nextId = createIdSource(options.random);
   const wanted = wantedBy(subscriber, services);
@@ -137,6 +151,8 @@ function clusterStep(options: SubscribersOptions, subscriber: ClusterSubscriber)
   let scannedTo = 0;
   /** After a failure, one event at a time, so that those before the broken one get through. */
   let chunk = clusterChunkMax;
+  /** The stored position, as this node last saw or set it. */
+  let known: number | null = null;
   return async () => {
     const { value } = await store.read(async (database) => {
       const position = await subscriberPosition(database, subscriber.name);
@@ -145,6 +161,8 @@ function clusterStep(options: SubscribersOptions, subscriber: ClusterSubscriber)
       return { position, events: await readEvents(database, { after, limit: chunk }) };
     });
     const { position, events } = value;
+    if (known !== null && known !== position && store.engine === "postgres") leftToOthers.add(subscriber);
+    known = position;
     const last = events.at(-1);
     if (last === undefined) return restMs;
     const mine = events.filter((event) => wanted.has(event.type));
@@ -172,6 +190,8 @@ function clusterStep(options: SubscribersOptions, subscriber: ClusterSubscriber)
       });
       chunk = clusterChunkMax;
       if (!taken) return 0;
+      known = last.position;
+      leftToOthers.delete(subscriber);
     }
     scannedTo = last.position;
     return 0;

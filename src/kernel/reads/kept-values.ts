@@ -30,25 +30,36 @@ export class KeptValues<Value> {
 
   get(key: string, snapshot: SnapshotStamp, fits?: (value: Value) => boolean): Kept<Value> | undefined {
     const kept = this.#entries.get(key);
-    if (kept === undefined || !snapshot.history.isUnchanged(kept.dependencies, kept.stamp, snapshot) || fits?.(kept.value) === false) {
+    if (
+      kept === undefined ||
+      !snapshot.history.isUnchanged(kept.dependencies, kept.stamp, snapshot) ||
+      fits?.(kept.value) === false
+    ) {
       this.misses++;
       return undefined;
     }
-    if (snapshot.version > kept.stamp.version) kept.stamp = snapshot;
+    if (snapshot.version > kept.stamp.version) kept.stamp = plain(snapshot);
     this.hits++;
     return kept;
   }
 
-  /** Returns false if the value is too large to keep. */
-  set(key: string, kept: Kept<Value>, valueBytes: number): boolean {
+  /** Returns false if the value is too large to keep, or if the snapshot's rows may differ from those of its stamp. */
+  set(key: string, kept: Kept<Value> & { readonly stamp: SnapshotStamp }, valueBytes: number): boolean {
+    const { stamp } = kept;
+    if (!stamp.history.isUnchanged(kept.dependencies, stamp, stamp)) return false;
     let size = 256 + key.length + valueBytes;
     for (const { keys } of kept.dependencies) for (const list of keys) size += 128 + 8 * list.length;
     if (size > this.#entries.maxSize * shareMax) return false;
-    this.#entries.set(key, kept, { size });
+    this.#entries.set(key, { ...kept, stamp: plain(stamp) }, { size });
     return true;
   }
 
   clear(): void {
     this.#entries.clear();
   }
+}
+
+/** Without the history, which a replica's snapshot has for itself. */
+function plain({ epoch, version }: Stamp): Stamp {
+  return { epoch, version };
 }

@@ -1,7 +1,9 @@
 /** What a read keeps, and when that may be used. `test/proofs/reads/read-cache.ts` tries the real reads. */
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";
+import { hasCome, type Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { integer, text } from "../declare/column.ts";
@@ -22,9 +24,10 @@ const { migrations } = withoutHistory("lamps", tables);
 const lamp = (database: Database, id: string) =>
   tablesOf<Tables>(database).selectFrom("lamps").select("level").where("id", "=", id).executeTakeFirst();
 const [dawn, noon, closing] = [100, 200, 300];
+const brighterByDay = (now: Time) => (hasCome(dawn, now) ? 50 : 0);
 
 eachEngine("the read cache", (engine) => {
-  async function setUp(t: TestContext, { usesClock = false } = {}) {
+  async function setUp(t: TestContext, ask: (now: Time) => number = () => 0) {
     const store = await engine.open(t, { migrations });
     const cache = new ReadCache();
     store.onChange((changes) => cache.changed(changes));
@@ -40,11 +43,10 @@ eachEngine("the read cache", (engine) => {
         decide: ({ now }) =>
           now < closing ? { ...allow, found: now < noon ? 0 : 1_000 } : denyForbidden("It has closed."),
       },
-      recheckMs: (_output, now) => dawn - now,
       async handle(context) {
         runs++;
         const row = (await lamp(context.db, "a")) ?? assert.fail("no lamp");
-        row.level += context.found + (usesClock ? context.now : 0);
+        row.level += context.found + ask(context.now);
         return row;
       },
     });
@@ -108,8 +110,18 @@ eachEngine("the read cache", (engine) => {
     await assert.rejects(read(closing), /It has closed/);
   });
 
-  test("a handler that looks at the clock runs again, on its own copy of the kept rows", async (t) => {
-    const { read, counts } = await setUp(t, { usesClock: true });
+  test("an answer lasts until an instant that it has asked about, in either direction", async (t) => {
+    const { read, counts } = await setUp(t, brighterByDay);
+    assert.deepEqual([await read(10), await read(dawn - 1), counts().runs], [{ level: 1 }, { level: 1 }, 1]);
+    assert.deepEqual(
+      [await read(dawn), await read(noon - 1), counts().runs],
+      [{ level: 51 }, { level: 51 }, 2],
+    );
+    assert.deepEqual(await read(dawn - 1), { level: 1 });
+  });
+
+  test("a handler that takes the exact time runs again, on its own copy of the kept rows", async (t) => {
+    const { read, counts } = await setUp(t, exactTime);
     assert.deepEqual(
       [await read(10), await read(20), await read(30)],
       [{ level: 11 }, { level: 21 }, { level: 31 }],
@@ -118,7 +130,7 @@ eachEngine("the read cache", (engine) => {
   });
 
   test("a watch only takes over its own session's answer, while that is still right", async (t) => {
-    const { read, set, canTakeOver } = await setUp(t);
+    const { read, set, canTakeOver } = await setUp(t, brighterByDay);
     await read();
     await set("b", 5);
     assert.equal(canTakeOver(1, 1), true);

@@ -10,7 +10,13 @@ import type { Changes } from "#engines/store/changes.ts";
 import { snapshotStamp } from "#engines/store/port.ts";
 import { digestOf, hashOf } from "../live/protocol.ts";
 import type { CallAnswer } from "../run/call.ts";
-import { type Admitted, answerRead, type HandlerContext, type PlannedRead, type ReadDependencies } from "../run/read.ts";
+import {
+  type Admitted,
+  answerRead,
+  type HandlerContext,
+  type PlannedRead,
+  type ReadDependencies,
+} from "../run/read.ts";
 import type { RegisteredOperation } from "../run/registry.ts";
 import { isInHistory, Tracer } from "./dependency-tracer.ts";
 import { KeptValues } from "./kept-values.ts";
@@ -42,7 +48,12 @@ interface KeptAnswer extends Admitted {
   readonly readAt: number;
 }
 
-function serialize(operation: RegisteredOperation, output: JsonValue, now: number, changesAt: number): Serialized {
+function serialize(
+  operation: RegisteredOperation,
+  output: JsonValue,
+  now: number,
+  changesAt: number,
+): Serialized {
   const json = JSON.stringify(output);
   const hash = hashOf(json);
   return {
@@ -80,8 +91,8 @@ export class ReadCache {
     const stamp = this.#told.stamp(this.#toldCount);
     const dependencies: Dependency[] = [];
     const run = { dependencies, isWatched: false, strong };
-    const { answer, isTraced } = await this.#run(environment, operation, read, run);
-    if (isTraced && operation.prepareRead === null) {
+    const { answer, isForWatch } = await this.#run(environment, operation, read, run);
+    if (isForWatch && operation.prepareRead === null) {
       const { digest, validUntil } = answer.serialized;
       const value = { digest, validUntil, readAt: read.now };
       this.#forWatches.set(keyOf(read), { value, dependencies, stamp }, 0);
@@ -134,7 +145,7 @@ export class ReadCache {
     operation: RegisteredOperation,
     read: PlannedRead,
     { dependencies, isWatched, strong }: { dependencies: Dependency[]; isWatched: boolean; strong: boolean },
-  ): Promise<{ readonly answer: SerializedAnswer; readonly isTraced: boolean }> {
+  ): Promise<{ readonly answer: SerializedAnswer; readonly isForWatch: boolean }> {
     let stamp: SnapshotStamp | undefined;
     const store: ReadDependencies["store"] = {
       read: (work, options) =>
@@ -186,7 +197,7 @@ export class ReadCache {
         return output;
       },
     };
-    return { answer, isTraced: stamp !== undefined };
+    return { answer, isForWatch: stamp !== undefined && stamp.isOfReplica !== true };
   }
 }
 

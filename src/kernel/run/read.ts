@@ -2,9 +2,10 @@
  * Answers a read once its input and token are known: it identifies the person, checks the policy and reads, all on one
  * snapshot. It needs no keys for tokens, so a separate process can do it too.
  */
-import { ReadClock } from "#base/time.ts";
+
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { ReadClock } from "#base/time.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import type { Models } from "#engines/chat/models.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { exactTime } from "#base/time.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
 import { actsOf, explain, requirePerson } from "./explain.ts";
 import { findThing, policiesOf } from "./policy.ts";
@@ -25,7 +25,10 @@ export function explainAccessWith(things: readonly ThingKind[]) {
       const { personId, kind, id } = input;
       const person = await requirePerson(db, personId);
       const thing = present(await findThing(things, db, { kind, id }), "the policy has found it");
-      return explain({ db, slices, now: exactTime(now) }, { person, thing, asked: actsOf(slices, kind, { id, personId }) });
+      return explain(
+        { db, slices, now: exactTime(now) },
+        { person, thing, asked: actsOf(slices, kind, { id, personId }) },
+      );
     },
   });
 }

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { exactTime } from "#base/time.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { parseInput } from "#kernel/declare/problems.ts";

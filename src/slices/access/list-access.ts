@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { exactTime } from "#base/time.ts";
 import { CourseRole } from "#contributions/membership.ts";
 import { decideOperation } from "#kernel/access/view.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
@@ -59,7 +59,13 @@ export function listAccessWith(things: readonly ThingKind[]) {
           id: input.id,
           personId,
         })) {
-          const question = { actor: asking, input: about as never, database: db, now: exactTime(now), slices };
+          const question = {
+            actor: asking,
+            input: about as never,
+            database: db,
+            now: exactTime(now),
+            slices,
+          };
           decided.push({ act, ...outcome(await decideOperation(asked, question), asked, person) });
         }
         const [first] = decided;

@@ -3,8 +3,8 @@
  * tutor's modes and the limits of teaching assistants all follow from this and from the activity's row.
  */
 
-import type { Time } from "#base/time.ts";
 import { present } from "#base/assert.ts";
+import type { Time } from "#base/time.ts";
 import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
 import type { ItemUse } from "#contributions/grades.ts";
 import type { Asking, Subject, SubjectAddress, Viewing } from "#contributions/subject.ts";
@@ -136,14 +136,14 @@ export interface ActivityKind {
   /** The task, so that the tutor recognizes it. */
   loadText?(database: Database, activity: ActivityRow): Promise<string>;
   /** What a student has open. By default, that follows from their standing. */
-  openTo?(student: Asking, courseId: string): Promise<readonly OpenWork[]>;
+  readonly openTo?: (student: Asking, courseId: string) => Promise<readonly OpenWork[]>;
   /** The courses in which the student may have an exam open. Most of their requests ask, so it must be quick. */
-  coursesWithExams?(student: Viewing, courseIds: readonly string[]): Promise<readonly string[]>;
+  readonly coursesWithExams?: (student: Viewing, courseIds: readonly string[]) => Promise<readonly string[]>;
   /** What it asks from the question bank, drafts included. */
-  questions?(
+  readonly questions?: (
     database: Database,
     question: { readonly courseId: string; readonly now: Time },
-  ): Promise<readonly ItemUse[]>;
+  ) => Promise<readonly ItemUse[]>;
   /** Offers it for grading with AI. Returns null if the slice has no such task in that course. */
   gradableTask?(database: Database, address: TaskAddress): Promise<GradableTask | null>;
   /** If students can request a regrade. Graders find these under To do. */

@@ -1,5 +1,6 @@
 /** Tells the person who started a step how it ended. */
 
+import { exactTime } from "#base/time.ts";
 import { notification } from "#contributions/notifications.ts";
 import type { SeenSubject, Subject } from "#contributions/subject.ts";
 import { on } from "#kernel/declare/event.ts";
@@ -12,7 +13,11 @@ const taskSubject: Subject = {
   async seenBy(viewing, ids) {
     const seen = new Map<string, SeenSubject>();
     for (const taskId of ids) {
-      const decision = await teachesTask.decide({ ...viewing, input: { taskId } });
+      const decision = await teachesTask.decide({
+        ...viewing,
+        now: exactTime(viewing.now),
+        input: { taskId },
+      });
       if (decision.allowed) seen.set(taskId, { title: decision.found.row.title });
     }
     return seen;

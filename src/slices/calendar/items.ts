@@ -1,6 +1,7 @@
 /** Collects everything with a date that someone may see in a period, from all slices. */
-import type { Time } from "#base/time.ts";
+
 import type { Kysely } from "kysely";
+import type { Time } from "#base/time.ts";
 import { calendarDates, type DatedThing, dateKinds } from "#contributions/calendar.ts";
 import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Subject } from "#contributions/subject.ts";

@@ -1,5 +1,5 @@
-import { startOfToday } from "#base/time.ts";
 import { z } from "zod";
+import { startOfToday } from "#base/time.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { anyone, personOf } from "#kernel/declare/policy.ts";
 import { TextFile } from "#kernel/files/text-file.ts";

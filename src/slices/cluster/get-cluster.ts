@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import type { ClusterStatus } from "#kernel/declare/cluster-status.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { judgeClocks } from "./clocks.ts";
@@ -20,7 +20,9 @@ export const getCluster = operation({
   policy: hasRole("admin"),
   examples: [{ summary: "Get the whole cluster", input: {} }],
   handle: async ({ cluster, now, db }) =>
-    cluster === null ? { ...inDatabase, fleet: fleetStateOf(await knownNodes(db)) } : stateOf(cluster, exactTime(now)),
+    cluster === null
+      ? { ...inDatabase, fleet: fleetStateOf(await knownNodes(db)) }
+      : stateOf(cluster, exactTime(now)),
 });
 
 const inDatabase: z.output<typeof ClusterState> = {

@@ -43,7 +43,11 @@ export async function announcementsBetween({
 
 /** Announcements posted after `since`, including those at exactly `now`. */
 export async function announcementsSince(question: NewsQuestion): Promise<NewThing[]> {
-  const found = await announcementsBetween({ ...question, from: question.since + 1, to: Number.MAX_SAFE_INTEGER });
+  const found = await announcementsBetween({
+    ...question,
+    from: question.since + 1,
+    to: Number.MAX_SAFE_INTEGER,
+  });
   return found
     .filter(({ isDraft, updatedAt }) => !isDraft && hasCome(updatedAt, question.now))
     .map(({ id, courseId, title, updatedAt }) => ({ id, courseId, title, at: updatedAt }));

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { seesThread } from "./policy.ts";
 import { repliesMax, replyIdField, ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -26,5 +26,6 @@ export const getThread = operation({
   // "Is answering" ends after a few minutes.
   recheckMs: ({ answering }) => (answering.length > 0 ? 10_000 : null),
   policy: seesThread,
-  handle: async ({ input, found, actor, db, exactTime(now) }) => threadDetailOf(db, found.row, actor, exactTime(now), input),
+  handle: async ({ input, found, actor, db, now }) =>
+    threadDetailOf(db, found.row, actor, exactTime(now), input),
 });

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
 import {
@@ -71,11 +71,13 @@ export const exportGradebook = operation({
         const { studentNumber, sortName = "", email = "" } = people.get(studentId) ?? {};
         const student = { studentId: studentNumber ?? "", name: sortName, email };
         const section = sections === null ? undefined : (sections.get(studentId) ?? "");
-        return [lineOf({ ...student, section, cells, percent, letter }, { decimal, exportedAt: now: exactTime(now) })];
+        return [
+          lineOf({ ...student, section, cells, percent, letter }, { decimal, exportedAt: exactTime(now) }),
+        ];
       });
       if (rows.length > 0) chunks.push(csvText(rows, { separator }));
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
-    return courseFile(db, { courseId, contents: "grades", at: now: exactTime(now) }, chunks.join(""));
+    return courseFile(db, { courseId, contents: "grades", at: exactTime(now) }, chunks.join(""));
   },
 });

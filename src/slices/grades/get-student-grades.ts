@@ -1,5 +1,5 @@
-import type { Time } from "#base/time.ts";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";

@@ -1,7 +1,7 @@
 /** Builds a gradebook from a few queries: its scheme, its columns, and a row for each student. */
 
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
+import type { Time } from "#base/time.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Activity, Standing, StandingsQuestion } from "#slices/activities/api.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { personById } from "#slices/identity/api.ts";
 import { nameLinks } from "./links.ts";

@@ -50,7 +50,9 @@ export function nextStepOf(
     .sort((one, other) => (one.dueAt ?? 0) - (other.dueAt ?? 0));
   const overdue = assignments.find(({ state }) => state === "missing");
   if (overdue !== undefined) return { why: "overdue", item: overdue };
-  const soon = assignments.find(({ dueAt }) => dueAt !== null && !hasPassed(dueAt, now) && hasCome(dueAt - soonMs, now));
+  const soon = assignments.find(
+    ({ dueAt }) => dueAt !== null && !hasPassed(dueAt, now) && hasCome(dueAt - soonMs, now),
+  );
   if (soon !== undefined) return { why: "due_soon", item: soon };
   const begun = open.find(({ state }) => state === "opened" || state === "draft");
   if (begun !== undefined) return { why: "go_on", item: begun };

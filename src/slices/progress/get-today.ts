@@ -1,5 +1,5 @@
-import { startOfToday, type Time } from "#base/time.ts";
 import { z } from "zod";
+import { startOfToday, type Time } from "#base/time.ts";
 import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
+import { exactTime } from "#base/time.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField, membersInCourse, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { type AssessedStudent, loadClassProgress } from "./help/class-progress.ts";

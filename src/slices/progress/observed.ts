@@ -25,11 +25,7 @@ export interface ObservedNow {
 export async function observedNow(
   sources: Sources,
   observer: Person,
-  {
-    studentId,
-    now,
-    timeZone,
-  }: { readonly studentId: string; readonly now: Time; readonly timeZone: string },
+  { studentId, now, timeZone }: { readonly studentId: string; readonly now: Time; readonly timeZone: string },
 ): Promise<ObservedNow> {
   const all = await coursesStudiedBy(sources.db, studentId);
   const open: Courses = new Map(

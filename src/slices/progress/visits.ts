@@ -13,6 +13,8 @@ export function isNewVisit(last: Visit | undefined, now: Time): boolean {
 /** From when on things are new to someone who looks now. */
 export function newsSince(last: Visit | undefined, now: Time): number {
   if (last === undefined) return startOfToday(now) - firstNewsMs;
-  const since = isNewVisit(last, now) ? last.seen_at : (last.since_at ?? startOfToday(last.seen_at) - firstNewsMs);
+  const since = isNewVisit(last, now)
+    ? last.seen_at
+    : (last.since_at ?? startOfToday(last.seen_at) - firstNewsMs);
   return Math.max(since, startOfToday(now) - newsMsMax);
 }

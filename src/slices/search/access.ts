@@ -1,7 +1,7 @@
 /** What a person may find. It's decided before anything is scored, and again before anything is shown. */
 
-import type { Time } from "#base/time.ts";
 import { batchesOf } from "#base/batches.ts";
+import type { Time } from "#base/time.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { AllowedSource, Source } from "#engines/text-index/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";

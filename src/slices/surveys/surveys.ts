@@ -1,7 +1,7 @@
 /** Loads surveys, and works out what they are for one person. */
 
-import { hasCome, type Time } from "#base/time.ts";
 import { present } from "#base/assert.ts";
+import { hasCome, type Time } from "#base/time.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { activitySubject, knownTo, ownStandings, withActivities } from "#slices/activities/api.ts";

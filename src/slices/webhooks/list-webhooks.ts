@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { operation } from "./tables.ts";
 import { actorOfToken, managesWebhooks, offersByType } from "./webhooks.ts";

@@ -1,6 +1,7 @@
 /**
  * The cache never shows what a fresh read wouldn't. Compares both answers on every node: after a lock, an exam, a lost
  * right, a failure and an erasure, and then under random commands and a moving clock. `count` is the number of those.
+ * At last, time alone passes: to just before each instant at which an answer says that it ends, and to that instant.
  */
 import assert from "node:assert/strict";
 import { slices } from "#app/slices.ts";
@@ -26,6 +27,7 @@ import { type SetUp, setUps } from "./set-ups.ts";
 
 /** After a random command, a node repeats one in so many reads. So kept rows have all ages. */
 const sampleOneIn = 12;
+const instantsMax = 12;
 
 export async function prove({ count, seed, print }: ProofOptions): Promise<void> {
   const chance = chanceOf(seed);
@@ -37,7 +39,7 @@ export async function prove({ count, seed, print }: ProofOptions): Promise<void>
     cleanUp.defer(() => test.close());
     const school = await buildMatrixSchool(test);
     await test.kernel.settle();
-    const { compare, summary } = await comparing(test, school, setUp);
+    const { compare, nextEnd, summary } = await comparing(test, school, setUp);
     await compare("the start", () => true);
     for await (const [event, shownBy] of hardCases(test, school, setUp)) {
       const changed = await compare(event, (read) => read === shownBy || below(sampleOneIn) === 0);
@@ -50,6 +52,17 @@ export async function prove({ count, seed, print }: ProofOptions): Promise<void>
       await compare(name, (read) => below(read.startsWith(slice) ? 2 : sampleOneIn) === 0);
       if (++commands >= count) break;
     }
+    await compare("the last command", () => true);
+    let changedByTime = 0;
+    for (let instants = 0; instants < instantsMax && nextEnd() !== null; instants++) {
+      const { at, names } = present(nextEnd(), "an answer that ends");
+      const isChosen = (read: string) => names.includes(read) || below(sampleOneIn) === 0;
+      test.clock.advance(Math.max(0, at - 1 - test.clock.now()));
+      await compare("nearly all of its time", isChosen);
+      test.clock.advance(Math.max(0, at - test.clock.now()));
+      changedByTime += (await compare("its time", isChosen)).size;
+    }
+    assert(changedByTime > 0, "no answer changed with the time, so that proves nothing");
     test.clock.advance(2 * dayMs);
     await compare("two days", () => true);
     print(`${title}, ${commands} random commands: ${summary()}`);
@@ -127,14 +140,14 @@ async function comparing(
           atLeast: null,
           origin,
         };
-        return { name: `${operation.name} as ${role}`, operation, planned, last: "" };
+        return { name: `${operation.name} as ${role}`, operation, planned, last: "", endsAt: Infinity };
       });
     });
   const caches = (await setUp.nodes()).map(() => new ReadCache());
   let compared = 0;
   const textOf = (answer: Promise<CallAnswer>) =>
     answer.then(
-      ({ output }) => JSON.stringify(output),
+      ({ output, serialized }) => serialized?.json ?? JSON.stringify(output),
       (error: unknown) => asRefusal(error)?.code ?? Promise.reject(error),
     );
 
@@ -144,7 +157,16 @@ async function comparing(
     const check = async (store: Store, cache: ReadCache, read: (typeof reads)[number]) => {
       const parts = { store: storeWithTextKeys(store, keys), slices, authenticator };
       const planned = { ...read.planned, now: clock.now() };
-      const cached = await textOf(cache.request(parts, read.operation, planned, false));
+      const answer = cache.request(parts, read.operation, planned, false);
+      const cached = await textOf(answer);
+      read.endsAt = await answer.then(
+        // Those that are polled would take every turn.
+        ({ output, serialized }) =>
+          read.operation.recheckMs(output as never, planned.now) === null
+            ? (serialized?.validUntil ?? Infinity)
+            : Infinity,
+        () => Infinity,
+      );
       assert.equal(
         cached,
         await textOf(answerRead(parts, read.operation, planned)),
@@ -163,7 +185,16 @@ async function comparing(
     return changed;
   }
 
+  /** The next instant at which answers end, and their names. */
+  function nextEnd() {
+    const at = Math.min(...reads.map(({ endsAt }) => endsAt));
+    const names = reads.filter(({ endsAt }) => endsAt === at).map(({ name }) => name);
+    return at === Infinity ? null : { at, names };
+  }
+
   function summary(): string {
+    const whole = caches.reduce((sum, { answers }) => sum + answers.hits, 0);
+    assert(whole > compared / 10, `only ${whole} of ${compared} answers were kept whole`);
     const shares = caches.map(({ tracer: { rows } }) =>
       Math.round((100 * rows.hits) / (rows.hits + rows.misses)),
     );
@@ -171,7 +202,7 @@ async function comparing(
       shares.every((share) => share > 50),
       `the caches were hardly used: ${shares}%`,
     );
-    return `${compared} answers were equal, with ${shares.join("%, ")}% of statements from the cache`;
+    return `${compared} answers were equal: ${whole} were kept whole, and the rest had ${shares.join("%, ")}% of statements from the cache`;
   }
-  return { compare, summary };
+  return { compare, nextEnd, summary };
 }

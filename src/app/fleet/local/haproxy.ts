@@ -46,8 +46,14 @@ frontend school
   use_backend web if { nbsrv(web) gt 0 }
   default_backend unready
 
+# A session goes back to the node that has its answers. Requests without one take turns.
 backend web
-  balance roundrobin
+  http-request set-var(txn.session) req.hdr(authorization),crc32
+  http-request set-var(txn.session) req.cook(lyceum-session),crc32
+  http-request set-var(txn.session) req.cook(__Host-lyceum-session),crc32
+  http-request set-header X-Session-Hash %[var(txn.session)] if { var(txn.session) -m found }
+  balance hdr(X-Session-Hash)
+  hash-type consistent
   option httpchk GET /readyz
   timeout check 3s
   http-request disable-l7-retry unless METH_GET

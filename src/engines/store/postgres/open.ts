@@ -17,7 +17,7 @@ import { createEventSequencer } from "./event-sequencer.ts";
 import { hasCode, notPrimary, outageFacts, toStoreError } from "./failures.ts";
 import { migrate } from "./migrate.ts";
 import { clockWarnings, type PrimaryState, PrimaryWatch, pollMs } from "./primary-watch.ts";
-import { Replicas } from "./replicas.ts";
+import { leaveToPrimary, Replicas } from "./replicas.ts";
 import { Retries } from "./retries.ts";
 import { identifyServer, replayPosition } from "./server.ts";
 import { sharingSnapshots } from "./shared-snapshots.ts";
@@ -169,19 +169,38 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
 
   const snapshot = () => ({ migrations: applied, eventLogEnd: server.sql.eventLogEnd, statementMsMax });
   const readStamped = sharingSnapshots((work) => readPrimary(work, changeLog));
+  const readStampedOnReplica = sharingSnapshots(
+    async (work, atLeast) =>
+      (await readReplica(work, atLeast, changeLog)) ??
+      Promise.reject(new Unavailable("No replica can answer.")),
+  );
 
   async function read<T>(
     work: (database: Database) => Promise<T>,
     { atLeast = 0, strong = false, mayUseReplica = false, wantsStamp = false }: ReadOptions,
   ): Promise<Answer<T>> {
     if (mayUseReplica && !strong && urls.length > 0) {
-      const onReplica = (client: pg.PoolClient) =>
-        runRead(client, work, { ...snapshot(), position: replayPosition });
-      const answer = await replicas.read(onReplica, atLeast);
+      const answer = await (wantsStamp
+        ? readStampedOnReplica(work, atLeast).catch(leaveToPrimary)
+        : readReplica(work, atLeast));
       if (answer !== null) return answer;
     }
     // The primary has everything there is. A higher position is from before a failover, and would never be reached.
-    return wantsStamp ? readStamped(work) : readPrimary(work);
+    return wantsStamp ? readStamped(work, atLeast) : readPrimary(work);
+  }
+
+  function readReplica<T>(work: (database: Database) => Promise<T>, atLeast: number, stamps?: ChangeLog) {
+    // If this fails, the replica reads fresh.
+    if (stamps?.takeTurnToSample()) void tracked(readPrimary(async () => null, stamps)).catch(() => {});
+    return replicas.read(
+      (client, name, replayed) =>
+        runRead(client, work, {
+          ...snapshot(),
+          position: replayPosition,
+          stamping: stamps?.onReplica(name, replayed),
+        }),
+      atLeast,
+    );
   }
 
   async function readPrimary<T>(
@@ -189,9 +208,17 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     stamps?: ChangeLog,
   ): Promise<Answer<T>> {
     const began = clock.monotonic();
-    const onPrimary = async (client: pg.PoolClient) =>
-      (await runRead(client, work, { ...snapshot(), position: server.sql.position, changeLog: stamps })) ??
-      Promise.reject(notPrimary());
+    const onPrimary = async (client: pg.PoolClient) => {
+      const answer = await runRead(client, work, {
+        ...snapshot(),
+        position: server.sql.position,
+        stamping: stamps?.stamp,
+      });
+      if (answer !== null) return answer;
+      // It has become a standby, which doesn't say which transactions are running.
+      changeLog.forget();
+      throw notPrimary();
+    };
     const answer = await retries.run(() => withClient(readers, onPrimary));
     position = Math.max(position, answer.position);
     replicas.notePrimary(answer.position, began);

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { after, before, type TestContext, test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { Unavailable } from "#engines/errors.ts";
-import type { ReadOptions, Store } from "../port.ts";
+import { keyNumber } from "../changes.ts";
+import { type ReadOptions, type Store, snapshotStamp } from "../port.ts";
 import { createTestDatabase, runOn } from "../testing/postgres-cluster.ts";
 import { type PostgresServer, startPrimaryAndStandby } from "../testing/postgres-server.ts";
 import { addMark, marks, migrations, openStore, until } from "../testing/postgres-store.ts";
@@ -39,6 +40,31 @@ async function look(store: Store, mark: number, options: ReadOptions = {}): Prom
   const server = store.status().figures.replica_reads_total === before ? "primary" : "replica";
   return `${value.length === 0 ? "missing" : "found"} on the ${server}`;
 }
+
+test("a replica's snapshot has a stamp of the primary, except for rows that have changed since", {
+  timeout,
+}, async (t) => {
+  const { store, tick } = await openWithReplica(t);
+  const stampOf = async (options: ReadOptions) =>
+    (await store.read(async (db) => db[snapshotStamp], { wantsStamp: true, ...options })).value;
+  const onReplica = async (atLeast: number) => {
+    const stamp = await stampOf({ mayUseReplica: true, atLeast });
+    return stamp?.isOfReplica ? stamp : undefined;
+  };
+  let mark = 0;
+  await until(async () => {
+    await addMark(store, ++mark);
+    return (await onReplica(0)) !== undefined;
+  }, tick);
+  const before = (await stampOf({})) ?? assert.fail("no stamp");
+  // The clock stands still, so no later snapshot of the primary is noted.
+  const { position } = await addMark(store, ++mark);
+  await until(async () => (await onReplica(position)) !== undefined);
+  const stamp = (await onReplica(position)) ?? assert.fail("no stamp");
+  const isSame = (table: string, other = before) =>
+    stamp.history.isUnchanged([{ table, keys: [[keyNumber(table)]] }], other, stamp);
+  assert.deepEqual([isSame("marks"), isSame("marks", stamp), isSame("others")], [false, false, true]);
+});
 
 test("a replica answers until it's behind the reader, or two seconds behind the primary", {
   timeout,

@@ -35,7 +35,13 @@ export interface ReplicasOptions {
   readonly primary: () => Server;
 }
 
-type Read<T> = (client: pg.PoolClient) => Promise<Answer<T> | null>;
+type Read<T> = (client: pg.PoolClient, name: string, replayed: number) => Promise<Answer<T> | null>;
+
+/** For an error on a replica. Throws it if the read took too long, because it would take just as long on the primary. */
+export function leaveToPrimary(error: unknown): null {
+  if (hasCode(error, /^57014$/)) throw error;
+  return null;
+}
 
 export class Replicas {
   readonly #options: ReplicasOptions;
@@ -124,11 +130,10 @@ export class Replicas {
         }
         replica.trouble = null;
         replica.restsUntil = Number.NEGATIVE_INFINITY;
-        return position < atLeast ? null : read(client);
+        return position < atLeast ? null : read(client, replica.name, position);
       });
     } catch (error) {
-      // It would take just as long on the primary.
-      if (hasCode(error, /^57014$/)) throw error;
+      leaveToPrimary(error);
       const failure = toStoreError(error);
       // A refusal may only mean that the replica lacks a new row, and 40001 that replaying got in the way.
       if (failure instanceof Unavailable && !hasCode(error, /^40/))

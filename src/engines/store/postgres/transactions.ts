@@ -9,7 +9,7 @@ import {
   snapshotStamp,
   type WriteTransaction,
 } from "../port.ts";
-import { type ChangeLog, insertChanges } from "./change-log.ts";
+import { insertChanges, type Stamping } from "./change-log.ts";
 import { type ChangeSet, type IdColumns, notingChanges } from "./changed-rows.ts";
 import { queryEach, sendTogether } from "./connections.ts";
 import { clientDatabase } from "./dialect.ts";
@@ -150,7 +150,7 @@ export interface SnapshotOptions {
   readonly eventLogEnd: string;
   readonly statementMsMax: number;
   /** Set if the snapshot should get a stamp. */
-  readonly changeLog?: ChangeLog | undefined;
+  readonly stamping?: Stamping | undefined;
 }
 
 /** Runs `work` on one snapshot. Null if the server has no position. */
@@ -161,20 +161,28 @@ export async function runRead<T>(
 ): Promise<{ readonly value: T; readonly position: number } | null> {
   const run = await statementRunner(client, "read").catch(cannotBegin);
   sendTogether(client);
-  const [, stamp, { rows }] = await Promise.all([
-    queryEach(
-      client,
-      `begin isolation level repeatable read read only; set local statement_timeout = ${options.statementMsMax};
-       set local idle_in_transaction_session_timeout = ${idleMsMax}`,
-      beginMsMax,
+  const begun = queryEach(
+    client,
+    `begin isolation level repeatable read read only; set local statement_timeout = ${options.statementMsMax};
+      set local idle_in_transaction_session_timeout = ${idleMsMax}`,
+    beginMsMax,
+  );
+  const ends = run(
+    `select ${options.position} as position, ${options.eventLogEnd} as event_log_end`,
+    [],
+  ).then(({ rows }): { position: number | null; event_log_end: number | null } =>
+    present(rows[0], "a select without a table gives one row"),
+  );
+  const stamped = options.stamping?.(
+    run,
+    ends.then(
+      (row) => row.position,
+      () => null,
     ),
-    options.changeLog?.stamp(run),
-    run(`select ${options.position} as position, ${options.eventLogEnd} as event_log_end`, []),
-  ]).catch(cannotBegin);
-  const row: { position: number | null; event_log_end: number | null } | undefined = rows[0];
-  const { position, event_log_end: eventLogEnd } = present(row, "a select without a table gives one row");
-  // A standby doesn't say which transactions are running.
-  if (position === null) options.changeLog?.forget();
+  );
+  const [, { position, event_log_end: eventLogEnd }, stamp] = await Promise.all([begun, ends, stamped]).catch(
+    cannotBegin,
+  );
   const { kysely, end } = clientDatabase(({ sql, parameters }) => run(sql, parameters), options.migrations);
   const database = Object.assign(kysely, {
     [eventLogCompleteTo]: eventLogEnd ?? undefined,

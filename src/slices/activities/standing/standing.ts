@@ -131,7 +131,8 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isOverdue = (stoppedAt === null || isAfter(stoppedAt, deadline)) && isAfter(now, deadline);
   const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;
 
-  const isShown = facts.hundredths !== null && facts.released_at !== null && hasCome(situation.shownFrom, now);
+  const isShown =
+    facts.hundredths !== null && facts.released_at !== null && hasCome(situation.shownFrom, now);
   const override = isStudents && !activity.posted ? null : (cell?.hundredths ?? null);
   const isReleased = activity.posted && (override !== null || isShown);
   const isExcused = cell?.excused === true;

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { placeAddress } from "#base/place-address.ts";
+import { exactTime } from "#base/time.ts";
 import { pathField } from "#contributions/subject.ts";
 import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
 import { teachesTask } from "../policy.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { pathField } from "#contributions/subject.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { changedBy } from "#slices/courses/api.ts";

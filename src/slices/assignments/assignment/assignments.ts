@@ -1,8 +1,8 @@
 /** Reads the rows of assignments and submissions for the operations of this slice. */
 
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
+import type { Time } from "#base/time.ts";
 import type { Standing } from "#slices/activities/api.ts";
 import { withActivities } from "#slices/activities/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";

@@ -63,7 +63,8 @@ export async function hiddenTaskIds(
   const personId = changedBy(actor);
   const assigned = await loadAssigned(database, courseIds, [personId]);
   const unread = rows.filter(
-    (row) => !isVisible(row) || !hasCome(assigned.datesOf(row.id, personId, commonDates(row)).opensAt ?? 0, now),
+    (row) =>
+      !isVisible(row) || !hasCome(assigned.datesOf(row.id, personId, commonDates(row)).opensAt ?? 0, now),
   );
   return [...unread.map(({ id }) => id), ...assigned.hiddenFrom(personId)];
 }

@@ -1,6 +1,7 @@
 /** Late deductions: from the points given to the points that count. */
-import { hasPassed, startOfToday, type Time } from "#base/time.ts";
+
 import { Temporal } from "temporal-polyfill";
+import { hasPassed, startOfToday, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 
 export interface LatePolicy {

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { managesActivity } from "#slices/activities/api.ts";
 import { PersonName } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";

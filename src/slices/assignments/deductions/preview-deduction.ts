@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { fromHundredths, toHundredths } from "../grading/points.ts";
 import { operation } from "../tables.ts";
@@ -32,7 +32,9 @@ export const previewDeduction = operation({
   async handle({ input, found: { row }, db, slices, now }) {
     const part = await partOf(db, row);
     const { papers } = await papersOf(db, slices, part);
-    const using = (await papers.graded(db, part, exactTime(now))).filter((paper) => appliedIn(paper.deductions, row.id));
+    const using = (await papers.graded(db, part, exactTime(now))).filter((paper) =>
+      appliedIn(paper.deductions, row.id),
+    );
     const change = {
       deductionId: row.id,
       current: { ...appliedOf(row), hundredths: toHundredths(input.points) },

@@ -1,7 +1,7 @@
 /** Offers submissions for grading with AI. Decisions take the same way as grades from the grading page. */
 
-import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
+import { exactTime } from "#base/time.ts";
 import type {
   Deciding,
   GivenGrade,
@@ -91,7 +91,12 @@ export async function gradableAssignment(
     },
 
     async ownGrade({ actor, now }, id) {
-      const seen = await submitsAssignment.decide({ actor, now: exactTime(now), database, input: { assignmentId: workId } });
+      const seen = await submitsAssignment.decide({
+        actor,
+        now: exactTime(now),
+        database,
+        input: { assignmentId: workId },
+      });
       if (!seen.allowed || !(await isVisibleToStudents(database, seen.found.row))) return null;
       const grade = await db
         .selectFrom("grades")

@@ -30,7 +30,8 @@ export function mayRequestRegrade({
   const until = releasedAt + (regradeRequestDays ?? 0) * dayMs;
   if (earlier?.state === "open") return { may: false, why: "open" };
   const isSameRelease = earlier !== null && earlier.released_at === releasedAt;
-  if (isSameRelease && earlier.reopened) return { may: true, until: hasCome(until, now) ? exactTime(now) : until };
+  if (isSameRelease && earlier.reopened)
+    return { may: true, until: hasCome(until, now) ? exactTime(now) : until };
   if (regradeRequestDays === null) return { may: false, why: "not_offered" };
   if (isSameRelease) return { may: false, why: "answered" };
   return hasPassed(until, now) ? { may: false, why: "over" } : { may: true, until };

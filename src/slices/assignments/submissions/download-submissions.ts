@@ -1,7 +1,7 @@
-import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
+import { exactTime } from "#base/time.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kernel/files/archive.ts";

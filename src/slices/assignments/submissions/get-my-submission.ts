@@ -1,6 +1,6 @@
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
@@ -91,11 +91,7 @@ async function mySubmissionOf(
   db: Kysely<AssignmentsTables>,
   { assignment }: Pick<SubmissionContext, "assignment">,
   row: SubmissionsTable,
-  {
-    personId,
-    now,
-    standing,
-  }: { readonly personId: string; readonly now: Time; readonly standing: Standing },
+  { personId, now, standing }: { readonly personId: string; readonly now: Time; readonly standing: Standing },
 ): Promise<MySubmission> {
   const attempts = (await ownAttempts(db, personId, [row.id])).toReversed();
   const { dueAt } = await datesOfWork(db, assignment, row);

@@ -1,9 +1,9 @@
 /** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
 
-import type { Time } from "#base/time.ts";
 import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import { uuidv4 } from "#base/ids.ts";
+import type { Time } from "#base/time.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";

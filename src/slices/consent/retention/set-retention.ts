@@ -1,6 +1,7 @@
 /** How admins see, preview and change retention periods. */
-import { exactTime } from "#base/time.ts";
+
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { managesPrivacy, seesPrivacy } from "../policy.ts";
@@ -31,7 +32,12 @@ export const listRetentionPeriods = operation({
   policy: seesPrivacy,
   handle: async ({ db, slices, now }) => ({
     periods: await gather(retentionRules.of(slices), async (rule) => [
-      { kind: rule.kind, daysMin: rule.daysMin, daysMax: rule.daysMax, ...(await periodOf(db, rule, exactTime(now))) },
+      {
+        kind: rule.kind,
+        daysMin: rule.daysMin,
+        daysMax: rule.daysMax,
+        ...(await periodOf(db, rule, exactTime(now))),
+      },
     ]),
   }),
 });
@@ -52,7 +58,11 @@ export const previewRetention = operation({
   clockFields: ["startsAt"],
   policy: seesPrivacy,
   async handle(context) {
-    const { isShorter, startsAt, count } = await planPeriod(context.db, { ...context, now: exactTime(context.now) }, context.input);
+    const { isShorter, startsAt, count } = await planPeriod(
+      context.db,
+      { ...context, now: exactTime(context.now) },
+      context.input,
+    );
     return { isShorter, startsAt, count, isCapped: count === previewCountMax };
   },
 });

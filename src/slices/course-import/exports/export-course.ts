@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { portableContent } from "#contributions/portable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";

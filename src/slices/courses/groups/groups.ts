@@ -1,7 +1,8 @@
 /** Reads and names groups and group sets for the operations of this slice. */
-import { hasCome, type Time } from "#base/time.ts";
+
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
+import { hasCome, type Time } from "#base/time.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { inOrderOfName, peopleByIds } from "#slices/identity/api.ts";
@@ -16,7 +17,9 @@ function isSignUpOpen(
   set: Pick<GroupSetsTable, "sign_up" | "sign_up_until" | "removed_at">,
   now: Time,
 ): boolean {
-  return set.sign_up && set.removed_at === null && (set.sign_up_until === null || !hasCome(set.sign_up_until, now));
+  return (
+    set.sign_up && set.removed_at === null && (set.sign_up_until === null || !hasCome(set.sign_up_until, now))
+  );
 }
 
 /** Refuses with `sign_up_closed`, and says whom to ask, unless students can choose their group now. */

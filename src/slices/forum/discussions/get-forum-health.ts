@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { Temporal } from "temporal-polyfill";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
 import { frustratedContentIds } from "#slices/moderation/api.ts";
 import { operation } from "../tables.ts";

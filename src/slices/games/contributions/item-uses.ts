@@ -1,6 +1,7 @@
 /** Which questions the games keep secret, and which they have revealed. */
 
 import type { SqlBool } from "kysely";
+import type { Time } from "#base/time.ts";
 import type { UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { ActivityKind } from "#slices/activities/api.ts";
@@ -39,7 +40,7 @@ export const itemsInGames: Required<ActivityKind>["questions"] = async (database
   }));
 };
 
-function stateOf(game: GamesTable & { readonly was_played: SqlBool }, now: number): UseState {
+function stateOf(game: GamesTable & { readonly was_played: SqlBool }, now: Time): UseState {
   if (game.was_played && isOver(game, now)) return { state: "revealed", askedAt: game.created_at };
   return { state: game.graded ? "reserved" : "open" };
 }

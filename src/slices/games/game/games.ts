@@ -1,6 +1,7 @@
 /** Loads and stores the rows of games. */
 
 import type { Kysely } from "kysely";
+import { hasCome, type Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -41,8 +42,8 @@ export const itemIdsIn = (questions: readonly FrozenQuestion[]): string[] =>
   questions.filter(isItem).map(({ itemId }) => itemId);
 
 /** Whether no one can play it anymore. */
-export function isOver({ phase, closes_at }: GameHead, now: number): boolean {
-  return phase === "podium" || (closes_at !== null && closes_at <= now);
+export function isOver({ phase, closes_at }: GameHead, now: Time): boolean {
+  return phase === "podium" || (closes_at !== null && hasCome(closes_at, now));
 }
 
 /** Only homework has a date. Nothing is accepted late. */

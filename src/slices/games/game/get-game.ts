@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { seesGame } from "../policy.ts";
 import { gameIdField, ListedGame } from "../schema.ts";
 import { operation } from "../tables.ts";

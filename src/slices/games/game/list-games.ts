@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { courseIdField, coursesOf, optionalCoursePolicy } from "#slices/courses/api.ts";
 import { onlyParticipants } from "../policy.ts";
 import { gamesMax, ListedGame } from "../schema.ts";

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
 import { isOver, withOwnDate } from "../game/games.ts";
@@ -37,7 +37,7 @@ export const getHomework = operation({
     const personId = changedBy(actor);
     const keys = await requireGameKeys({ database: db, actor, now, slices }, found);
     const progress = await loadProgress(db, row, personId, exactTime(now));
-    const phase: GameStage["phase"] = progress?.phase ?? (isOver(row, exactTime(now)) ? "podium" : "lobby");
+    const phase: GameStage["phase"] = progress?.phase ?? (isOver(row, now) ? "podium" : "lobby");
     const ranked = phase === "podium" ? await rankPlayers(db, row) : [];
     const own = ranked.find(({ entry }) => entry.id === progress?.player.id);
     const standing = { place: own?.place ?? null, behind: own?.behind ?? 0, playerCount: ranked.length };
@@ -69,7 +69,7 @@ export const getHomework = operation({
       },
       player: progress && { ...playerView(progress, keys !== null), ...standing },
       suggestedName: phase === "lobby" ? suggestedName((await personById(db, personId))?.name ?? "") : "",
-      canPlayAgain: row.practice_of !== null && !isOver(row, exactTime(now)),
+      canPlayAgain: row.practice_of !== null && !isOver(row, now),
       now: exactTime(now),
     };
   },

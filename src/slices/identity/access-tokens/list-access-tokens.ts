@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { signedInPerson } from "../policy.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { idField, PersonDetails } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { Archive } from "#kernel/files/archive.ts";
 import { exportPerson } from "#kernel/person/person-export.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { idField, Session } from "../schema.ts";

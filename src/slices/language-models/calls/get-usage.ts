@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { CourseName, courseNames } from "#slices/courses/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
 import { seesModels } from "../policy.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { CourseName, courseNames } from "#slices/courses/api.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { costOf } from "#engines/chat/cost.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField, coursePolicy, notAssignedTo } from "#slices/courses/api.ts";
 import { onlyParticipants } from "../policy.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { hostsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -1,7 +1,8 @@
 /** Deep linking, as the tool: an instructor chooses activities, and the platform gets them as a signed message. */
-import { hasCome } from "#base/time.ts";
+
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import { hasCome } from "#base/time.ts";
 import { formPost } from "#kernel/declare/endpoint.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { both, denyForbidden, type Policy, systemOnly } from "#kernel/declare/policy.ts";

@@ -1,8 +1,8 @@
 /** What tools do with their line items. A tool never sees those of another tool, or any other column. */
 
-import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import { moveToTrash, removeActivity, saveActivity } from "#slices/activities/api.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { CourseRole } from "#contributions/membership.ts";
 import { decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";

@@ -1,8 +1,8 @@
 /** Scores from tools, and the results that they read back (Assignment and Grade Services 2.0 §3.3 and §3.4). */
 
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { sanitizeText } from "#base/folding.ts";
+import { exactTime } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";

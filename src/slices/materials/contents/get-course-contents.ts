@@ -1,6 +1,6 @@
-import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { hasCome, type Time } from "#base/time.ts";
 import { cutPage, decodeCursor, pageFields, stableLimit } from "#kernel/declare/paging.ts";
 import { courseIdField, courseName } from "#slices/courses/api.ts";
 import { seesAsStudent, seesContents } from "../policy.ts";

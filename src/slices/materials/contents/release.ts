@@ -51,7 +51,8 @@ export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
   if (availableUntil !== null && hasCome(availableUntil, reader.now))
     // Once it has closed, nothing else matters.
     return [{ kind: "until", at: availableUntil }];
-  if (availableFrom !== null && !hasCome(availableFrom, reader.now)) locks.push({ kind: "from", at: availableFrom });
+  if (availableFrom !== null && !hasCome(availableFrom, reader.now))
+    locks.push({ kind: "from", at: availableFrom });
   if (reader.boundBy === "dates") return locks;
   for (const { kind, id, removed } of after) {
     const done = kind === "material" ? reader.readIds : reader.submittedIds;

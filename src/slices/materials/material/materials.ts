@@ -1,7 +1,7 @@
 /** Reads the rows of materials for the operations of this slice. */
 
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
+import type { Time } from "#base/time.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";

@@ -1,7 +1,8 @@
 /** Who has read what. For instructors; students only see their own. */
-import { exactTime } from "#base/time.ts";
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import {
   courseIdField,
@@ -96,7 +97,7 @@ export const listStudentReading = operation({
       .select((each) => each.fn.countAll<number>().as("all"))
       .where("course_id", "=", courseId)
       .where("removed_at", "is", null)
-      .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", now)]))
+      .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", exactTime(now))]))
       .executeTakeFirstOrThrow();
     return {
       items: students.items.map(({ personId, name }) => {
@@ -139,7 +140,7 @@ export const listMaterialReaders = operation({
       .select(["id", "title", "module_id", "place"])
       .where("course_id", "=", courseId)
       .where("removed_at", "is", null)
-      .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", now)]))
+      .where((each) => each.or([each("published", "=", true), each("publish_at", "<=", exactTime(now))]))
       .orderBy("id");
     if (cursor !== undefined) {
       const [after] = decodeCursor(cursor, ["text"]);

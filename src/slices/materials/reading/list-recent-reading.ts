@@ -1,5 +1,5 @@
-import type { Time } from "#base/time.ts";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { signedIn } from "#kernel/declare/policy.ts";

@@ -1,6 +1,7 @@
 /** Reading activity for progress reports: of one student, of a whole course by student, and what is new. */
-import { exactTime, type Time } from "#base/time.ts";
+
 import type { Kysely } from "kysely";
+import { exactTime, type Time } from "#base/time.ts";
 import type { NewsQuestion, NewThing } from "#contributions/news.ts";
 import type {
   OwnReading,

@@ -3,10 +3,10 @@
  * for many rows together.
  */
 
-import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import type { z } from "zod";
 import { present } from "#base/assert.ts";
+import { hasCome, type Time } from "#base/time.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
 import type { MaterialLock } from "#contributions/reading.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";

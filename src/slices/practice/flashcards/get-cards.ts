@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { openExtracts } from "../extracts/extracts.ts";

@@ -1,6 +1,7 @@
 /** A student's wrong answers in quizzes and games. They come from evidence, so only those count that the student may know of. */
-import { hasCome, type Time } from "#base/time.ts";
+
 import { z } from "zod";
+import { hasCome, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { SourcedEvidence, StudentMastery } from "#slices/skills/api.ts";
 import type { Learner, Slot } from "../rounds/plan-round.ts";

@@ -1,7 +1,7 @@
 /** What a student could do next in their courses, each with its reason. */
 
-import { hasCome, startOfToday } from "#base/time.ts";
 import { present } from "#base/assert.ts";
+import { hasCome, startOfToday } from "#base/time.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { OwnReading } from "#contributions/reading.ts";
 import { workOfStudent } from "#slices/activities/api.ts";
@@ -95,9 +95,15 @@ async function loadPostponed({ db, courseIds, studentId, now }: Attending) {
     .where("course_id", "in", courseIds)
     .where("person_id", "=", studentId)
     .where("outcome", "=", "postponed")
-    .where((row) => row.or([row("updated_at", ">", startOfToday(now) - dayMs), row("reason", "=", "placement")]))
+    .where((row) =>
+      row.or([row("updated_at", ">", startOfToday(now) - dayMs), row("reason", "=", "placement")]),
+    )
     .execute();
-  const postponed = new Set(rows.filter((row) => row.reason === "placement" || !hasCome(row.updated_at + dayMs, now)).map((row) => `${row.course_id} ${row.step_id}`));
+  const postponed = new Set(
+    rows
+      .filter((row) => row.reason === "placement" || !hasCome(row.updated_at + dayMs, now))
+      .map((row) => `${row.course_id} ${row.step_id}`),
+  );
   return ({ courseId, stepId }: NextStep) => postponed.has(`${courseId} ${stepId}`);
 }
 

@@ -1,5 +1,5 @@
-import { startOfToday } from "#base/time.ts";
 import { z } from "zod";
+import { startOfToday } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import { isLocked } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";

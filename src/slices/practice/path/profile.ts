@@ -46,6 +46,8 @@ export async function loadWeek(
     .where("person_id", "=", studentId)
     .where("reviewed_at", ">", since)
     .execute();
-  const ms = answers.filter((row) => isRecent(row.answered_at)).reduce((sum, row) => sum + (row.duration_ms ?? 0), 0) + cards.filter((row) => isRecent(row.reviewed_at)).length * cardMs;
+  const ms =
+    answers.filter((row) => isRecent(row.answered_at)).reduce((sum, row) => sum + (row.duration_ms ?? 0), 0) +
+    cards.filter((row) => isRecent(row.reviewed_at)).length * cardMs;
   return { minutes: Math.ceil(ms / minuteMs), goalMinutes: profile?.minutesPerWeek ?? null };
 }

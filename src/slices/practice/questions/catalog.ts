@@ -1,7 +1,7 @@
 /** What one student can practice in a course right now: skills, questions and flashcards. */
 
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
+import type { Time } from "#base/time.ts";
 import type { OwnReading } from "#contributions/reading.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";

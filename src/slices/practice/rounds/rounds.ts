@@ -1,7 +1,7 @@
 /** Loads a person's rounds, and turns their rows into questions and results. */
 
-import type { Time } from "#base/time.ts";
 import { present } from "#base/assert.ts";
+import type { Time } from "#base/time.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import { jobField, jobProgress } from "#kernel/jobs/progress.ts";

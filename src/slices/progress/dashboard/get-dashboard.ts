@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { courseIdField, courseTimeZone, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { classMastery, type MasteryLevel } from "#slices/skills/api.ts";
 import { loadClass } from "../help/class-record.ts";

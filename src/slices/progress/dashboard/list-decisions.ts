@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { courseIdField, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { classMastery } from "#slices/skills/api.ts";
 import { loadClassProgress } from "../help/class-progress.ts";

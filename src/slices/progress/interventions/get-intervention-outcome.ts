@@ -1,5 +1,5 @@
-import { exactTime, hasCome } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime, hasCome } from "#base/time.ts";
 import { activeVersion } from "#slices/predictions/api.ts";
 import { loadPersonalized, type MasteryLevel, masteryOfStudents } from "#slices/skills/api.ts";
 import { loadActivity } from "../dashboard/activity.ts";

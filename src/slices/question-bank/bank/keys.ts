@@ -1,7 +1,7 @@
 /** Which work asks the questions of the bank, and whether a student may have their keys. */
 
-import { hasPassed } from "#base/time.ts";
 import { assert } from "#base/assert.ts";
+import { hasPassed } from "#base/time.ts";
 import type { ItemUse } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -85,7 +85,9 @@ export async function loadKeys(asking: Asking, showing: Showing): Promise<Keys> 
   const open = await workOpenTo(asking, courseId, (work) => pending.some(({ id }) => id === work.id));
   const isReserved = open.some(
     ({ id, endsAt, attempt }) =>
-      unconfirmed.includes(id) || attempt === "running" || (!isLive && !hasPassed(endsAt ?? Infinity, asking.now)),
+      unconfirmed.includes(id) ||
+      attempt === "running" ||
+      (!isLive && !hasPassed(endsAt ?? Infinity, asking.now)),
   );
   return isReserved ? null : solutionOf;
 }

@@ -3,9 +3,9 @@
  * told one time and given another.
  */
 
-import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { hasCome, type Time } from "#base/time.ts";
 import { minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { Database } from "#engines/store/port.ts";

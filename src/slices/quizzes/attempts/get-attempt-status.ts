@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
 import { isMonitored } from "../exams/presence.ts";
 import { operation } from "../tables.ts";

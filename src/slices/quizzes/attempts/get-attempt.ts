@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { ItemImage, loadKeys } from "#slices/question-bank/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { loadRules, QuizRules } from "../accommodations/rules.ts";

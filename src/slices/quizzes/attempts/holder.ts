@@ -1,6 +1,7 @@
 /** An open attempt belongs to one tab of one session, until its time is up. Only that tab reads or changes it. */
-import { hasCome, type Time } from "#base/time.ts";
+
 import type { Kysely } from "kysely";
+import { hasCome, type Time } from "#base/time.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";

@@ -1,7 +1,7 @@
 /** The quizzes that a student is taking, or can take again. The tutor and search follow their rules, on every device. */
 
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
+import type { Time } from "#base/time.ts";
 import type { Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personOf } from "#kernel/declare/policy.ts";

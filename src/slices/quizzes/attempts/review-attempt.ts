@@ -1,6 +1,6 @@
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import {
   ChosenLevel,
   deductionFields,

@@ -1,6 +1,6 @@
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { keyRefusals, requireKeys } from "#slices/question-bank/api.ts";

@@ -1,5 +1,6 @@
 /** Practice quizzes as things to study. Graded ones are due instead, and no one should start an exam on a suggestion. */
 
+import { hasCome } from "#base/time.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import { studyItems } from "#contributions/study-items.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -13,7 +14,8 @@ export const quizzesToStudy = studyItems({
   about: quizSubject,
   async inCourse(database, courseId, now) {
     const assigned = await loadAssigned(database, [courseId], []);
-    const isOpen = ({ opensAt, closesAt }: Dates) => (opensAt ?? 0) <= now && now < (closesAt ?? Infinity);
+    const isOpen = ({ opensAt, closesAt }: Dates) =>
+      hasCome(opensAt ?? 0, now) && !hasCome(closesAt ?? Infinity, now);
     return (await quizzesIn(database, [courseId]))
       .filter((quiz) => !quiz.graded && assigned.allDates(quiz.id, datesOfQuiz(quiz)).every(isOpen))
       .map(({ id }) => ({ id, medium: "questions", position: null }));

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import {
   onlyAmong,
   sectionFilterField,
@@ -76,6 +76,11 @@ export const monitorExam = operation({
         extraMinutes: rules.extraMinutes,
       };
     });
-    return { students, hasMore: page.nextCursor !== null, quitPassword: quiz.quit_password, now: exactTime(now) };
+    return {
+      students,
+      hasMore: page.nextCursor !== null,
+      quitPassword: quiz.quit_password,
+      now: exactTime(now),
+    };
   },
 });

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { exactTime } from "#base/time.ts";
 import { changedBy, courseTimeZone, teaches } from "#slices/courses/api.ts";
 import { loadAsAssigned, windowAt } from "../accommodations/rules.ts";
 import { isMonitored } from "../exams/presence.ts";

@@ -1,8 +1,8 @@
 /** Quizzes as lists and pages show them: with a student's own rules and grade, or with counts for instructors. */
 
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { Time } from "#base/time.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
 import { WorkState } from "#slices/activities/api.ts";

@@ -1,7 +1,7 @@
 /** What students may see of submitted attempts. Pages, the gradebook, notifications and exports all ask here. */
 
-import { hasCome, type Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
+import { hasCome, type Time } from "#base/time.ts";
 import { activitiesByIds, shownFrom } from "#slices/activities/api.ts";
 import { type ClassRules, datesOfQuiz, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
@@ -30,11 +30,7 @@ type ReviewedQuiz = RuledQuiz &
   >;
 
 /** What students may see at this time. */
-export async function loadReview(
-  db: Kysely<QuizzesTables>,
-  quiz: ReviewedQuiz,
-  now: Time,
-): Promise<Review> {
+export async function loadReview(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time): Promise<Review> {
   const rules = await loadClassRules(db, [quiz.course_id]);
   const grade = hasCome(gradeShownFrom(quiz, rules), now);
   const answers = hasCome(answersShownFrom(quiz, rules), now);

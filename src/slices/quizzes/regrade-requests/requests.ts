@@ -1,6 +1,7 @@
 /** Regrade requests for single answers. Their rules are those of assignments. */
-import type { Time } from "#base/time.ts";
+
 import type { Kysely } from "kysely";
+import type { Time } from "#base/time.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
 import { type MayRequestRegrade, mayRequestRegrade } from "#slices/assignments/api.ts";

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
+import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { CatalogCourse } from "../schema.ts";

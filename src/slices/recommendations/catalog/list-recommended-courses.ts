@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { coursesTakenBy, enrollmentIn } from "#slices/courses/api.ts";

@@ -1,7 +1,8 @@
 /** Lets instructors see and choose how their course appears in the catalog. */
-import { exactTime } from "#base/time.ts";
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { courseIdField, managesCourse } from "#slices/courses/api.ts";
 import { CatalogListing, CatalogMode } from "../schema.ts";
 import { operation, type RecommendationsTables } from "../tables.ts";
@@ -25,7 +26,7 @@ export const getCatalogListing = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: CourseListing,
   policy: managesCourse,
-  handle: ({ input, db, exactTime(now) }) => listingOf(db, input.courseId, exactTime(now)),
+  handle: ({ input, db, now }) => listingOf(db, input.courseId, exactTime(now)),
 });
 
 export const setCatalogListing = operation({

@@ -1,6 +1,7 @@
 /** Gathers evidence from all slices. Every path to mastery starts here, so this alone decides what may count. */
-import { hasCome, type Time } from "#base/time.ts";
+
 import { present } from "#base/assert.ts";
+import { hasCome, type Time } from "#base/time.ts";
 import { type Evidence, learningEvidence } from "#contributions/evidence.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";

@@ -1,8 +1,9 @@
 /** Calculates and stores the mastery of students: a few after their answers, or a whole class from the beginning. */
-import { exactTime } from "#base/time.ts";
+
 import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
 import { isSameJson } from "#base/json.ts";
+import { exactTime } from "#base/time.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { courseTimeZone, isLiveCourse, rolesIn, studentIdsOf } from "#slices/courses/api.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { roleField } from "#slices/identity/api.ts";

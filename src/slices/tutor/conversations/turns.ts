@@ -1,7 +1,7 @@
 /** Reads stored turns. An old answer is only shown while its reader can still read what it rests on. */
 
-import type { Time } from "#base/time.ts";
 import type { Kysely } from "kysely";
+import type { Time } from "#base/time.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";

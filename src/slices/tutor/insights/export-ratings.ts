@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
 import { openMaterials } from "#slices/materials/api.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { type Result, scopeFields, sharedTurns, turnsMax } from "./shared-turns.ts";

@@ -1,6 +1,6 @@
-import { exactTime } from "#base/time.ts";
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
 import { parseChunks } from "../conversations/turns.ts";

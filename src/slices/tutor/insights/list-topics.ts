@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";

@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { Archive, textEntry } from "#kernel/files/archive.ts";
 import { pageHeads, shownPage } from "../pages/pages.ts";
 import { inspectsWebsite } from "../policy.ts";
