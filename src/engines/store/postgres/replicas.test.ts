@@ -51,7 +51,7 @@ test("a replica's snapshot has a stamp of the primary, except for rows that have
     const stamp = await stampOf({ mayUseReplica: true, atLeast });
     return stamp?.isOfReplica ? stamp : undefined;
   };
-  let mark = 0;
+  let mark = 1_000;
   await until(async () => {
     await addMark(store, ++mark);
     return (await onReplica(0)) !== undefined;
