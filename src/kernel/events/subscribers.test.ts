@@ -5,6 +5,7 @@ import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { type Migration, type Store, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
+import { until } from "#engines/store/testing/postgres-store.ts";
 import { eventType } from "../declare/event.ts";
 import type { Services } from "../declare/services.ts";
 import type { ClusterSubscriber, LocalSubscriber, Subscriber } from "../declare/subscriber.ts";
@@ -143,6 +144,29 @@ eachEngine("subscribers", (engine) => {
     const texts = await notes(store);
     assert.equal(texts.length, 150);
     assert.deepEqual(texts, texts.toSorted());
+  });
+
+  test("on PostgreSQL, a node leaves a subscriber to another, until it finds events at its regular look", async (t) => {
+    const { store, follow } = await setUp(t, engine);
+    if (store.engine === "sqlite") return;
+    // Woken by the same look at the event log, so it tells when that is over.
+    const { subscriber: witness, state } = localSubscriber(0);
+    const [first, second] = [await follow(noteTaker()), await follow(noteTaker(), witness)];
+    t.after(() => second.close());
+    await second.settle();
+    await emit(store, "a");
+    await first.settle();
+    await second.settle();
+    second.start();
+    await second.settle();
+    await emit(store, "b");
+    await until(() => state.taken.includes("b"));
+    await emit(store, "c");
+    await until(() => state.taken.includes("c"));
+    assert.deepEqual(await notes(store), ["a"]);
+    await second.settle();
+    await emit(store, "d");
+    await until(async () => (await notes(store)).length === 4);
   });
 
   test("an event that cannot be taken is reported and tried again, and holds up nothing before it", async (t) => {

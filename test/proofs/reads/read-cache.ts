@@ -27,7 +27,6 @@ import { type SetUp, setUps } from "./set-ups.ts";
 
 /** After a random command, a node repeats one in so many reads. So kept rows have all ages. */
 const sampleOneIn = 12;
-const instantsMax = 12;
 
 export async function prove({ count, seed, print }: ProofOptions): Promise<void> {
   const chance = chanceOf(seed);
@@ -54,7 +53,7 @@ export async function prove({ count, seed, print }: ProofOptions): Promise<void>
     }
     await compare("the last command", () => true);
     let changedByTime = 0;
-    for (let instants = 0; instants < instantsMax && nextEnd() !== null; instants++) {
+    for (let instants = 0; instants < count / 2 && nextEnd() !== null; instants++) {
       const { at, names } = present(nextEnd(), "an answer that ends");
       const isChosen = (read: string) => names.includes(read) || below(sampleOneIn) === 0;
       test.clock.advance(Math.max(0, at - 1 - test.clock.now()));
