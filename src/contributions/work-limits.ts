@@ -1,6 +1,7 @@
 /** What the guards and sections of the courses slice need to know about work. */
 
 import { contributionPoint } from "#kernel/contributions/point.ts";
+import type { Question } from "#kernel/declare/policy.ts";
 import type { Dates } from "./assigned.ts";
 import type { Asking, Looking, School } from "./subject.ts";
 
@@ -18,6 +19,30 @@ export interface ClosedBook {
 /** Says which of these courses are closed to the actor. `courseIds` is never empty. */
 export const closedBooks =
   contributionPoint<(asking: Asking, courseIds: readonly string[]) => Promise<readonly ClosedBook[]>>();
+
+/** An exam in a room. It locks a student out of everything else, in all courses and with all their sign-ins. */
+export interface ExamLock {
+  readonly courseId: string;
+  /** The exam. In Safe Exam Browser without an attempt, those that could be started there. */
+  readonly activityIds: readonly string[];
+  readonly hasAttempt: boolean;
+  /** Whether the request comes from the browser in the room. */
+  readonly isHere: boolean;
+  readonly message: string;
+}
+
+/** Finds the lock for a request, or null. Every request asks, so it must be quick. */
+export const examLocks = contributionPoint<(question: Question<unknown>) => Promise<ExamLock | null>>();
+
+/** What staff have written to a student in a course since some time, in Markdown. An open attempt shows it. */
+export const staffMessages =
+  contributionPoint<
+    (
+      reader: Pick<Asking, "database" | "actor">,
+      courseId: string,
+      since: number,
+    ) => Promise<readonly { readonly at: number; readonly text: string }[]>
+  >();
 
 /** What the courses slice has to know about activities, which come after it. */
 export const workProgress = contributionPoint<{

@@ -30,6 +30,7 @@ import { createTokenSealer } from "./access/tokens.ts";
 import type { Actor } from "./declare/actor.ts";
 import { type Failure, Refusal, toFailure } from "./declare/errors.ts";
 import type { LoggedEvent } from "./declare/event.ts";
+import type { Origin } from "./declare/operation.ts";
 import type { TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
 import { blobEncryptionOf } from "./encryption/current-key.ts";
@@ -69,6 +70,7 @@ export interface CallOptions {
   readonly key?: string;
   readonly atLeast?: number;
   readonly address?: string;
+  readonly examBrowser?: Origin["examBrowser"];
 }
 
 export interface TestKernelOptions {
@@ -165,7 +167,12 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
       idempotencyKey: how.key ?? null,
       atLeast: how.atLeast ?? null,
       requestId: `test-${++requests}`,
-      origin: { transport: "internal", address: how.address ?? "192.0.2.1", agent: "test" },
+      origin: {
+        transport: "internal",
+        address: how.address ?? "192.0.2.1",
+        agent: "test",
+        examBrowser: how.examBrowser,
+      },
     });
 
   return {

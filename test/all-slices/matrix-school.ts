@@ -402,6 +402,8 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       moveMaterial: { materialId, moduleId: null },
       placeAssignment: { courseId, assignmentId },
       listPlacedAssignments: { courseId },
+      setOpenMaterials: { activityId: assignmentId, materialIds: [materialId] },
+      getOpenMaterials: { activityId: assignmentId },
       listActivities: { courseId },
       replaceMaterialFile: { materialId, version: 1, uploadId: "an-upload" },
       changeLink: { materialId: linkId, version: 1, url: "https://moons.example/" },

@@ -161,9 +161,9 @@ test("a limited assistant can't create, hold or delete the classes of other sect
     ["updateClass", { ...ownLab, version: 1, assignTo: { everyoneElse: true } }, "limited_to_sections"],
     ["updateClass", { ...lecture, version: 1, ...onlyFor(tuesday) }, "limited_to_sections"],
     ["deleteClass", otherLab, "limited_to_sections"],
-    ["startCheckIn", otherLab, "not_found"],
-    ["getCheckInCode", otherLab, "not_found"],
-    ["startCheckIn", lecture, "done"],
+    ["startCheckIn", otherLab, "limited_to_sections"],
+    ["getCheckInCode", otherLab, "limited_to_sections"],
+    ["startCheckIn", lecture, "limited_to_sections"],
     ["deleteClass", ownLab, "done"],
   ] as const)
     assert.equal(await outcome("assistant", `live-classes.${name}`, input), expected, name);

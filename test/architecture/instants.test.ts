@@ -1,6 +1,7 @@
 /**
  * Every moment in an operation's input is declared with `instantField`, which checks its range and accepts ISO 8601.
  */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
@@ -8,9 +9,9 @@ import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { type DayMeans, dayMeaning } from "#kernel/declare/instant-field.ts";
+import { type DayMeans, dayMeaning, unwrapped } from "#kernel/declare/instant-field.ts";
 import { parseInput } from "#kernel/declare/problems.ts";
-import { readInstants, unwrapped } from "#kernel/run/typed-instants.ts";
+import { readInstants } from "#kernel/run/typed-instants.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildSchool } from "#slices/identity/fixtures.ts";

@@ -25,11 +25,16 @@ const questions = [
 ];
 
 /** Calls every read, asks the tutor, listens to every topic and opens every room. */
-export async function observe(school: School, token: string | null, targets: Targets): Promise<Observations> {
+export async function observe(
+  school: School,
+  person: Person | null,
+  targets: Targets,
+): Promise<Observations> {
+  const token = person?.token ?? null;
   const { test, courseId } = school;
   const seen: Observations = new Map();
   async function call(operation: string, input: JsonObject): Promise<void> {
-    const result = await test.call(token, operation, input);
+    const result = await test.call(token, operation, input, person?.options);
     // On a busy machine, a search may take too long.
     if (operation.startsWith("search.") && "failure" in result && result.failure.kind === "unavailable")
       return call(operation, input);

@@ -1,10 +1,13 @@
 /** Builds two schools that differ in what some people must not know, and compares what those people get. */
+import { type Commands, commandsFor, send } from "./act.ts";
 import { rowsOf } from "#app/testing/known-ids.ts";
+import { commonWord } from "#app/testing/marked-course.ts";
 import { dayMs } from "#base/time-units.ts";
 import { differencesOf, sharedIds, tablesThatDiffer } from "./differences.ts";
 import { type Observations, observe, subscribe } from "./observe.ts";
 import { School } from "./school.ts";
 import type { Role, Secret } from "./secret.ts";
+import { secretWord } from "./secret.ts";
 import { type Targets, targetsOf } from "./targets.ts";
 
 export interface Pair {
@@ -15,6 +18,10 @@ export interface Pair {
   /** Whether they also differ in the texts of the marked course that the spies can't read. */
   readonly variesTexts: boolean;
   readonly isInExam?: true;
+  /** Whether the spies also send every command, after they have read everything. */
+  readonly acts?: true;
+  /** Sends every command before the spies look, with other texts in each school. */
+  readonly accomplice?: Role;
   /** For testing the test: the schools also differ in what the spies may know. */
   readonly variesAll?: true;
   /** The spies also look through these views: an operation that begins one, and whose it is. */
@@ -37,7 +44,19 @@ export async function compare(pair: Pair): Promise<Comparison> {
   await using stack = new AsyncDisposableStack();
   const [first, second] = [await build(stack, pair, false), await build(stack, pair, true)];
   const targets = targetsOf(first.school, [...first.rows, ...second.rows], first.feedTokens);
-  const [here, there] = [await spy(first, pair, targets), await spy(second, pair, targets)];
+  const commands = pair.acts ? await commandsFor(first.school, [...first.rows, ...second.rows]) : [];
+  for (const { school } of [first, second])
+    for (const command of pair.accomplice === undefined ? [] : commands)
+      await send(
+        school,
+        school.people[pair.accomplice ?? "student"],
+        command,
+        school === first.school ? commonWord : secretWord,
+      );
+  const [here, there] = [
+    await spy(first, pair, targets, commands),
+    await spy(second, pair, targets, commands),
+  ];
   const shared = sharedIds(first.rows, second.rows);
   return {
     leaks: differencesOf(here, there, shared),
@@ -48,7 +67,7 @@ export async function compare(pair: Pair): Promise<Comparison> {
 
 async function build(
   stack: AsyncDisposableStack,
-  { spies, secrets, variesTexts, variesAll }: Pair,
+  { spies, secrets, variesTexts, variesAll, accomplice }: Pair,
   isSecond: boolean,
 ) {
   const school = stack.use(await School.open());
@@ -56,7 +75,10 @@ async function build(
   const differs = (name: string, knownTo: readonly string[]) =>
     isSecond && isChosen(name) && (variesAll || !spies.some((role) => knownTo.includes(role)));
   // `as student` is only a session. Mail and exports belong to its person, who teaches.
-  const roles = spies.filter((role) => role !== "nobody" && role !== "as student");
+  // The lock of an exam has ended by the time that mail is collected.
+  const roles = spies
+    .filter((role) => role !== "nobody" && role !== "as student")
+    .filter(() => accomplice === undefined);
   const inboxes = [];
   for (const role of roles) inboxes.push({ role, ...stack.use(await subscribe(school, people[role])) });
   await school.addMarkedCourse((readers) => variesTexts && differs("texts", readers));
@@ -78,20 +100,22 @@ async function spy(
   { school, inboxes }: Awaited<ReturnType<typeof build>>,
   { spies, views = [] }: Pair,
   targets: Targets,
+  commands: Commands,
 ) {
   const all: Observations = new Map();
   function note(who: string, seen: Observations): void {
     for (const [question, answer] of seen) all.set(`${question} (${who})`, answer);
   }
   for (const role of spies) {
-    note(role, await observe(school, role === "nobody" ? null : school.people[role].token, targets));
+    note(role, await observe(school, role === "nobody" ? null : school.people[role], targets));
     if (role === "nobody") continue;
     const person = school.people[role];
     for (const [operation, of] of views) {
       await person.does(operation, { personId: school.people[of].id });
-      note(`${role} viewing as ${of}`, await observe(school, person.token, targets));
+      note(`${role} viewing as ${of}`, await observe(school, person, targets));
       await person.does("identity.endView");
     }
+    for (const command of commands) note(role, await send(school, person, command));
   }
   // For reminders and the daily digest.
   school.test.clock.advance(dayMs);

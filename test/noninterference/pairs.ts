@@ -1,7 +1,7 @@
 /** Who tries to find out what. */
 import type { Pair } from "./pair.ts";
 import { assignedSecrets } from "./secrets/assigned.ts";
-import { examSecrets } from "./secrets/exam.ts";
+import { roomSecrets, examSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
 import { participationSecrets } from "./secrets/participation.ts";
 import { personalSecrets } from "./secrets/personal.ts";
@@ -25,6 +25,7 @@ const all = {
   ],
   variesTexts: true,
 };
+const inExam = { isInExam: true, variesTexts: false, acts: true } as const;
 const withFiles = { ...all, secrets: [...all.secrets, ...fileSecrets] };
 
 /** These schools differ in everything, so the test must find differences on every channel. */
@@ -33,12 +34,29 @@ export const control: Pair = { ...withFiles, variesAll: true, spies: ["admin", "
 export const pairs: Readonly<Record<string, Pair>> = {
   "a student": { ...withFiles, spies: ["student"] },
   "a classmate": { ...all, spies: ["classmate"] },
-  "a student in an exam": { secrets: examSecrets, isInExam: true, variesTexts: false, spies: ["student"] },
+  "a student in an exam": { ...inExam, secrets: examSecrets, spies: ["student"] },
+  "the browser of an exam in a room": {
+    ...inExam,
+    secrets: roomSecrets,
+    spies: ["exam browser"],
+    accomplice: "student",
+  },
+  "a second sign-in during an exam in a room": {
+    ...inExam,
+    secrets: roomSecrets,
+    spies: ["student"],
+    accomplice: "exam browser",
+  },
   "a parent": { ...all, spies: ["parent"] },
   "an observer of the course": { ...all, spies: ["observer", "as student"] },
   "an outsider": { ...all, spies: ["former", "colleague", "nobody"] },
   "a teaching assistant": { ...all, spies: ["assistant"] },
-  "a limited assistant": { secrets: otherSectionSecrets, variesTexts: false, spies: ["assistant"] },
+  "a limited assistant": {
+    secrets: otherSectionSecrets,
+    variesTexts: false,
+    spies: ["assistant"],
+    acts: true,
+  },
   "an instructor": { ...all, spies: ["teacher"], views: [["courses.viewAsStudent", "student"]] },
   "an admin": {
     ...all,

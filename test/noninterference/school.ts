@@ -136,7 +136,12 @@ export class School {
     const double = await add("dora", "instructor");
     const login = { email: double.email, password: fixturePassword };
     const { token } = await this.test.must<{ token: string }>(null, "identity.studentLogin", login);
+    const again = await this.test.must<{ token: string }>(null, "identity.signIn", {
+      ...login,
+      email: built.student.email,
+    });
     this.people = {
+      "exam browser": this.#person({ ...built.student, token: again.token }),
       admin: this.#person(built.admin),
       teacher: this.#person(built.instructor),
       colleague: this.#person(built.otherInstructor),

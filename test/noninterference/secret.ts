@@ -1,11 +1,12 @@
 /** What secrets are written with. */
+import type { CallOptions } from "#kernel/testing.ts";
 import type { Role as Reader } from "#app/testing/marked-course.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import type { BuiltPerson } from "#slices/identity/fixtures.ts";
 
-/** `friend` is a third student, for secrets about which of two people did something. */
-export type Role = Exclude<Reader, "nobody"> | "friend";
+/** `friend` is a third student, for secrets about which of two people did something. `exam browser` is another session of `student`. */
+export type Role = Exclude<Reader, "nobody"> | "friend" | "exam browser";
 
 export const staff = ["admin", "teacher", "assistant"] as const;
 export const staffAndStudent = [...staff, "student"] as const;
@@ -19,6 +20,8 @@ export type Ids = Readonly<Record<string, string>>;
 
 /** Someone who acts in the school. Refusals are thrown. */
 export interface Person extends BuiltPerson {
+  /** Where their calls come from. */
+  options?: CallOptions;
   /** Calls an operation. If that needs a `courseId`, the default is the course that everyone is in. */
   does(operation: string, input?: Readonly<Record<string, unknown>>): Promise<Ids>;
   /** Returns the id of the upload. */

@@ -34,6 +34,7 @@ export const systemTests = [
   "src/app/telemetry/tracing.test.ts",
   "src/engines/blobs/local/crash.test.ts",
   "test/noninterference/noninterference.test.ts",
+  "test/noninterference/mirror.test.ts",
   "test/runner/run.test.ts",
 ];
 

@@ -13,7 +13,7 @@ const marks = new Set([
 ]);
 /** Those whose texts are for programmers, logs or chat models. */
 const notForPeople =
-  /^(?:summary|description|meta|examples|staysOpen|withinSections|closedBookPart|tool|shown|never|assert|present|log|sql|counter|histogram|gauge|(?!invalid)\w+Field|(?:Type|Range|Syntax)?Error)$/;
+  /^(?:summary|description|meta|examples|withinSections|tool|shown|never|assert|present|log|sql|counter|histogram|gauge|(?!invalid)\w+Field|(?:Type|Range|Syntax)?Error)$/;
 
 const sentenceStart = /^(?:\*\*|[“"])?(?:\p{Lu}|\{\{)/u;
 const sentenceEnd = /(?:[.?!:](?:\*\*|”)?|[.:] \{\{\w+\}\})$|\p{L}\. /u;

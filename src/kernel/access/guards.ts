@@ -35,19 +35,44 @@ export interface StaysOpen {
   readonly except?: Named;
   /** Narrows it by what the policy found. */
   when?(found: unknown, question: Question<unknown>): boolean;
+  /** Narrows it by the work that closes the course. */
+  during?(
+    activityIds: readonly string[],
+    found: unknown,
+    question: Question<unknown>,
+  ): boolean | Promise<boolean>;
+}
+
+/** What students can still use during an exam in a room. That's decided first, and closed book applies as well. */
+export interface OpenInExamRoom extends Pick<StaysOpen, "reason" | "when" | "during"> {
+  readonly only: Named;
+  /**
+   * By default, it's for the browser that has the attempt, in the exam's course. Anything more must return nothing that a student
+   * wrote, or it would carry answers into the room.
+   */
+  readonly alsoFor?: "other_sign_ins" | "other_sign_ins_and_courses";
+  /** Closes it in Safe Exam Browser while no attempt is running. */
+  readonly needsAttempt?: true;
 }
 
 /** What teaching assistants who are limited to their sections can use. */
 export interface WithinSections {
-  /** Why it shows and changes nothing of other sections' students. */
+  /** Why it shows nothing of other sections' students. What commands do to them is compared afterwards. */
   readonly reason: string;
   /** Without this, it's everything in the slice whose policy checks no course. */
-  readonly only?: Named | "all";
-  readonly except?: Named;
+  readonly only?: Named;
   /** Whose work it is, by what the policy found. It's refused unless one of them is in the assistant's sections. */
   students?(found: unknown, question: Question<unknown>): readonly string[] | Promise<readonly string[]>;
-  /** Refuses it unless all of those students are. */
-  readonly needsAllStudents?: true;
+  /** Whether an instructor has given them this, such as a mixed team. It may then concern other students. `ownIds` are theirs. */
+  isAssigned?(
+    found: unknown,
+    question: Question<unknown>,
+    ownIds: ReadonlySet<string>,
+  ): boolean | Promise<boolean>;
   /** For commands that create an activity, or change the one that their policy found. It must be only for the assistant's sections. */
   readonly changesActivity?: true;
 }
+
+/** The slice of an operation or room. */
+export const sliceOf = ({ slices }: GuardedQuestion, name: string) =>
+  slices.find((slice) => name.startsWith(`${slice.name}.`));

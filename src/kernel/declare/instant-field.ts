@@ -26,3 +26,11 @@ export function instantField(day: DayMeans, description: string) {
 export function dayMeaning(schema: z.core.$ZodType): DayMeans | null {
   return instants.get(schema)?.day ?? null;
 }
+
+/** The schema inside `optional`, `default` and `nullable`. */
+export function unwrapped(schema: z.ZodType): z.ZodType {
+  let bare = schema;
+  while (["optional", "default", "prefault", "nullable"].includes(bare.type))
+    bare = (bare as z.ZodOptional<z.ZodType>).unwrap();
+  return bare;
+}

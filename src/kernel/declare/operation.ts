@@ -222,7 +222,7 @@ export interface CommandSpec<
    * the same name here take turns on a node, instead of conflicting.
    */
   readonly queue?: string;
-  /** For a frequent command that changes no setting of graded work. It saves comparing all work before and after. */
+  /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
   readonly leavesWorkAlone?: true;
   /** Who reads what a student sends with it in a course. Default: that of its slice, or else `class`. */
   readonly audience?: Audience | AudienceOf<z.output<Input>, NoInfer<Found>>;

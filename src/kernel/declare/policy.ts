@@ -30,6 +30,8 @@ export interface Permission<Found = unknown> extends Decided {
   readonly closed: Refusal | null;
   /** Whether it only allows the part of a room that stays open during closed-book work. */
   readonly isClosedBook?: true;
+  /** Set if an instructor has assigned this to a limited assistant, so that it may affect other sections. */
+  readonly isAssigned?: true;
 }
 
 export interface Denial extends Decided {

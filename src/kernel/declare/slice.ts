@@ -1,7 +1,7 @@
 /** A slice is one area of the product, described in one table of contents. */
 
 import type { Database, Migration } from "#engines/store/port.ts";
-import type { StaysOpen, WithinSections } from "../access/guards.ts";
+import type { OpenInExamRoom, StaysOpen, WithinSections } from "../access/guards.ts";
 import type { Contribution } from "../contributions/point.ts";
 import type { CourseLife } from "./course-life.ts";
 import type { Endpoint } from "./endpoint.ts";
@@ -34,6 +34,8 @@ export interface Slice {
   readonly rooms?: readonly Room[];
   /** Everything else is refused while a student has closed-book work open. */
   readonly staysOpen?: readonly StaysOpen[];
+  /** Everything else is refused to a student during an exam in a room, in every course. */
+  readonly openInExamRoom?: readonly OpenInExamRoom[];
   /** Everything else is refused to teaching assistants who are limited to their sections. */
   readonly withinSections?: readonly WithinSections[];
   /** Generated from `tables` by `npm run migration`. */

@@ -2,12 +2,13 @@
  * Times as people type them: `2026-12-01T18:00:00+01:00`, `2026-12-01T18:00` in the course's time zone, or only a day.
  * Transports for people and scripts convert them to milliseconds before the input is checked.
  */
+
 import { Temporal } from "temporal-polyfill";
 import type { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Store } from "#engines/store/port.ts";
 import { invalidField } from "../declare/errors.ts";
-import { type DayMeans, dayMeaning } from "../declare/instant-field.ts";
+import { type DayMeans, dayMeaning, unwrapped } from "../declare/instant-field.ts";
 import type { Slice } from "../declare/slice.ts";
 import { nameThings } from "../declare/things.ts";
 
@@ -101,12 +102,4 @@ async function instantOf(text: string, { day, timeZone, path }: Reading): Promis
       "Must be a time, such as 2026-12-01T18:00:00Z or 2026-12-01, or milliseconds since 1970.",
     );
   }
-}
-
-/** The schema inside `optional`, `default` and `nullable`. */
-export function unwrapped(schema: z.ZodType): z.ZodType {
-  let bare = schema;
-  while (["optional", "default", "prefault", "nullable"].includes(bare.type))
-    bare = (bare as z.ZodOptional<z.ZodType>).unwrap();
-  return bare;
 }

@@ -55,6 +55,7 @@ export {
   timeFactorMax,
 } from "./extensions/extensions.ts";
 export { instructorSettings } from "./guards/assistant-limits.ts";
+export { otherStudentsHave } from "./guards/other-sections.ts";
 export {
   type ActivityChanges,
   type ActivityCommand,
@@ -72,7 +73,7 @@ export {
   type OpenWork,
   pathsOf,
 } from "./kind.ts";
-export { managesActivity, teachesActivity } from "./policy.ts";
+export { managesActivity, seesActivity, teachesActivity } from "./policy.ts";
 export { loadQueues, waitingRegradeRequests } from "./queue/queue.ts";
 export { categoryIdField, WorkCounts, WorkState } from "./schema.ts";
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";

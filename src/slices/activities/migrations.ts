@@ -102,4 +102,7 @@ export const migrations = [
     { createIndex: "extensions_by_due_date", on: "extensions", columns: ["due_at"] },
     { createIndex: "extensions_by_closing", on: "extensions", columns: ["closes_at"] },
   ]),
+  migration("activities/0002-open-materials", [
+    { addColumn: "open_materials", to: "activities", as: "json" },
+  ]),
 ];

@@ -13,6 +13,7 @@ import { getStudentDates } from "./extensions/get-student-dates.ts";
 import { listExtensions, removeExtension, setExtension } from "./extensions/operations.ts";
 import { assistantGuard } from "./guards/assistant-limits.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
+import { otherSectionsGuard } from "./guards/other-sections.ts";
 import { migrations } from "./migrations.ts";
 import { activitiesPerson } from "./person-life.ts";
 import { dropFactsJob } from "./standing/drop-facts.ts";
@@ -51,14 +52,12 @@ export const activitiesSlice = {
     {
       reason: "The input names the student or group.",
       only: [setExtension, getStudentDates],
-      needsAllStudents: true,
       students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
         studentsOfOwner(database, input.groupId ?? input.studentId ?? ""),
     },
     {
       reason: "The extension of one student or group.",
       only: [removeExtension],
-      needsAllStudents: true,
       students: ({ row }: FoundRow<ExtensionRow>, { database }) => studentsOfOwner(database, row.owner_id),
     },
   ],
@@ -70,6 +69,7 @@ export const activitiesSlice = {
   contributes: [
     hiddenActivityGuard,
     assistantGuard,
+    otherSectionsGuard,
     progressOfWork,
     activityDates,
     activityParts,

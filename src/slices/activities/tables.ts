@@ -1,6 +1,7 @@
 /** The tables of the activities slice. Points are whole hundredths, and times are milliseconds UTC. */
 
-import { flag, integer, type RowOf, text, versioned } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 
@@ -61,6 +62,8 @@ export const activitiesTables = declareTables({
       group_set_id: text.orNull,
       /** An exam is closed book, unless an instructor chooses otherwise. */
       is_exam: flag.withDefault(false),
+      /** The materials that students can use while it's closed book or taken in a room. Null for none. */
+      open_materials: json(z.object({ all: z.boolean(), ids: z.array(z.string()) })).orNull,
       /** Whether graders don't see names. Then nothing may appear next to one. */
       hides_names: flag.withDefault(false),
       /** Whether it has a column in the gradebook. */

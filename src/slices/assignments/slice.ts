@@ -234,6 +234,9 @@ export const assignmentsSlice = {
         listAnnotations,
       ],
       students: ({ row }: FoundRow<SubmissionsTable>) => [row.student_id],
+      // Only an instructor can form a team across sections.
+      isAssigned: ({ row }: FoundRow<SubmissionsTable>, _question, ownIds) =>
+        row.group_id !== null && ownIds.has(row.student_id),
     },
     {
       reason: "A part of one submission.",
@@ -243,14 +246,12 @@ export const assignmentsSlice = {
     {
       reason: "The input names the student or group.",
       only: [grantExtension],
-      needsAllStudents: true,
       students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
         input.studentId === undefined ? membersOfGroup(database, input.groupId ?? "") : [input.studentId],
     },
     {
       reason: "The extension of one student or group.",
       only: [revokeExtension],
-      needsAllStudents: true,
       students: ({ row }: FoundRow<ExtensionRow>, { database }) => studentsOfOwner(database, row.owner_id),
     },
   ],

@@ -10,6 +10,8 @@ export const assistantsSlice = {
   summary: "What an instructor's AI assistant can read, and its drafts of pages.",
   operations: [listTaughtCourses, listMaterials, readMaterial, draftPage],
   migrations: [],
-  withinSections: [{ reason: "Course content.", only: "all" }],
+  withinSections: [
+    { reason: "Course content.", only: [listTaughtCourses, listMaterials, readMaterial, draftPage] },
+  ],
   tables: {},
 } as const satisfies Slice;

@@ -25,7 +25,12 @@ export const calendarSlice = {
     },
   ],
   migrations,
-  withinSections: [{ reason: "Dates.", only: "all" }],
+  withinSections: [
+    {
+      reason: "Dates, without work from students.",
+      only: [getCalendar, createEvent, updateEvent, removeEvent, getFeed, closeFeed, openFeed, readFeed],
+    },
+  ],
   tables: calendarTables,
   things: calendarThings,
   course: calendarLife,

@@ -4,6 +4,7 @@ import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { withReasons } from "#kernel/access/explain-policy.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
   allow,
@@ -14,16 +15,20 @@ import {
   isPerson,
   type Policy,
 } from "#kernel/declare/policy.ts";
+import type { InCourse } from "#slices/courses/api.ts";
 import {
   coursePolicy,
   courseRow,
   type FoundRow,
   groupsOfPerson,
   loadAccessByCourse,
+  loadAssigned,
+  membersOfGroup,
   notAssignedTo,
   only,
   takesPart,
   teaches,
+  visibleStudents,
 } from "#slices/courses/api.ts";
 import { findMessage, type StoredMessage } from "./messages/message-store.ts";
 import { directRoomIdsOf, memberRows } from "./rooms/members.ts";
@@ -54,11 +59,25 @@ export async function roomsOpenTo(
   const embedded = rooms.filter(({ kind }) => kind === "embedded").map(({ id }) => id);
   const own = await memberRows(database, { courseId, personId, roomIds: embedded });
   const hidden = embedded.length === 0 ? [] : await notAssignedTo({ database, actor }, [courseId]);
+  const ofOtherSections = await roomsOfOtherSections(database, { courseId, access }, rooms);
   return rooms.filter((room) => {
+    if (ofOtherSections.includes(room)) return false;
     if (room.removed_at !== null || hidden.includes(room.id) || own.get(room.id)?.is_banned === true)
       return false;
     if (room.kind === "direct") return direct.has(room.id);
     return isStaff || room.group_id === null || groups.some(({ groupId }) => groupId === room.group_id);
+  });
+}
+
+/** For a limited assistant, the rooms of groups and classes that have none of their students. */
+async function roomsOfOtherSections(database: Database, found: InCourse, rooms: readonly ChatRoomsTable[]) {
+  const own = await visibleStudents(database, found);
+  if (own === undefined) return [];
+  const assigned = await loadAssigned(database, [found.courseId], [...own]);
+  return gather(rooms, async (room) => {
+    const members = room.group_id === null ? [...own] : await membersOfGroup(database, room.group_id);
+    const isForSome = room.group_id !== null || assigned.ids.has(room.id);
+    return isForSome && !members.some((id) => own.has(id) && assigned.isFor(room.id, id)) ? [room] : [];
   });
 }
 

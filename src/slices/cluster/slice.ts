@@ -32,5 +32,12 @@ export const clusterSlice = {
   staysOpen: [{ reason: "Finding a node that works, so that an exam outlasts a failure." }],
   migrations,
   withinSections: [{ reason: "Finding a node." }],
+  openInExamRoom: [
+    {
+      reason: "Finding a node that works, so that an exam outlasts a failure.",
+      only: [getLeader],
+      alsoFor: "other_sign_ins",
+    },
+  ],
   tables: clusterTables,
 } as const satisfies Slice;

@@ -1,7 +1,8 @@
 /** The API's types for consent, disclosures, corrections and retention, and all limits. */
+
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
-import { idField } from "#slices/courses/api.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 
 /** Guardians per minor. */
 export const guardiansMax = 4;
@@ -16,7 +17,7 @@ export const previewCountMax = 10_000;
 /** How long a shorter retention period waits, so that an admin can undo it. */
 export const retentionGraceMs = dayMs;
 
-export const personIdField = idField("the person");
+export const personIdField = personField("the person");
 export const personOrSelfField = personIdField
   .optional()
   .meta({ description: "The id of the person. For their guardians and admins. Default: you." });

@@ -29,7 +29,12 @@ export const courseImportSlice = {
     exportCourse,
   ],
   migrations,
-  withinSections: [{ reason: "Content, without work from students.", only: "all" }],
+  withinSections: [
+    {
+      reason: "Content, without work from students. An import would add work for everyone.",
+      only: [listCourseImports, getCourseImport, listCourseImportLines, exportCourse],
+    },
+  ],
   tables: courseImportTables,
   jobs: [...courseImporter.jobs, undoJob],
   schedules: [courseImporter.forget],

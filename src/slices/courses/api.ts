@@ -22,8 +22,10 @@ export {
   optionalCoursePolicy,
   permittedCourses,
 } from "./access/decide-in-course.ts";
+export { requireInstructor } from "./access/irreversible.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
 export { everyoneElse, loadAssigned } from "./assign/assigned.ts";
+export { loadIsOwn } from "./assign/checks.ts";
 export { decideDates } from "./assign/dates.ts";
 export { keepGroupWork } from "./assign/keep-work.ts";
 export {
@@ -85,6 +87,7 @@ export {
   groupsOfPersonAnywhere,
   groupsOfPersonByCourse,
   membersBySet,
+  membershipsIn,
   membersInCourse,
   membersOfGroup,
   membersOfGroups,
@@ -164,3 +167,4 @@ export { requireStorage } from "./storage/storage.ts";
 export type { Absence } from "./stored-values.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
 export { closedAmong } from "./work/closed-book.ts";
+export { examLockOf } from "./work/exam-room.ts";

@@ -17,6 +17,7 @@ import { markAnnouncementsRead } from "./announcements/mark-announcements-read.t
 import { postAnnouncement } from "./announcements/post-announcement.ts";
 import { postScheduled } from "./announcements/post-scheduled.ts";
 import { removeAnnouncement } from "./announcements/remove-announcement.ts";
+import { announcedMessages } from "./announcements/seen-announcements.ts";
 import { updateAnnouncement } from "./announcements/update-announcement.ts";
 import { getAssignTo } from "./assign/get-assign-to.ts";
 import { copyCourse } from "./copies/copy-course.ts";
@@ -113,6 +114,7 @@ import { announcementsTopic } from "./topics.ts";
 import { coursesWebhooks } from "./webhooks.ts";
 import { assignedGuard } from "./work/assigned-guard.ts";
 import { closedBookGuard } from "./work/closed-book.ts";
+import { examRoomGuard } from "./work/exam-room.ts";
 
 export const coursesSlice = {
   name: "courses",
@@ -283,6 +285,23 @@ export const coursesSlice = {
       only: [getAssignTo, listSections, listEnrollments, listAnnouncementReaders],
     },
   ],
+  openInExamRoom: [
+    {
+      reason: "The name and description of the exam's course.",
+      only: [getCourse],
+      alsoFor: "other_sign_ins",
+    },
+    {
+      reason: "The announcements of the exam's course.",
+      only: [
+        listAnnouncements,
+        getAnnouncement,
+        getAnnouncementFile,
+        countUnreadAnnouncements,
+        markAnnouncementsRead,
+      ],
+    },
+  ],
   tables: coursesTables,
   things: coursesThings,
   jobs: [makeCopy, deleteSectionJob, ...memberImporter.jobs],
@@ -291,7 +310,9 @@ export const coursesSlice = {
   timeZone: timeZoneFor,
   person: coursesPerson,
   contributes: [
+    announcedMessages,
     assignedGuard,
+    examRoomGuard,
     closedBookGuard,
     sectionGuard,
     ...coursesWebhooks,

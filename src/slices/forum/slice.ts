@@ -45,6 +45,7 @@ import { endorseReply } from "./replies/endorse-reply.ts";
 import { indexedEndorsedAnswers } from "./replies/endorsed.ts";
 import { replyToThread } from "./replies/reply-to-thread.ts";
 import { setThreadVisibility } from "./set-thread-visibility.ts";
+import { staffReplies } from "./staff-replies.ts";
 import { threadSubject } from "./subjects.ts";
 import { forumTables } from "./tables.ts";
 import { forumActs, forumThings } from "./things.ts";
@@ -105,12 +106,52 @@ export const forumSlice = {
   ],
   migrations,
   schedules: [dropUnsent],
-  withinSections: [{ reason: "The forum is for the whole course.", only: "all" }],
+  withinSections: [
+    {
+      reason: "The forum is for the whole course.",
+      only: [
+        listThreads,
+        getThread,
+        replyToThread,
+        closeThread,
+        reopenThread,
+        endorseReply,
+        editThread,
+        editReply,
+        deleteThread,
+        deleteReply,
+        listRevisions,
+        setThreadVisibility,
+        mergeThreads,
+        unmergeThread,
+        announceAnswering,
+        addAttachment,
+        getAttachment,
+        getForumSettings,
+        startDiscussion,
+        voteForPost,
+        voteInPoll,
+        followThread,
+        followUpThread,
+        organizeThread,
+        getForumHealth,
+      ],
+    },
+  ],
+  openInExamRoom: [
+    {
+      reason: "Asking staff in private. The replies appear in the attempt.",
+      only: [createThread],
+      alsoFor: "other_sign_ins",
+      when: (_found, { input }: Question<Audience>) => input.visibility === "staff",
+    },
+  ],
   tables: forumTables,
   things: forumThings,
   course: forumLife,
   person: forumPerson,
   contributes: [
+    staffReplies,
     discussionFiles,
     ...forumActs,
     ...forumNotifications,

@@ -1,7 +1,9 @@
 /** The API's types for grades, and all limits. */
+
 import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const categoriesMax = 20;
@@ -16,7 +18,7 @@ export const cellsPerCallMax = 100;
 
 export const categoryIdField = idField("the category");
 export const columnIdField = idField("the column, for an assignment or one that was added to the gradebook");
-export const studentIdField = idField("the student");
+export const studentIdField = personField("the student");
 export const titleField = lineField(titleLengthMax, "The name.");
 
 const twoDecimals = (value: number) => Math.abs(value * 100 - Math.round(value * 100)) < 1e-6;

@@ -101,6 +101,12 @@ import { identityWebhooks } from "./webhooks.ts";
 
 /** The slice, with what it needs to know about courses. */
 export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: CoursesTaughtBy }) {
+  const signIn = signInWith(coursesTaughtBy);
+  const studentLogin = studentLoginWith(coursesTaughtBy);
+  const facultyLogin = facultyLoginWith(coursesTaughtBy);
+  const whoAmI = whoAmIWith(coursesTaughtBy);
+  const renewSession = renewSessionWith(coursesTaughtBy);
+  const completeSignIn = completeSignInWith(coursesTaughtBy);
   return {
     name: "identity",
     grpcService: "AuthService",
@@ -111,12 +117,12 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       updateSchool,
       getSchoolNetworks,
       setSchoolNetworks,
-      signInWith(coursesTaughtBy),
-      studentLoginWith(coursesTaughtBy),
-      facultyLoginWith(coursesTaughtBy),
+      signIn,
+      studentLogin,
+      facultyLogin,
       logout,
-      whoAmIWith(coursesTaughtBy),
-      renewSessionWith(coursesTaughtBy),
+      whoAmI,
+      renewSession,
       listSessions,
       revokeSession,
       endOtherSessions,
@@ -158,7 +164,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       setPreferredName,
       rotateKeys,
       erasePrivateData,
-      completeSignInWith(coursesTaughtBy),
+      completeSignIn,
       beginPasskeySignIn,
       beginRequiredTotp,
       getSignInMethodsWith(coursesTaughtBy),
@@ -198,6 +204,24 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
     ],
     migrations,
     withinSections: [{ reason: "Their own account." }],
+    openInExamRoom: [
+      {
+        reason: "Signing in and out.",
+        only: [
+          getSchool,
+          signIn,
+          studentLogin,
+          facultyLogin,
+          completeSignIn,
+          beginPasskeySignIn,
+          beginRequiredTotp,
+          whoAmI,
+          renewSession,
+          logout,
+        ],
+        alsoFor: "other_sign_ins",
+      },
+    ],
     tables: identityTables,
     things: identityThings,
     jobs: [

@@ -60,7 +60,10 @@ export const languageModelsSlice = {
   ],
   staysOpen: [{ reason: "Consent to hosted models, which applies to all courses." }],
   migrations,
-  withinSections: [{ reason: "Settings and their own consent.", only: "all" }],
+  withinSections: [
+    { reason: "Their own consent." },
+    { reason: "Which model the course has.", only: [getCourseModel] },
+  ],
   tables: languageModelsTables,
   jobs: [testJob],
   schedules: [trimRecords, keepTested],

@@ -1,5 +1,7 @@
 /** Live classes: attendance, hands, questions, polls, slides and a whiteboard, with audio and video from a media server. */
 
+import { tablesOf } from "#engines/store/port.ts";
+import type { Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { activityThing } from "#slices/activities/api.ts";
 import { assignedStudents, type FoundRow } from "#slices/courses/api.ts";
@@ -8,6 +10,7 @@ import { exportAttendance } from "./after/export-attendance.ts";
 import { getClassResults } from "./after/get-class-results.ts";
 import { listAttendance } from "./after/list-attendance.ts";
 import { addClassesJob } from "./class/add-classes.ts";
+import { classesByIds } from "./class/classes.ts";
 import { createClass } from "./class/create-class.ts";
 import { deleteClass, dropActivityJob } from "./class/delete-class.ts";
 import { downloadSlides } from "./class/download-slides.ts";
@@ -36,6 +39,7 @@ import { markAttendance } from "./roll-call/mark-attendance.ts";
 import { dropAbsencesJob, recordAbsencesJob } from "./roll-call/record-absences.ts";
 import { setAttendanceGrading } from "./roll-call/set-attendance-grading.ts";
 import { startCheckIn } from "./roll-call/start-check-in.ts";
+import type { LiveClassesTables } from "./tables.ts";
 import { type ClassRow, liveClassesTables } from "./tables.ts";
 
 export const liveClassesSlice = {
@@ -70,42 +74,43 @@ export const liveClassesSlice = {
   rooms: [classRoom],
   staysOpen: [
     {
-      reason: "The video and slides of live classes, so that you can supervise there.",
-      only: [listClasses, getClass, joinMedia, downloadSlides],
+      reason: "The video of live classes, so that you can supervise there.",
+      only: [listClasses, getClass, joinMedia],
+    },
+    {
+      reason: "The slides of a class while it's live.",
+      only: [downloadSlides],
+      when: ({ row }: FoundRow<ClassRow>) => row.live_since !== null,
     },
     { reason: "Checking in at a roll call.", only: [checkIn, getMyAttendance] },
   ],
   withinSections: [
+    { reason: "Titles and dates.", only: [listClasses] },
+    { reason: "Filtered by `loadRoll`.", only: [listAttendance, exportAttendance, markAttendance] },
     {
-      reason: "Hosting shows what happens in front of the class.",
+      reason: "Their own classes. Holding another would decide other sections' attendance.",
       only: [
-        listClasses,
-        getClass,
+        createClass,
+        updateClass,
+        deleteClass,
+        startClass,
+        endClass,
+        startCheckIn,
+        getCheckInCode,
         uploadClassFile,
-        downloadSlides,
-        getBoard,
-        joinMedia,
-        muteStudents,
-        getClassResults,
         addToMaterials,
-        classRoom,
       ],
-    },
-    {
-      reason: "Filtered by `loadRoll`.",
-      only: [listAttendance, exportAttendance, markAttendance],
-    },
-    {
-      reason: "Their own classes.",
-      only: [createClass, updateClass, deleteClass],
       changesActivity: true,
     },
     {
-      reason: "Taking attendance at a class that some of their students have.",
-      only: [startClass, endClass, startCheckIn, getCheckInCode],
-      students: async ({ row }: FoundRow<ClassRow>, { database }) => [
-        ...(await assignedStudents(database, row.course_id, row.id)),
-      ],
+      reason: "Joining a class that some of their students have.",
+      only: [getClass, downloadSlides, getBoard, joinMedia, muteStudents, getClassResults, classRoom],
+      async students(_found, { database, input }: Question<{ classId?: string; id?: string }>) {
+        const [row] = await classesByIds(tablesOf<LiveClassesTables>(database), [
+          input.classId ?? input.id ?? "",
+        ]);
+        return row === undefined ? [] : [...(await assignedStudents(database, row.course_id, row.id))];
+      },
     },
   ],
   migrations,

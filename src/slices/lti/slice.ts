@@ -113,9 +113,13 @@ export const ltiSlice = {
   migrations,
   withinSections: [
     { reason: "Arriving from another LMS." },
+    { reason: "Titles only. A tool would show them the whole class.", only: [listToolLinks] },
+  ],
+  openInExamRoom: [
     {
-      reason: "Links only. A tool would show them the whole class.",
-      only: [listToolLinks, addToolLink, updateToolLink],
+      reason: "Arriving from another LMS, which may link to the exam.",
+      only: [completeLaunch, getArrival],
+      alsoFor: "other_sign_ins",
     },
   ],
   tables: ltiTables,

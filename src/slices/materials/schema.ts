@@ -4,6 +4,7 @@ import { z } from "zod";
 import { MaterialLock } from "#contributions/reading.ts";
 import { documentFormats } from "#engines/documents/port.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
@@ -60,10 +61,7 @@ export const revisionNoteField = z
   .max(revisionNoteLengthMax)
   .regex(/^\P{Cc}*$/u, "Enter a single line.")
   .meta({ description: "What changed in this revision, in one line. Can be empty." });
-export const asPersonField = z
-  .string()
-  .min(1)
-  .max(64)
+export const asPersonField = personField("the student")
   .optional()
   .meta({ description: "For people who teach the course: the student to view the material as." });
 export const urlField = z

@@ -5,8 +5,11 @@ import { copyChoice } from "#contributions/course-setup.ts";
 import { news } from "#contributions/news.ts";
 import { courseReading } from "#contributions/reading.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
 import { addCaptions, getCaptions, removeCaptions } from "./captions/material-captions.ts";
 import { materialParts } from "./contents/course-parts.ts";
+import { areOpenDuring, getOpenMaterials, setOpenMaterials } from "./contents/exam-materials.ts";
 import { getCourseContents } from "./contents/get-course-contents.ts";
 import { listActivities } from "./contents/list-activities.ts";
 import { listPlacedAssignments } from "./contents/list-placed-assignments.ts";
@@ -67,6 +70,21 @@ import { courseMaterialUpload } from "./uploads/course-material-upload.ts";
 import { replaceMaterialFile } from "./uploads/replace-material-file.ts";
 import { materialsWebhooks } from "./webhooks.ts";
 
+const chosenMaterials = {
+  reason: "The materials that you have chosen.",
+  only: [
+    getMaterial,
+    getCourseMaterial,
+    getMaterialDocument,
+    getPage,
+    getCaptions,
+    downloadMaterials,
+    recordReading,
+    markMaterialRead,
+  ],
+  during: areOpenDuring,
+};
+
 export const materialsSlice = {
   name: "materials",
   grpcService: "MaterialsService",
@@ -114,29 +132,74 @@ export const materialsSlice = {
     listStudentReading,
     listMaterialReaders,
     downloadMaterials,
+    setOpenMaterials,
+    getOpenMaterials,
   ],
   staysOpen: [
     {
-      reason: "Materials, because a task may need them. Hide those that students shouldn't use.",
+      reason: "The titles in the course's contents, which lead to the work.",
+      only: [getCourseContents, listPlacedAssignments, listActivities, listRecentReading, getOpenMaterials],
+    },
+    chosenMaterials,
+  ],
+  migrations,
+  withinSections: [
+    {
+      reason: "Materials are for the whole course.",
       only: [
+        courseMaterialUpload,
+        addLink,
+        createPage,
+        publishMaterials,
+        placeAssignment,
         getCourseContents,
-        listPlacedAssignments,
-        listActivities,
         getMaterial,
         getCourseMaterial,
         getMaterialDocument,
         getPage,
         getCaptions,
-        downloadMaterials,
         recordReading,
         markMaterialRead,
+        updateMaterial,
+        removeMaterial,
+        restoreMaterial,
+        setMaterialRelease,
+        moveMaterial,
+        replaceMaterialFile,
+        changeLink,
+        listMaterialRevisions,
+        restoreMaterialRevision,
+        withdrawMaterialRevision,
+        savePage,
+        savePageDraft,
+        getPageDraft,
+        discardPageDraft,
+        addPageImage,
+        addCaptions,
+        removeCaptions,
+        startTranscript,
+        getTranscript,
+        saveTranscript,
+        discardTranscript,
+        listPlacedAssignments,
+        listActivities,
+        downloadMaterials,
         listRecentReading,
+        getOpenMaterials,
       ],
     },
+    {
+      reason: "Filtered by `visibleStudents`.",
+      only: [listStudentReading, listMaterialReaders, listReaders],
+    },
   ],
-  migrations,
-  withinSections: [
-    { reason: "Content. The lists of readers are filtered by `visibleStudents`.", only: "all" },
+  openInExamRoom: [
+    { ...chosenMaterials, needsAttempt: true },
+    {
+      reason: "The list of those materials.",
+      only: [getOpenMaterials],
+      during: (activityIds, { row }: FoundRow<ActivityRow>) => activityIds.includes(row.id),
+    },
   ],
   tables: materialsTables,
   things: materialsThings,

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { courseIdField, courseStaff, idField, managesCourse } from "#slices/courses/api.ts";
+import { personField } from "#kernel/declare/person-field.ts";
+import { courseIdField, courseStaff, managesCourse } from "#slices/courses/api.ts";
 import { operation } from "./tables.ts";
 
 /** Names the support contact. They take over the earlier cases of distress too, so that none is left unread. */
@@ -8,7 +9,7 @@ export const setSupportContact = operation({
   name: "moderation.setSupportContact",
   summary: "Chooses who is told privately when a student in the course may be in distress.",
   kind: "command",
-  input: z.strictObject({ courseId: courseIdField, personId: idField("someone who teaches the course") }),
+  input: z.strictObject({ courseId: courseIdField, personId: personField("someone who teaches the course") }),
   output: z.object({}),
   policy: managesCourse,
   async handle({ input: { courseId, personId }, tx }) {

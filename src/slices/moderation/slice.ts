@@ -26,7 +26,14 @@ export const moderationSlice = {
   withinSections: [
     {
       reason: "Anyone who teaches can act on abuse in the forum and chat. See `moderatesKind`.",
-      only: "all",
+      only: [reportContent, listCases, hideContent, summarizeQueue, getCase, decideCase],
+    },
+  ],
+  openInExamRoom: [
+    {
+      reason: "Reporting abuse, which can't wait.",
+      only: [reportContent],
+      alsoFor: "other_sign_ins_and_courses",
     },
   ],
   tables: moderationTables,

@@ -1,6 +1,8 @@
 /** The API's types for observers, and all limits. */
+
 import { z } from "zod";
 import { dayMs, minuteMs } from "#base/time-units.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 
 /** Observers per student. */
@@ -15,8 +17,8 @@ export const pairingCodeMs = 7 * dayMs;
 export const pairingAttemptsMax = 10;
 export const pairingAttemptsWindowMs = 15 * minuteMs;
 
-export const personIdField = idField("the person");
-export const studentIdField = idField("the student");
+export const personIdField = personField("the person");
+export const studentIdField = personField("the student");
 export const observerLinkIdField = idField("the link");
 
 export const ObserverLink = z

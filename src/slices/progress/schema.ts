@@ -5,10 +5,11 @@ import { news } from "#contributions/news.ts";
 import { courseReading, MaterialLock, readingStates } from "#contributions/reading.ts";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { activityKind, WorkState } from "#slices/activities/api.ts";
-import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
+import { CourseName, PersonName } from "#slices/courses/api.ts";
 
-export const studentIdField = idField("the student");
+export const studentIdField = personField("the student");
 
 /** Items per list on the home page. */
 export const dueMax = 60;

@@ -9,6 +9,7 @@ import { getBank } from "./bank/get-bank.ts";
 import { getItem } from "./bank/get-item.ts";
 import { getItemImages } from "./bank/get-item-images.ts";
 import { dropUnusedImages } from "./bank/images.ts";
+import { keysOfOtherSections } from "./bank/keys.ts";
 import { listItemVersions } from "./bank/list-item-versions.ts";
 import { listItems } from "./bank/list-items.ts";
 import { organizeItems } from "./bank/organize-items.ts";
@@ -82,12 +83,45 @@ export const questionBankSlice = {
     exportItemPackage,
   ],
   migrations,
-  withinSections: [{ reason: "Questions, without answers from students.", only: "all" }],
+  withinSections: [
+    {
+      reason:
+        "Questions, without answers from students. An import ends in a job, which could add to other sections' pools.",
+      only: [
+        createItem,
+        listItems,
+        getBank,
+        organizeItems,
+        addItemImage,
+        getItemImages,
+        tryItem,
+        readQuestions,
+        draftQuestions,
+        generateItems,
+        listGenerations,
+        checkItemExport,
+        exportItems,
+        exportItemPackage,
+        updateItem,
+        getItem,
+        listItemVersions,
+        restoreItemVersion,
+        copyItems,
+        getGeneration,
+        stopGeneration,
+        deleteGeneration,
+        reviewDraft,
+        listItemImports,
+        getItemImport,
+      ],
+    },
+  ],
   tables: questionBankTables,
   jobs: [...itemImporter.jobs, writeDrafts],
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: questionBankLife,
   contributes: [
+    keysOfOtherSections,
     copyChoice({ name: "question_bank", isDefault: true }),
     draftsReady,
     questionsTrial,

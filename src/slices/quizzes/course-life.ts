@@ -21,6 +21,7 @@ const quizzes = activityPartFor<QuizzesTables>()({
     })),
     quit_password: row.quit_password && newQuitPassword(random),
     corrections: {},
+    messages: null,
   }),
 });
 

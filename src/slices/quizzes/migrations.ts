@@ -251,4 +251,20 @@ export const migrations = [
     },
     { addColumn: "deductions", to: "quiz_grade_history", as: "json" },
   ]),
+  migration("quizzes/0004-exam-room", [
+    { addColumn: "messages", to: "quizzes", as: "json" },
+    { addColumn: "is_unlocked", to: "quiz_attempts", as: "flag not null default 0" },
+    { addColumn: "move_code", to: "quiz_attempts", as: "text" },
+    {
+      createTable: "quiz_graders",
+      columns: {
+        course_id: "text not null",
+        quiz_id: "text not null",
+        item_id: "text not null",
+        grader_id: "text not null",
+      },
+      key: ["quiz_id", "item_id", "grader_id"],
+    },
+    { createIndex: "quiz_graders_by_course", on: "quiz_graders", columns: ["course_id"] },
+  ]),
 ];

@@ -10,12 +10,21 @@ import { addTime, reopenJob } from "./accommodations/add-time.ts";
 import { listAccommodations } from "./accommodations/list-accommodations.ts";
 import { removeAccommodation } from "./accommodations/remove-accommodation.ts";
 import { setAccommodation } from "./accommodations/set-accommodation.ts";
+import { addAnswerFile } from "./attempts/add-answer-file.ts";
+import { checkAnswer } from "./attempts/check-answer.ts";
 import { checkPreview } from "./attempts/check-preview.ts";
 import { submitOverdue } from "./attempts/finish.ts";
 import { getAnswerFile } from "./attempts/get-answer-file.ts";
+import { getAttempt } from "./attempts/get-attempt.ts";
+import { getAttemptStatus } from "./attempts/get-attempt-status.ts";
+import { getMyAttempts } from "./attempts/get-my-attempts.ts";
 import { attemptOperations } from "./attempts/operations.ts";
 import { previewQuiz } from "./attempts/preview-quiz.ts";
+import { resumeAttempt } from "./attempts/resume-attempt.ts";
 import { reviewAttempt } from "./attempts/review-attempt.ts";
+import { saveAnswer } from "./attempts/save-answer.ts";
+import { startAttempt } from "./attempts/start-attempt.ts";
+import { submitAttempt } from "./attempts/submit-attempt.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
 import { lastAttempts, quizKind } from "./contributions/kind.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
@@ -27,9 +36,10 @@ import { quizActs } from "./contributions/things.ts";
 import { quizWebhooks } from "./contributions/webhooks.ts";
 import { quizzesLife } from "./course-life.ts";
 import { examEndpoints, getExamConfig } from "./exams/endpoints.ts";
+import { getExamLock, isOfExam, quizLocks } from "./exams/lock.ts";
 import { monitorExam } from "./exams/monitor-exam.ts";
 import { presenceRoom } from "./exams/presence.ts";
-import { examBrowserGuard } from "./exams/requirements.ts";
+import { createMoveCode, sendExamMessage, setExamLock } from "./exams/proctor.ts";
 import { migrations } from "./migrations.ts";
 import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
@@ -48,10 +58,12 @@ import { gradeEqualAnswers } from "./results/grade-equal-answers.ts";
 import { listAskedItems } from "./results/list-asked-items.ts";
 import { listResults } from "./results/list-results.ts";
 import { previewRegrade } from "./results/preview-regrade.ts";
+import { isOfAssignedQuestion, setQuestionGraders } from "./results/question-graders.ts";
 import { regradeItem, regradeJob } from "./results/regrade-item.ts";
 import { releaseResults } from "./results/release-results.ts";
 import { getQuizStatistics } from "./statistics/get-quiz-statistics.ts";
 import { quizSubject } from "./subjects.ts";
+import type { QuizAttemptsTable } from "./tables.ts";
 import { type QuizzesTable, quizzesTables } from "./tables.ts";
 
 export const quizzesSlice = {
@@ -88,12 +100,17 @@ export const quizzesSlice = {
     requestAnswerRegrade,
     declineAnswerRegrade,
     reopenAnswerRegrade,
+    getExamLock,
+    createMoveCode,
+    setExamLock,
+    sendExamMessage,
+    setQuestionGraders,
   ],
   staysOpen: [
     { reason: "Showing the proctor that they are online.", only: [presenceRoom] },
     {
       reason: "The list of quizzes, and the files of their own answers.",
-      only: [listQuizzes, getAnswerFile],
+      only: [listQuizzes, getAnswerFile, getExamLock],
     },
     {
       reason: "Taking graded quizzes, so that students miss no deadline.",
@@ -104,10 +121,10 @@ export const quizzesSlice = {
   ],
   migrations,
   withinSections: [
-    { reason: "The quiz itself.", only: [getQuizParts, previewQuiz, checkPreview] },
+    { reason: "The quiz itself.", only: [getExamLock, getQuizParts, previewQuiz, checkPreview] },
     {
       reason: "Their own quizzes.",
-      only: [createQuiz, updateQuiz, deleteQuiz, setQuizParts],
+      only: [createQuiz, updateQuiz, deleteQuiz, setQuizParts, sendExamMessage],
       changesActivity: true,
     },
     {
@@ -124,17 +141,19 @@ export const quizzesSlice = {
         getAnswerToGrade,
       ],
     },
-    { reason: "The input names the student.", only: [setAccommodation, addStudentTime] },
     {
-      reason: "One student's work.",
-      only: [
-        reviewAttempt,
-        getAnswerFile,
-        gradeAnswer,
-        gradeEqualAnswers,
-        declineAnswerRegrade,
-        reopenAnswerRegrade,
-      ],
+      reason: "The input names the student.",
+      only: [setAccommodation, addStudentTime, createMoveCode, setExamLock],
+    },
+    {
+      reason: "One student's attempt.",
+      only: [reviewAttempt],
+      students: ({ row }: FoundRow<QuizAttemptsTable>) => [row.student_id],
+    },
+    {
+      reason: "One student's answer.",
+      isAssigned: isOfAssignedQuestion,
+      only: [getAnswerFile, gradeAnswer, gradeEqualAnswers, declineAnswerRegrade, reopenAnswerRegrade],
       students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
     },
     {
@@ -142,6 +161,30 @@ export const quizzesSlice = {
       only: [removeAccommodation],
       students: ({ row }: FoundRow<ExtensionRow>) => [row.owner_id],
     },
+  ],
+  openInExamRoom: [
+    {
+      reason: "The attempt, with your messages.",
+      only: [
+        startAttempt,
+        getAttempt,
+        saveAnswer,
+        checkAnswer,
+        addAnswerFile,
+        getAnswerFile,
+        submitAttempt,
+        reviewAttempt,
+        presenceRoom,
+      ],
+      during: isOfExam,
+    },
+    {
+      reason: "The exam's page, to continue on another device with a proctor's code.",
+      only: [getQuiz, getMyAttempts, getAttemptStatus, resumeAttempt],
+      alsoFor: "other_sign_ins",
+      during: isOfExam,
+    },
+    { reason: "Finding the way back to the exam.", only: [getExamLock], alsoFor: "other_sign_ins" },
   ],
   tables: quizzesTables,
   course: quizzesLife,
@@ -156,7 +199,7 @@ export const quizzesSlice = {
 
     ...quizNotifications,
     quizActs,
-    examBrowserGuard,
+    quizLocks,
     indexedQuizzes,
 
     launchableQuizzes,

@@ -69,6 +69,8 @@ export const quizzesTables = declareTables({
       /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
       quit_password: text.orNull,
       regrade_request_days: integer.withDefault(14),
+      /** What staff have sent to everyone who takes it, oldest first. Null for nothing. */
+      messages: json(z.array(z.object({ at: z.int(), text: z.string() }))).orNull,
     },
     key: ["id"],
     indexes: { quizzes_by_course: ["course_id"] },
@@ -90,6 +92,10 @@ export const quizzesTables = declareTables({
       submitted_by: text.as<"student" | "deadline">().orNull,
       /** The page that may save answers. */
       holder: text.orNull,
+      /** In a room: whether staff have ended its lock. */
+      is_unlocked: flag.withDefault(false),
+      /** In a room: what a proctor has given the student to continue on another device. It works once. */
+      move_code: text.orNull,
       /** How answers are scored, as set when it started. */
       scoring: json(Scoring),
       /** The sum so far. Null while it's open. */
@@ -183,6 +189,15 @@ export const quizzesTables = declareTables({
     indexes: { quiz_answer_files_by_course: ["course_id"], quiz_answer_files_by_attempt: ["attempt_id"] },
     personal: ["student_id", "file_name"],
     person: { theirs: ["student_id"], shown: { by: "attempts" } },
+  }),
+
+  /** An assistant who grades one question for the whole class, although they're limited to their sections. */
+  quiz_graders: table({
+    columns: { course_id: text, quiz_id: text, item_id: text, grader_id: text },
+    key: ["quiz_id", "item_id", "grader_id"],
+    indexes: { quiz_graders_by_course: ["course_id"] },
+    personal: ["grader_id"],
+    person: { theirs: ["grader_id"], shown: "Questions to grade" },
   }),
 
   /** A student's request to regrade one answer. */

@@ -28,7 +28,7 @@ export const recommendationsSlice = {
   ],
   staysOpen: [{ reason: "The catalog, which only describes courses." }],
   migrations,
-  withinSections: [{ reason: "The catalog.", only: "all" }],
+  withinSections: [{ reason: "The catalog." }],
   tables: recommendationsTables,
   jobs: [countItemUse],
   contributes: [catalogParts],

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { idField } from "#slices/courses/api.ts";
 import { dropOtherIds, loadRecords, recordIdOf, saveExternalId, selectExternalIds } from "./external-ids.ts";
 import { externalIdField, Kind } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -14,7 +14,7 @@ export const setExternalId = operation({
   kind: "command",
   input: z.strictObject({
     kind: Kind,
-    id: idField("the person, term, course or enrollment"),
+    id: personField("the person, term, course or enrollment"),
     externalId: externalIdField
       .nullable()
       .default(null)

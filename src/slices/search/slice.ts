@@ -17,7 +17,12 @@ export const searchSlice = {
   operations: [search, readPassages, findSimilar, getCourseIndex, getIndexState, rebuildIndex],
   staysOpen: [{ reason: "Search in other courses." }],
   migrations: [],
-  withinSections: [{ reason: "Content and the forum.", only: "all" }],
+  withinSections: [
+    {
+      reason: "Each source decides who finds it.",
+      only: [search, findSimilar, readPassages, getCourseIndex],
+    },
+  ],
   tables: {},
   subscribers: [indexEvents],
   nodeSchedules: [readFiles, readScans, embedPassages],

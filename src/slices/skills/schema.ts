@@ -1,7 +1,9 @@
 /** The API's types for skills and mastery, and their limits. */
+
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { idField } from "#slices/courses/api.ts";
 import { answersToTell, masteryLevels } from "./mastery/fold.ts";
 
@@ -55,4 +57,4 @@ export const StudentSkill = SkillSummary.extend({
   rightInARow: z.int(),
 }).meta({ id: "StudentSkill" });
 
-export const studentIdField = idField("the student").optional().meta({ description: "Default: you." });
+export const studentIdField = personField("the student").optional().meta({ description: "Default: you." });

@@ -42,6 +42,13 @@ export const ssoSlice = {
   staysOpen: [{ reason: "Single sign-on, to get back into an exam." }],
   migrations,
   withinSections: [{ reason: "Signing in." }],
+  openInExamRoom: [
+    {
+      reason: "Single sign-on, to get back into an exam.",
+      only: [listSignInOptions, beginSignIn, finishSignIn],
+      alsoFor: "other_sign_ins",
+    },
+  ],
   tables: ssoTables,
   jobs: [mailLinkCode],
   schedules: [forgetAttempts],

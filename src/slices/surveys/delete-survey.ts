@@ -1,7 +1,6 @@
 import { z } from "zod";
-import { Refusal } from "#kernel/declare/errors.ts";
 import { jobFor } from "#kernel/declare/job.ts";
-import { manages } from "#slices/courses/api.ts";
+import { requireInstructor } from "#slices/courses/api.ts";
 import { runsSurvey, surveyRows } from "./policy.ts";
 import { countResponses, dropSomeResponses } from "./responses.ts";
 import { surveyIdField } from "./schema.ts";
@@ -17,16 +16,11 @@ export const deleteSurvey = operation({
   policy: runsSurvey,
   async handle(context) {
     const {
-      found: { row, access },
+      found: { row },
       tx,
       enqueue,
     } = context;
-    // The limits of assistants only protect work with points, and a survey may be about the assistant.
-    if (!manages(access) && (await countResponses(tx, row)) > 0)
-      throw new Refusal(
-        "forbidden",
-        "Students have answered this survey, so only an instructor can delete it.",
-      );
+    if ((await countResponses(tx, row)) > 0) requireInstructor(context);
     await surveyRows.remove(context, row);
     await enqueue(dropResponsesJob, { surveyId: row.id });
     return {};

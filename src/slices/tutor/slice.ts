@@ -89,7 +89,46 @@ export const tutorSlice = {
     },
   ],
   migrations,
-  withinSections: [{ reason: "Their own conversations, and insights that name no one.", only: "all" }],
+  withinSections: [
+    {
+      reason: "Their own conversations.",
+      only: [
+        askLlm,
+        stopAnswer,
+        attachFile,
+        listConversations,
+        rateAnswer,
+        getConversation,
+        renameConversation,
+        deleteConversation,
+      ],
+    },
+    {
+      reason: "Settings and course answers.",
+      only: [
+        getTutorStatus,
+        listWorkModes,
+        getCourseRules,
+        listCourseAnswers,
+        getCourseAnswer,
+        createCourseAnswer,
+        updateCourseAnswer,
+        removeCourseAnswer,
+      ],
+    },
+    {
+      reason: "`sharedTurns` only names their own students.",
+      only: [getInsights, listTopics, listAskedQuestions, exportRatings],
+    },
+  ],
+  openInExamRoom: [
+    {
+      reason: "Help in a crisis. The tutor only answers a student in distress.",
+      only: [askLlm, stopAnswer, getTutorStatus],
+      alsoFor: "other_sign_ins_and_courses",
+      needsAttempt: true,
+    },
+  ],
   tables: tutorTables,
   schedules: [forgetConversations],
   course: tutorLife,

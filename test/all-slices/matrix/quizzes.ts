@@ -39,6 +39,7 @@ export async function quizInputs(
   const { regradeRequestId = "" } = await make(student, "quizzes.requestAnswerRegrade", requestAnswerRegrade);
   const accepts = { regradeRequestId };
   await make(instructor, "quizzes.gradeAnswer", { answerId, version: 1, points: 1, accepts });
+  await make(instructor, "quizzes.setQuestionGraders", { quizId, itemId, graderIds: [instructor.id] });
   const previewRegrade = { quizId, itemId, action: "full_credit" };
   return {
     createQuiz,
@@ -54,6 +55,11 @@ export async function quizInputs(
     addTime: { quizId, minutes: 5 },
     addStudentTime: { quizId, studentId: student.id, minutes: 5 },
     monitorExam: { quizId },
+    getExamLock: {},
+    createMoveCode: { quizId, studentId: student.id },
+    setExamLock: { quizId, studentId: student.id, isLocked: false },
+    sendExamMessage: { quizId, text: "Question 1 means a plant cell." },
+    setQuestionGraders: { quizId, itemId, graderIds: [] },
     getExamConfig: { quizId, publicUrl: "https://school.test" },
     getMyAttempts: { quizId },
     startAttempt: { quizId },

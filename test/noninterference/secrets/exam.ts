@@ -1,11 +1,16 @@
-/** What a student must not learn during a closed-book exam. The first secret starts it, and it lasts through the others. */
+/** What a student must not learn during a closed-book exam. The second secret starts it, and it lasts through the others. */
+
+import { inExamBrowser } from "#slices/quizzes/exams/testing.ts";
 import { secret, staff } from "../secret.ts";
 import { liveClass } from "./talk.ts";
-import { essay, exam, question } from "./work.ts";
+import { essay, exam, question, take } from "./work.ts";
 
 const others = [...staff, "classmate"] as const;
 
 export const examSecrets = [
+  secret("a material that the exam doesn't allow", others, async ({ teacher, text }) => {
+    await teacher.does("materials.createPage", { title: "Lecture", text: text(), published: true });
+  }),
   secret(
     "the key, and a classmate's answer",
     staff,
@@ -76,5 +81,47 @@ export const examSecrets = [
       assignmentId,
       uploadId: await classmate.uploads(text(), `${text()}.txt`),
     });
+  }),
+];
+
+/** What must neither enter nor leave an exam in a room. The last secret starts it. */
+export const roomSecrets = [
+  secret("notes that the student has prepared", staff, async ({ teacher, student, text }) => {
+    const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
+    await student.does("assignments.saveDraft", { assignmentId, version: 0, text: text() });
+    await student.does("forum.createThread", { title: text(), body: text() });
+    await take(
+      student,
+      (
+        await teacher.does("quizzes.createQuiz", {
+          ...exam(await question(teacher)),
+          reviewGrade: "after_submit",
+          reviewAnswers: "after_submit",
+        })
+      ).quizId,
+      text(),
+    );
+  }),
+  secret("a friend's other course", staff, async ({ colleague, student, text }) => {
+    const { courseId } = await colleague.does("courses.createCourse", {
+      code: "HELP",
+      term: "Now",
+      title: text(),
+      summary: text(),
+    });
+    await colleague.does("courses.enrollPerson", { courseId, email: student.email, role: "student" });
+    await colleague.does("courses.postAnnouncement", { courseId, title: text(), body: text() });
+  }),
+  ...examSecrets.filter(({ name }) => !name.startsWith("the key")),
+  secret("the questions of an exam in a room", ["admin", "teacher", "exam browser"], async (scene) => {
+    const { test, teacher, text, "exam browser": browser } = scene;
+    const content = { type: "essay", text: text() };
+    const { itemId } = await teacher.does("question-bank.createItem", { content });
+    const { quizId = "" } = await teacher.does("quizzes.createQuiz", {
+      ...exam(itemId),
+      requiresExamBrowser: true,
+    });
+    browser.options = await inExamBrowser(test, quizId);
+    await test.must(browser.token, "quizzes.startAttempt", { quizId }, browser.options);
   }),
 ];

@@ -109,6 +109,7 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     time_limit_minutes: null,
     group_set_id: null,
     is_exam: false,
+    open_materials: null,
     hides_names: false,
     graded: false,
     points_max_hundredths: 0,

@@ -85,6 +85,10 @@ export function activityPartFor<Tables>() {
             // Groups are copied without members, so group work stays group work.
             group_set_id: newIdIfCopied(row.group_set_id),
             category_id: newIdIfCopied(row.category_id),
+            open_materials: row.open_materials && {
+              all: row.open_materials.all,
+              ids: row.open_materials.ids.flatMap((id) => newIdIfCopied(id) ?? []),
+            },
             skips_default_category: false,
             has_old_rules: false,
             released_at: null,

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { personField } from "#kernel/declare/person-field.ts";
 import { idField, loadAssigned } from "#slices/courses/api.ts";
 import { kindOf } from "../kind.ts";
 import { teachesActivity } from "../policy.ts";
@@ -15,7 +16,7 @@ export const getStudentDates = operation({
   kind: "read",
   input: z.strictObject({
     activityId: activityIdField,
-    studentId: idField("the student, unless groups submit together").optional(),
+    studentId: personField("the student, unless groups submit together").optional(),
     groupId: idField("the group, if groups submit together").optional(),
   }),
   output: z.object(CourseActivity.pick({ opensAt: true, dueAt: true, closesAt: true }).shape),

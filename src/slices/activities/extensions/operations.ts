@@ -5,6 +5,7 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import {
   courseIdField,
@@ -82,7 +83,7 @@ export const listExtensions = operation({
   input: z.strictObject({
     courseId: courseIdField,
     activityId: idField("an activity, to list only what applies to it").optional(),
-    studentId: idField("a student, to list only theirs and their groups'").optional(),
+    studentId: personField("a student, to list only theirs and their groups'").optional(),
     ...pageFields,
   }),
   output: pageOf(ActivityExtension),
@@ -164,7 +165,7 @@ export const setExtension = operation({
   input: z.strictObject({
     courseId: courseIdField,
     activityId: scopeField,
-    studentId: idField("the student, unless groups submit together").optional(),
+    studentId: personField("the student, unless groups submit together").optional(),
     groupId: idField("the group, if groups submit together").optional(),
     ...extraFields,
   }),

@@ -1,4 +1,4 @@
-/** What teaching assistants can't do to work that is started, or for other sections. We compare it before and after their commands. */
+/** What teaching assistants can't do to work that is started. We compare it before and after their commands. */
 
 import { isDeepStrictEqual } from "node:util";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
@@ -7,21 +7,10 @@ import type { Asking, School } from "#contributions/subject.ts";
 import { changeGuards } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { refusalOfDecision } from "#kernel/declare/policy.ts";
-import {
-  denyWholeCourse,
-  everyoneElse,
-  isLimited,
-  loadAssigned,
-  loadCourseAccess,
-  manages,
-  ownActivityIds,
-  permittedCourses,
-  teaches,
-} from "#slices/courses/api.ts";
+import { everyoneElse, loadAssigned, manages, permittedCourses, teaches } from "#slices/courses/api.ts";
 import type { Activity } from "../activity/course-work.ts";
 import { workInCourse } from "../activity/course-work.ts";
-import { loadVisibility, topIdOf } from "../activity/visibility.ts";
+import { loadVisibility } from "../activity/visibility.ts";
 import { hundredthsMaxOf } from "../kind.ts";
 import { commonDates, shownDates } from "../standing/dates.ts";
 import { isStarted } from "../standing/facts.ts";
@@ -56,13 +45,11 @@ async function loadCompared(asking: Asking, courseId: string) {
   const rows = await workInCourse(asking, courseId);
   const isVisible = await loadVisibility(database, rows);
   const assigned = await loadAssigned(database, [courseId]);
-  const access = await loadCourseAccess(database, asking.actor, courseId);
-  const ownIds = isLimited(access) ? await ownActivityIds(database, { courseId, access }) : null;
+
   const all = rows.map((work) => ({
     ...work,
     isVisible: isVisible(work),
     assigned,
-    isForOtherSections: ownIds?.includes(topIdOf(work)) === false,
   }));
   const settings = new Map<string, Settings>();
   for (const [at, load] of instructorSettings.of(slices).entries())
@@ -104,8 +91,6 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
             `Students have started “${title}”, so only an instructor can make this change.`,
           );
       }
-      // Modules, imports and graded discussions change work without naming it.
-      if (changedWork.some((work) => work.isForOtherSections)) throw refusalOfDecision(denyWholeCourse);
     }
     return [check];
   });

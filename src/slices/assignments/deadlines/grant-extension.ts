@@ -2,6 +2,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
 import { requireOwner, saveExtension } from "#slices/activities/api.ts";
 import { idField } from "#slices/courses/api.ts";
@@ -26,7 +27,7 @@ export const grantExtension = operation({
   kind: "command",
   input: z.strictObject({
     assignmentId: assignmentIdField,
-    studentId: idField("the student, unless groups submit together").optional(),
+    studentId: personField("the student, unless groups submit together").optional(),
     groupId: idField("the group, if groups submit together").optional(),
     dueAt: dueAtField.default(null).meta({ description: "Their due date. Null for the assignment's." }),
     untilAt: untilAtField.default(null).meta({

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { changedBy, idField, requireStorage } from "#slices/courses/api.ts";
+import { changedBy, requireStorage } from "#slices/courses/api.ts";
 import { gradesSubmission } from "../policy.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
@@ -18,7 +19,7 @@ export const addFeedbackFile = operation({
   accepts: "blob",
   input: z.strictObject({
     submissionId: submissionIdField,
-    studentId: idField("the student, to make sure that the file goes to the right person").optional(),
+    studentId: personField("the student, to make sure that the file goes to the right person").optional(),
     uploadId: uploadIdField,
   }),
   output: FeedbackFile,

@@ -2,9 +2,10 @@ import { z } from "zod";
 import { gradeKey } from "#contributions/grades.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { activitiesIn, loadStandings, ownReader } from "#slices/activities/api.ts";
-import { courseIdField, idField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
+import { courseIdField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { afterLateDays } from "../deadlines/late-work.ts";
 import { takesPartInCourse } from "../policy.ts";
@@ -24,7 +25,7 @@ export const getGrades = operation({
   input: z.strictObject({
     courseId: courseIdField,
     assignmentId: assignmentIdField.optional(),
-    studentId: idField("one student, for instructors").optional(),
+    studentId: personField("one student, for instructors").optional(),
     ...pageFields,
   }),
   output: pageOf(GradeEntry),

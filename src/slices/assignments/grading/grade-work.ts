@@ -1,8 +1,10 @@
 /** What one grade and the final grade of two graders have in common. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { idField, nextVersion, versionField } from "#slices/courses/api.ts";
+import { personField } from "#kernel/declare/person-field.ts";
+import { nextVersion, versionField } from "#slices/courses/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { deductionIdsField } from "../deductions/deductions.ts";
 import { acceptRequest } from "../regrade-requests/answer-regrade-request.ts";
@@ -36,7 +38,7 @@ import { type NameView, nameView } from "./pseudonyms.ts";
 
 export const GradeInput = z.strictObject({
   submissionId: submissionIdField,
-  studentId: idField("the student, to make sure that the grade goes to the right person").optional(),
+  studentId: personField("the student, to make sure that the grade goes to the right person").optional(),
   points: pointsField.optional(),
   levels: z
     .array(ChosenLevelInput)
@@ -53,7 +55,7 @@ export const GradeInput = z.strictObject({
     description: "Whether to skip the late deduction for this submission.",
   }),
   adjustments: z
-    .array(z.strictObject({ studentId: idField("the member"), points: pointsField }))
+    .array(z.strictObject({ studentId: personField("the member"), points: pointsField }))
     .max(adjustmentsMax)
     .default([])
     .meta({ description: "For group work: members whose points differ from the group's." }),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, courseStaff, idField, nextVersion, requireVersion } from "#slices/courses/api.ts";
+import { personField } from "#kernel/declare/person-field.ts";
+import { changedBy, courseStaff, nextVersion, requireVersion } from "#slices/courses/api.ts";
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -9,7 +10,7 @@ import { gradingRow, gradingSettingsOf, putGradingRow } from "./grading-settings
 
 const gradersField = (what: string) =>
   z
-    .array(idField("a person who teaches the course"))
+    .array(personField("a person who teaches the course"))
     .max(gradersMax)
     .optional()
     .meta({

@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import {
   activitiesIn,
@@ -9,7 +10,7 @@ import {
   visibleToStudents,
   withoutDraft,
 } from "#slices/activities/api.ts";
-import { courseIdField, idField, loadAssigned, loadCourseAccess, teaches } from "#slices/courses/api.ts";
+import { courseIdField, loadAssigned, loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 import { gradeLookups, gradeOf, myStateOf } from "../assignment/assignments.ts";
 import { fromHundredths } from "../grading/points.ts";
@@ -29,7 +30,7 @@ export const listObservedWork = operation({
   summary:
     "Lists the assignments of a student you observe, with due dates, status, and released grades and feedback.",
   kind: "read",
-  input: z.strictObject({ courseId: courseIdField, studentId: idField("the student"), ...pageFields }),
+  input: z.strictObject({ courseId: courseIdField, studentId: personField("the student"), ...pageFields }),
   output: pageOf(ObservedWork),
   policy: observesStudentInCourse,
   async handle({ input, actor, db, now, slices }) {

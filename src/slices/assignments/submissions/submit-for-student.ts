@@ -3,9 +3,10 @@ import { z } from "zod";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { assignedStudents, changedBy, idField } from "#slices/courses/api.ts";
+import { assignedStudents, changedBy } from "#slices/courses/api.ts";
 import { requireAccepted } from "../drafts/accepted-files.ts";
 import { reasonField } from "../grading/grading-schema.ts";
 import { teachesAssignment } from "../policy.ts";
@@ -34,7 +35,7 @@ export const submitForStudent = operation({
   accepts: "blob",
   input: z.strictObject({
     assignmentId: assignmentIdField,
-    studentId: idField("the student"),
+    studentId: personField("the student"),
     uploadId: uploadIdField,
     reason: reasonField.min(1).meta({ description: "Why the student didn't submit it. They see this." }),
     receivedAt: instantField("end", "When you got the work, which decides if it's late. Null for now.")

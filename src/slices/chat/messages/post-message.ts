@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { idField } from "#slices/courses/api.ts";
@@ -31,7 +32,7 @@ export const postMessage = operation({
     text: textField,
     replyToSeq: seqField.optional().meta({ description: "The message that it replies to." }),
     mentionIds: z
-      .array(idField("a person"))
+      .array(personField("a person"))
       .max(mentionsMax)
       .default([])
       .meta({ description: "People to notify. Name them in the text too, as @Ada Lovelace." }),

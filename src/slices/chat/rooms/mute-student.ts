@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField, idField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { personField } from "#kernel/declare/person-field.ts";
+import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
 import { mutedStudentsMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -11,7 +12,7 @@ export const muteStudent = operation({
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
-    personId: idField("the student"),
+    personId: personField("the student"),
     isMuted: z.boolean().default(true),
   }),
   output: z.object({}),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { courseIdField, groupNamesOf, groupsOfPerson, idField, teaches } from "#slices/courses/api.ts";
@@ -20,7 +21,7 @@ export const openRoom = operation({
   input: z.strictObject({
     courseId: courseIdField,
     groupId: idField("a group, to open its room").optional(),
-    personId: idField("a person, to write to them directly").optional(),
+    personId: personField("a person, to write to them directly").optional(),
   }),
   output: z.object({ roomId: z.string() }),
   policy: chatsInCourse,

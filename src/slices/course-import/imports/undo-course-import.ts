@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { requireInstructor } from "#slices/courses/api.ts";
 import { teachesImport } from "../policy.ts";
 import { CourseImport, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -16,8 +17,10 @@ export const undoCourseImport = operation({
   output: CourseImport,
   policy: teachesImport,
   refusals: { not_applied: "failed_precondition", another_import_runs: "failed_precondition" },
-  async handle({ found: { row }, tx, actor, enqueue }) {
+  async handle({ found, tx, actor, enqueue }) {
+    const { row } = found;
     if (row.applied_by === null) throw new Refusal("not_applied", "This import hasn't added anything.");
+    requireInstructor({ actor, found }, row.applied_by);
     if (row.undo_state === null) {
       await requireNoneRunning(tx, row.course_id);
       await tx

@@ -1,8 +1,9 @@
 import { z } from "zod";
+import { personField } from "#kernel/declare/person-field.ts";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { BegunView, beginCourseView, viewRefusals } from "#slices/identity/api.ts";
 import { instructsCourse } from "../policy.ts";
-import { courseIdField, idField } from "../schema.ts";
+import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 /**
@@ -14,7 +15,7 @@ export const viewAsStudent = operation({
   summary:
     "Lets you view your course as one of its students. Nothing can be changed, and it's recorded in the audit trail.",
   kind: "command",
-  input: z.strictObject({ courseId: courseIdField, personId: idField("the student") }),
+  input: z.strictObject({ courseId: courseIdField, personId: personField("the student") }),
   output: BegunView,
   policy: instructsCourse,
   refusals: viewRefusals,

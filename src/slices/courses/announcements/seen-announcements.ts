@@ -1,4 +1,5 @@
 /** Which announcements someone may read in any course, by id or date. */
+import { staffMessages } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
@@ -42,3 +43,19 @@ export async function announcementsSeenBy(
     }),
   );
 }
+
+/** A correction that is announced during an exam appears above its questions. */
+export const announcedMessages = staffMessages(async (reader, courseId, since) => {
+  const rows = await tablesOf<CoursesTables>(reader.database)
+    .selectFrom("announcements")
+    .select(["id", "course_id", "title", "body", "posted_at"])
+    .where("course_id", "=", courseId)
+    .where("posted_at", ">=", since)
+    .where("posted", "=", true)
+    .where("removed_at", "is", null)
+    .execute();
+  return (await onlyAssigned(reader, rows)).map((row) => ({
+    at: row.posted_at,
+    text: `${row.title}\n\n${row.body}`,
+  }));
+});

@@ -195,3 +195,14 @@ export async function membersOfGroups(
   for (const { group_id, person_id } of rows) members.get(group_id)?.add(person_id);
   return members;
 }
+
+/** Who is in which group of a course. */
+export function membershipsIn(database: Database, courseId: string) {
+  return tablesOf<CoursesTables>(database)
+    .selectFrom("group_sets")
+    .innerJoin("course_groups", "course_groups.group_set_id", "group_sets.id")
+    .innerJoin("group_members", "group_members.group_id", "course_groups.id")
+    .select(["group_id", "course_groups.name as name", "person_id"])
+    .where("group_sets.course_id", "=", courseId)
+    .execute();
+}

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { findEnrollment } from "../members/enrollments.ts";
-import { idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { leaveGroup, membershipIn, placeInGroup, requirePlace } from "./group-members.ts";
@@ -18,7 +18,7 @@ export const setGroupOfPerson = operation({
   kind: "command",
   input: z.strictObject({
     groupSetId: groupSetIdField,
-    personId: idField("the student"),
+    personId: personField("the student"),
     groupId: z
       .string()
       .min(1)

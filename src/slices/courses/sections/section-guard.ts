@@ -1,5 +1,6 @@
 /** A teaching assistant who is limited to their sections is refused everything that isn't listed in `withinSections`. */
-import { accessGuards } from "#kernel/access/guards.ts";
+import { accessGuards, sliceOf } from "#kernel/access/guards.ts";
+import { peopleIn } from "#kernel/declare/person-field.ts";
 import { both, denyForbidden, denyNotFound, isAdministration } from "#kernel/declare/policy.ts";
 import { isLimited } from "../access/course-access.ts";
 import { type InCourse, permittedCourses } from "../access/decide-in-course.ts";
@@ -16,15 +17,12 @@ export const denyWholeCourse = {
 };
 
 export const sectionGuard = accessGuards(async (decision, question, name) => {
-  const { actor, database, slices, input } = question;
+  const { actor, database, input } = question;
   if (!decision.allowed || actor.kind !== "person" || isAdministration(actor)) return decision;
   const isThis = (each: { readonly name: string }) => each.name === name;
   const hasNoCourse = decision.courseIds.length === 0;
-  const rule = slices
-    .find((slice) => name.startsWith(`${slice.name}.`))
-    ?.withinSections?.find(
-      ({ only, except }) => (only === "all" || (only?.some(isThis) ?? hasNoCourse)) && !except?.some(isThis),
-    );
+  const slice = sliceOf(question, name);
+  const rule = slice?.withinSections?.find(({ only }) => only?.some(isThis) ?? hasNoCourse);
   if (rule === undefined) {
     // What checks no course could show any of them.
     const isRefused = hasNoCourse
@@ -37,26 +35,20 @@ export const sectionGuard = accessGuards(async (decision, question, name) => {
     if (isLimited(found.access) && !(await staysWithinSections(database, found, input ?? {})))
       return both(decision, denyWholeCourse);
   }
-  const named = peopleNamedIn(input);
+  const schema = slice?.operations.find(isThis)?.input;
+  const named = schema === undefined ? [] : peopleIn(schema, input);
   if (named.length === 0 && rule.students === undefined) return decision;
   for (const courseId of await permittedCourses(decision, question, isLimited)) {
     const access = await loadCourseAccess(database, actor, courseId);
     const visible = new Set(await visibleStudents(database, { courseId, access }));
+    if (await rule.isAssigned?.(decision.found, question, visible)) return { ...decision, isAssigned: true };
     const owners = await rule.students?.(decision.found, question);
     if (owners !== undefined && !owners.some((id) => visible.has(id)))
       return both(decision, denyNotFound(decision.noun ?? "student"));
-    if (rule.needsAllStudents && !visible.isSupersetOf(new Set(owners)))
-      return both(decision, denyWholeCourse);
+
     const others = new Set(named).difference(visible);
     if (others.size > 0 && !others.isSubsetOf(new Set(await courseStaff(database, courseId))))
       return both(decision, denyNotFound("student"));
   }
   return decision;
 });
-
-/** The values of `studentId`, `personId` and their plurals, at any depth. */
-function peopleNamedIn(value: unknown, field = ""): string[] {
-  if (typeof value === "string") return /^(?:student|person)Ids?$/.test(field) ? [value] : [];
-  if (Array.isArray(value)) return value.flatMap((each) => peopleNamedIn(each, field));
-  return Object.entries(value ?? {}).flatMap(([key, each]) => peopleNamedIn(each, key));
-}

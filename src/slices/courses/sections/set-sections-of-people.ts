@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { rolesIn } from "../members/students.ts";
 import { managesCourse } from "../policy.ts";
-import { courseIdField, idField } from "../schema.ts";
+import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { requireSections, setSections } from "./section-members.ts";
 import { sectionIdField, sectionsMax } from "./section-schema.ts";
@@ -10,7 +11,7 @@ import { sectionIdField, sectionsMax } from "./section-schema.ts";
 const peopleMax = 50;
 
 const Placement = z
-  .strictObject({ personId: idField("the person"), sectionIds: z.array(sectionIdField).max(sectionsMax) })
+  .strictObject({ personId: personField("the person"), sectionIds: z.array(sectionIdField).max(sectionsMax) })
   .meta({ id: "SectionsOfPerson" });
 
 /** Replaces the sections of each person. They can have several or none, and keep their work. */

@@ -2,7 +2,7 @@
 
 import type { Asking } from "#contributions/subject.ts";
 import { type ClosedBook, closedBooks } from "#contributions/work-limits.ts";
-import { accessGuards } from "#kernel/access/guards.ts";
+import { accessGuards, sliceOf } from "#kernel/access/guards.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { both, denyForbidden, isAdministration } from "#kernel/declare/policy.ts";
 import { studies } from "../access/course-access.ts";
@@ -23,18 +23,19 @@ export async function closedAmong(
 }
 
 export const closedBookGuard = accessGuards(async (decision, question, name) => {
-  const { actor, database, slices } = question;
+  const { actor, database } = question;
   if (!decision.allowed || actor.kind !== "person") return decision;
-  const slice = slices.find((each) => name.startsWith(`${each.name}.`));
+  const slice = sliceOf(question, name);
   const isThis = (each: { readonly name: string }) => each.name === name;
   const hasNoCourse = decision.courseIds.length === 0;
-  const staysOpen = slice?.staysOpen?.some(
+  const rule = slice?.staysOpen?.find(
     ({ only, except, when }) =>
       (only?.some(isThis) ?? hasNoCourse) &&
       !except?.some(isThis) &&
       (when?.(decision.found, question) ?? true),
   );
-  if (staysOpen || (hasNoCourse && isAdministration(actor))) return decision;
+  if ((rule !== undefined && rule.during === undefined) || (hasNoCourse && isAdministration(actor)))
+    return decision;
   // What checks no course could show any of them.
   const courses = hasNoCourse
     ? await coursesStudiedBy(database, actor.personId)
@@ -42,7 +43,8 @@ export const closedBookGuard = accessGuards(async (decision, question, name) => 
   const closed = (await closedAmong(question, courses)).find(
     ({ activityIds }) => !activityIds.includes(decision.activity?.id ?? ""),
   );
-  if (closed === undefined) return decision;
+  if (closed === undefined || (await rule?.during?.(closed.activityIds, decision.found, question)))
+    return decision;
   if (slice?.rooms?.find(isThis)?.closedBookPart !== undefined) return { ...decision, isClosedBook: true };
   return both(decision, { ...denyForbidden(closed.message), code: "closed_book" });
 });

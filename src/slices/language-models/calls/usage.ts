@@ -1,6 +1,8 @@
 /** Counts answers and costs for each person, each course and the school, and decides whether there is room for more. */
+
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { personField } from "#kernel/declare/person-field.ts";
 import { idField } from "#slices/courses/api.ts";
 import { consentOf } from "../rules/purposes.ts";
 import { covers, rulesOf } from "../rules/rules.ts";
@@ -9,7 +11,7 @@ import type { LanguageModelsTables, ModelUsageTable } from "../tables.ts";
 
 /** Not `personId` and `courseId`: the audit trail would show admins who asked when. */
 export const Charge = z.strictObject({
-  person: idField("the person who asked"),
+  person: personField("the person who asked"),
   course: idField("the course"),
   day: z
     .string()

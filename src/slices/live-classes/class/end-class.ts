@@ -4,7 +4,6 @@ import { minuteMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { setRoomClosed } from "#slices/chat/api.ts";
-import { isLimited } from "#slices/courses/api.ts";
 import { classEnded } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { syncMediaJob } from "../media/sync-media.ts";
@@ -27,8 +26,7 @@ export const endClass = operation({
   output: LiveClass,
   policy: hostsClass,
   async handle(context) {
-    const { row, access } = context.found;
-    return shownClass(await end(context, row, isLimited(access) ? { limitedId: access.limitedId } : {}));
+    return shownClass(await end(context, context.found.row, {}));
   },
 });
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { idField } from "#slices/courses/api.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { hostsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -12,7 +12,7 @@ export const muteStudents = operation({
   summary: "Turns off the microphone of one student in a live class, or of all. They can turn it on again.",
   kind: "command",
   priority: "high",
-  input: z.strictObject({ classId: classIdField, personId: idField("the student").optional() }),
+  input: z.strictObject({ classId: classIdField, personId: personField("the student").optional() }),
   output: z.object({}),
   policy: hostsClass,
   refusals: mediaRefusals,

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { changedBy, idField } from "#slices/courses/api.ts";
+import { personField } from "#kernel/declare/person-field.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { hostsClass } from "../policy.ts";
 import { AttendanceStatus, classIdField, marksMax } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -14,7 +15,7 @@ export const markAttendance = operation({
   kind: "command",
   input: z.strictObject({
     classId: classIdField,
-    personIds: z.array(idField("a student")).min(1).max(marksMax),
+    personIds: z.array(personField("a student")).min(1).max(marksMax),
     status: AttendanceStatus.nullable().meta({ description: "Null removes their marks." }),
     onlyUnmarked: z
       .boolean()

@@ -12,8 +12,7 @@ import { hasAttended, loadRoll } from "./records.ts";
 
 const Ending = z.object({
   classId: z.string(),
-  /** The limited assistant who ended it. They only decide about their own students. */
-  limitedId: z.string().exactOptional(),
+
   /** No one ended it, so we don't know which sections' attendance was taken. */
   isForgotten: z.boolean().exactOptional(),
 });
@@ -32,15 +31,11 @@ export const recordAbsencesJob = job({
 
 async function recordSome(
   { tx }: Step<LiveClassesTables>,
-  { classId, limitedId, isForgotten }: Ending,
+  { classId, isForgotten }: Ending,
 ): Promise<boolean> {
   const [row] = await classesByIds(tx, [classId]);
   if (row === undefined) return false;
-  const { statuses, attendedCount } = await loadRoll(
-    tx,
-    row,
-    limitedId === undefined ? undefined : { kind: "member", role: "teaching_assistant", limitedId },
-  );
+  const { statuses, attendedCount } = await loadRoll(tx, row);
   // The host was only trying it out.
   if (attendedCount === 0) return false;
   const sections = isForgotten ? await sectionIdsByPerson(tx, [row.course_id]) : undefined;

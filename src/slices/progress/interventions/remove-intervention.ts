@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { requireInstructor } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { deleteIntervention } from "./interventions.ts";
 import { teachesCourseOfIntervention } from "./policy.ts";
@@ -12,7 +13,8 @@ export const removeIntervention = operation({
   input: z.strictObject({ interventionId: interventionIdField }),
   output: z.object({}),
   policy: teachesCourseOfIntervention,
-  async handle({ input, tx }) {
+  async handle({ input, tx, actor, found }) {
+    requireInstructor({ actor, found }, found.row.created_by);
     await deleteIntervention(tx, input.interventionId);
     return {};
   },

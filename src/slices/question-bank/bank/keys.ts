@@ -8,6 +8,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import {
   activityKind,
   commonDates,
+  otherStudentsHave,
   ownStandings,
   shownDates,
   workInCourse,
@@ -15,8 +16,9 @@ import {
 } from "#slices/activities/api.ts";
 import { type InCourse, loadAssigned, teaches } from "#slices/courses/api.ts";
 import { solutionOf } from "../item/solution.ts";
+import { ItemPool } from "../schema.ts";
 import { listedItems } from "./look-ups.ts";
-import { poolHasAny } from "./pools.ts";
+import { itemsInPools, poolHasAny } from "./pools.ts";
 
 /** All work in a course that asks questions of the bank, drafts included. */
 export async function loadItemUses({ database, slices, now }: Looking, courseId: string): Promise<ItemUse[]> {
@@ -119,3 +121,22 @@ export async function requireKeys(asking: Asking, showing: Showing): Promise<Key
   if (keys === null && !showing.isGraded) throw keysReserved();
   return keys;
 }
+
+/** The versions of the questions that other sections' work asks or can draw. */
+export const keysOfOtherSections = otherStudentsHave(async (asking, courseId, workIds) => {
+  const { database } = asking;
+  const uses = (await loadItemUses(asking, courseId)).filter(({ id }) => workIds.includes(id));
+  const asked = await listedItems(database, courseId, [...new Set(uses.flatMap(({ itemIds }) => itemIds))]);
+  const pools = await itemsInPools(
+    database,
+    courseId,
+    uses.flatMap(({ pools }) => pools.map((pool) => ItemPool.parse(pool))),
+  );
+  return [[...asked.values()], ...[...new Set(pools)].map((pool) => pool.slice(0, pool.length))].map(
+    (items) =>
+      items
+        .map(({ itemId, version }) => `${itemId} ${version}`)
+        .sort()
+        .join(),
+  );
+});

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { instantField } from "#kernel/declare/instant-field.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { minutesMax, timeFactorMax } from "#slices/activities/api.ts";
 import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
@@ -10,7 +11,7 @@ import { attemptsMax } from "../quiz/settings-schema.ts";
 /** Per quiz, so that one command can delete a quiz with all of them. */
 export const accommodationsMax = 400;
 export const accommodationFields = {
-  studentId: idField("the student"),
+  studentId: personField("the student"),
   quizId: idField("the quiz, or null for all quizzes of the course").nullable().default(null),
   timeFactor: z
     .number()

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { personField } from "#kernel/declare/person-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { selectExtensions } from "#slices/activities/api.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
@@ -27,7 +28,7 @@ export const listAccommodations = operation({
   input: z.strictObject({
     courseId: courseIdField,
     quizId: idField("a quiz whose accommodations are included").optional(),
-    studentId: idField("a student, to list only theirs").optional(),
+    studentId: personField("a student, to list only theirs").optional(),
     ...pageFields,
   }),
   output: pageOf(Accommodation),

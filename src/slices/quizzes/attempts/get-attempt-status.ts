@@ -1,10 +1,13 @@
 import { z } from "zod";
+import { staffMessages } from "#contributions/work-limits.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
+import { isLocking } from "../exams/lock.ts";
 import { isMonitored } from "../exams/presence.ts";
 import { operation } from "../tables.ts";
 import { attemptStates, isInSession, loadAttemptState } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
-import { endsAtField, heldFields, nowField } from "./schema.ts";
+import { ExamMessage, endsAtField, heldFields, nowField } from "./schema.ts";
 
 /** What the page of an open attempt keeps live. It reads no answers, so saving one never repeats it. */
 export const getAttemptStatus = operation({
@@ -20,6 +23,10 @@ export const getAttemptStatus = operation({
     isMonitored: z.boolean().meta({ description: "Whether the people who teach see if you're online." }),
     rules: QuizRules,
     endsAt: endsAtField,
+    needsProctor: z.boolean().meta({ description: "Whether that password is a code from a proctor." }),
+    messages: z
+      .array(ExamMessage)
+      .meta({ description: "From staff, oldest first. Empty unless it's open here." }),
     now: nowField,
   }),
   clockFields: ["now"],
@@ -30,13 +37,26 @@ export const getAttemptStatus = operation({
       actor,
       db,
       now,
+      slices,
     } = context;
     const { state, rules } = await loadAttemptState(db, context);
-    const needsPassword = quiz.password !== null && !isInSession(row, actor);
+    const needsProctor = isLocking(row, quiz, now) && !isInSession(row, actor);
+    const needsPassword = needsProctor || (quiz.password !== null && !isInSession(row, actor));
+    const messages =
+      state !== "open"
+        ? []
+        : [
+            ...(quiz.messages ?? []),
+            ...(await gather(isMonitored(quiz) ? staffMessages.of(slices) : [], (load) =>
+              load({ database: db, actor }, quiz.course_id, row.started_at),
+            )),
+          ];
     return {
       title: quiz.title,
       state,
       needsPassword,
+      needsProctor,
+      messages: messages.toSorted((one, other) => one.at - other.at),
       isMonitored: isMonitored(quiz),
       rules,
       endsAt: deadlineOf(rules, row.started_at),

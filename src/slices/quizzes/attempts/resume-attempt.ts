@@ -1,11 +1,12 @@
 import { z } from "zod";
+import { isLocking } from "../exams/lock.ts";
 import { operation } from "../tables.ts";
 import { heldRefusals, holderOf, isInSession, loadAttemptState, refusalIn } from "./holder.ts";
-import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
+import { limitGuesses, passwordRefusals, requireMoveCode, requirePassword } from "./password.ts";
 import { ownsAttempt } from "./policy.ts";
 import { attemptIdField, heldFields, passwordField } from "./schema.ts";
 
-/** Moves an attempt to this tab. Another session needs the password, so that no one continues from outside the room. */
+/** Moves an attempt to this tab. Another session needs the password or, in a room, a proctor's code. */
 export const resumeAttempt = operation({
   name: "quizzes.resumeAttempt",
   summary: "Moves your open attempt to this tab or device. The other one can no longer save answers.",
@@ -19,16 +20,23 @@ export const resumeAttempt = operation({
   async prepare(context) {
     const { state } = await context.read((db) => loadAttemptState(db, context));
     if (state === "time_up" || state === "submitted") throw refusalIn(state);
-    limitGuesses(context, context.found.parent);
+    const { row, parent } = context.found;
+    limitGuesses(
+      context,
+      isLocking(row, parent, context.now) ? { id: row.id, password: row.move_code } : parent,
+    );
   },
   async handle(context) {
     const { input, found, actor, tx } = context;
     const { state } = await loadAttemptState(tx, context);
     if (state === "time_up" || state === "submitted") throw refusalIn(state);
-    if (!isInSession(found.row, actor)) requirePassword(found.parent, input.password);
+    const isMoving = !isInSession(found.row, actor);
+    if (isMoving && isLocking(found.row, found.parent, context.now))
+      requireMoveCode(found.row, input.password);
+    else if (isMoving) requirePassword(found.parent, input.password);
     await tx
       .updateTable("quiz_attempts")
-      .set({ holder: holderOf(actor, input.tab) })
+      .set({ holder: holderOf(actor, input.tab), ...(isMoving && { move_code: null }) })
       .where("id", "=", input.attemptId)
       .execute();
     // Saving only reads the holder. This write conflicts with a save that is under way, which this tab would otherwise miss.

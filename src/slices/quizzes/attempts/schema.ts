@@ -106,3 +106,10 @@ export const AttemptSummary = z
   })
   .meta({ id: "AttemptSummary" });
 export type AttemptSummary = z.output<typeof AttemptSummary>;
+
+export const ExamMessage = z
+  .object({
+    at: z.int().meta({ description: "Milliseconds UTC." }),
+    text: z.string().meta({ description: "In Markdown." }),
+  })
+  .meta({ id: "ExamMessage" });

@@ -93,6 +93,7 @@ export const startAttempt = operation({
         scoring: Scoring.parse(settingsOf(quiz)),
         points_max_hundredths: drawn.reduce((sum, item) => sum + item.points_max_hundredths, 0),
         ungraded: 0,
+        is_unlocked: false,
       })
       .execute();
     const blank = {

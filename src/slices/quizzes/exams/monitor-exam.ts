@@ -7,10 +7,12 @@ import {
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules } from "../accommodations/rules.ts";
-import { nowField } from "../attempts/schema.ts";
+import { ExamMessage, nowField } from "../attempts/schema.ts";
 import { teachesQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { isLocking } from "./lock.ts";
+import { isInRoom } from "./requirements.ts";
 
 /** There are no pages, because a proctor must see everyone who is offline. */
 const studentsMax = 2_000;
@@ -25,6 +27,9 @@ const MonitoredStudent = z
       .nullable()
       .meta({ description: "When the time of their latest attempt is up. Milliseconds UTC." }),
     extraMinutes: z.int(),
+    isLocked: z.boolean().nullable().meta({
+      description: "Whether everything else is paused for them. Null without an open attempt in a room.",
+    }),
   })
   .meta({ id: "MonitoredStudent" });
 
@@ -43,6 +48,7 @@ export const monitorExam = operation({
       .string()
       .nullable()
       .meta({ description: "Quits Safe Exam Browser. Null if the quiz doesn't require it." }),
+    messages: z.array(ExamMessage).meta({ description: "What `sendExamMessage` has sent." }),
     now: nowField,
   }),
   clockFields: ["now"],
@@ -58,7 +64,7 @@ export const monitorExam = operation({
     const page = await studentsByName(db, courseId, { among, limit: studentsMax });
     const attempts = await db
       .selectFrom("quiz_attempts")
-      .select(["student_id", "started_at", "submitted_by"])
+      .select(["student_id", "started_at", "submitted_by", "is_unlocked"])
       .where("quiz_id", "=", quiz.id)
       .orderBy("id")
       .execute();
@@ -73,8 +79,15 @@ export const monitorExam = operation({
         state: attempt === undefined ? "not_started" : states[attempt.submitted_by ?? "open"],
         endsAt: attempt === undefined ? null : deadlineOf(rules, attempt.started_at),
         extraMinutes: rules.extraMinutes,
+        isLocked: attempt?.submitted_by === null && isInRoom(quiz) ? isLocking(attempt, quiz, now) : null,
       };
     });
-    return { students, hasMore: page.nextCursor !== null, quitPassword: quiz.quit_password, now };
+    return {
+      students,
+      hasMore: page.nextCursor !== null,
+      quitPassword: quiz.quit_password,
+      messages: quiz.messages ?? [],
+      now,
+    };
   },
 });

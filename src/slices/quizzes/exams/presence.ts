@@ -1,4 +1,5 @@
 /** Who has an exam on their screen. It's a room, so it works across nodes, and coming and going writes nothing. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
@@ -8,9 +9,10 @@ import { attemptsOf } from "../attempts/attempts.ts";
 import { isInSession } from "../attempts/holder.ts";
 import { seesQuiz } from "../policy.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+import { isInRoom } from "./requirements.ts";
 
-/** Exams, and ungraded rehearsals in Safe Exam Browser. */
-export const isMonitored = (quiz: QuizzesTable): boolean => quiz.is_exam || quiz.requires_exam_browser;
+/** Exams, and ungraded rehearsals in a room. */
+export const isMonitored = (quiz: QuizzesTable): boolean => quiz.is_exam || isInRoom(quiz);
 
 type Profile =
   | { readonly role: "student" }

@@ -1,11 +1,10 @@
 /** Where a quiz can be taken. It's part of the attempt's policies, so the kernel checks it for every request on every transport. */
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
-import { accessGuards } from "#kernel/access/guards.ts";
-import { allow, both, type Decision, denyForbidden, type Question } from "#kernel/declare/policy.ts";
+import { allow, type Decision, denyForbidden, type Question } from "#kernel/declare/policy.ts";
 import { comesFrom, schoolNetworks } from "#slices/identity/api.ts";
 import type { QuizzesTable } from "../tables.ts";
-import { examCookieOf, hasConfigKey } from "./exam-browser.ts";
+import { hasConfigKey } from "./exam-browser.ts";
 
 export const ExamRequirement = z.enum(["school_network", "exam_browser"]).meta({ id: "ExamRequirement" });
 
@@ -39,10 +38,7 @@ export async function whyUnreachable(database: Database, quiz: QuizzesTable): Pr
     : null;
 }
 
-/** Closed book only closes the exam's own course. The tutor or chat of another would be a way around the locked browser. */
-export const examBrowserGuard = accessGuards(async (decision, { origin }) => {
-  const { courseId } = examCookieOf(origin);
-  if (!decision.allowed || courseId === undefined || decision.courseIds.every((id) => id === courseId))
-    return decision;
-  return both(decision, denyForbidden("You can't open other courses in Safe Exam Browser."));
-});
+/** Whether it's taken in a room, where a proctor can see the screens. */
+export const isInRoom = (
+  quiz: Pick<QuizzesTable, "requires_exam_browser" | "requires_school_network">,
+): boolean => quiz.requires_exam_browser || quiz.requires_school_network;

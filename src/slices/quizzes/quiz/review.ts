@@ -4,6 +4,7 @@ import type { Kysely } from "kysely";
 import { activitiesByIds, shownFrom } from "#slices/activities/api.ts";
 import { type ClassRules, datesOfQuiz, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
+import { isInRoom } from "../exams/requirements.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import type { ReviewTime } from "./settings-schema.ts";
 
@@ -105,8 +106,8 @@ function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
       .map(({ opensAt, closesAt }) => `${opensAt} ${closesAt}`),
   );
   if (!quiz.graded) return 0;
-  const isInRoom = quiz.requires_exam_browser || quiz.requires_school_network;
-  if (sittings.size < 2) return isInRoom ? shownAt("after_close", quiz, rules) : 0;
+
+  if (sittings.size < 2) return isInRoom(quiz) ? shownAt("after_close", quiz, rules) : 0;
   return Math.max(...rules.closingDates(quiz).map((at) => (at === Infinity ? (quiz.released_at ?? at) : at)));
 }
 

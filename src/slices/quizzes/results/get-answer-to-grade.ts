@@ -32,6 +32,7 @@ import { operation } from "../tables.ts";
 import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
 import { pointsOf } from "./grade.ts";
 import { equalAnswerIds } from "./grade-equal-answers.ts";
+import { accessToQuestion } from "./question-graders.ts";
 import { responseText } from "./response-text.ts";
 
 const AnswerGrade = z
@@ -91,12 +92,9 @@ export const getAnswerToGrade = operation({
   }),
   output: AnswerToGrade,
   policy: teachesQuiz,
-  async handle({
-    input: { quizId, itemId, answerId, sectionId },
-    found: { row: quiz, ...inCourse },
-    actor,
-    db,
-  }) {
+  async handle({ input: { quizId, itemId, answerId, sectionId }, found, actor, db }) {
+    const { row: quiz } = found;
+    const inCourse = await accessToQuestion(db, found, { quiz_id: quizId, item_id: itemId });
     const newest = await requireAsked(db, quiz, itemId);
     const visible = await submittedAnswers(db, quizId)
       .where(isAmong("student_id", await visibleStudents(db, inCourse)))
@@ -104,7 +102,12 @@ export const getAnswerToGrade = operation({
       .where("item_id", "=", itemId)
       .orderBy("id")
       .execute();
-    const chosen = await visibleStudents(db, inCourse, sectionId);
+    // An assistant who was given this question grades it for everyone.
+    const chosen = await visibleStudents(
+      db,
+      inCourse,
+      inCourse.access === found.access ? sectionId : undefined,
+    );
     // A link to an answer works whichever section is chosen.
     const all = visible.filter((row) => row.id === answerId || (chosen?.has(row.student_id) ?? true));
     const ids = all.map(({ id }) => id);
@@ -143,7 +146,10 @@ export const getAnswerToGrade = operation({
     };
     const { response } = answer;
     const requests = (await requestsOf(db, answer.attempt_id)).filter((row) => row.answer_id === id);
-    const open = requests[0]?.state === "open" ? await openRegradeRequests(db, [quizId]) : [];
+    const open =
+      requests[0]?.state === "open" && inCourse.access === found.access
+        ? await openRegradeRequests(db, [quizId])
+        : [];
     const nextRequest = open.find(
       ({ studentId, path }) => !path.endsWith(id) && (chosen?.has(studentId) ?? true),
     );

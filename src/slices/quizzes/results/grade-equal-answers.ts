@@ -1,4 +1,5 @@
 /** Answers that are word for word the same, so that one grade serves them all. It needs no model. */
+
 import { type Kysely, sql } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -13,6 +14,7 @@ import {
 import { gradesAnswer } from "../policy.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { loadSeenVersions, submittedAnswers } from "./answers.ts";
+import { accessToQuestion } from "./question-graders.ts";
 import { answerGradeRefusals, givenIn, inputOf, writeAnswerGrade } from "./write-answer-grade.ts";
 
 /** Longer answers are rarely equal, and a class of them is too much to read for each grade. */
@@ -72,7 +74,12 @@ export const gradeEqualAnswers = operation({
     if (grade === null || found.row.grade_version !== input.version)
       throw new Refusal("stale_version", "This answer has no grade, or it has changed. Look at it again.");
     const by = changedBy(actor);
-    const among = await visibleStudents(tx, found, input.sectionId);
+    const inCourse = await accessToQuestion(tx, found, found.row);
+    const among = await visibleStudents(
+      tx,
+      inCourse,
+      inCourse.access === found.access ? input.sectionId : undefined,
+    );
     const ids = await equalAnswerIds(tx, found.row, { among, graderId: by });
     const some = ids.slice(0, answersPerCall);
     for (const id of some) {

@@ -1,13 +1,14 @@
 import { z } from "zod";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
-import { isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
+import { isAmong, isLimited, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { ItemType, listedItems } from "#slices/question-bank/api.ts";
 import { teachesQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { askedItemIds, submittedAnswers } from "./answers.ts";
+import { gradersByItem } from "./question-graders.ts";
 import { regradeJob } from "./regrade-item.ts";
 
 const AskedItem = z
@@ -20,6 +21,7 @@ const AskedItem = z
     gradedByHand: z.int(),
     isEdited: z.boolean().meta({ description: "Whether some answers were scored with an earlier version." }),
     correction: Correction.nullable(),
+    graderIds: z.array(z.string()).meta({ description: "Who grades it for the whole class." }),
   })
   .meta({ id: "AskedItem" });
 
@@ -32,8 +34,13 @@ export const listAskedItems = operation({
   output: pageOf(AskedItem).extend({ job: jobField }),
   policy: teachesQuiz,
   async handle({ input, found: { row: quiz, courseId, access }, db }) {
+    const graders = await gradersByItem(db, quiz.id);
+    const givenIds = [...graders].flatMap(([itemId, ids]) =>
+      isLimited(access) && ids.includes(access.limitedId) ? itemId : [],
+    );
+    const among = await visibleStudents(db, { courseId, access }, input.sectionId);
     const rows = await submittedAnswers(db, quiz.id)
-      .where(isAmong("student_id", await visibleStudents(db, { courseId, access }, input.sectionId)))
+      .where((each) => each.or([isAmong("student_id", among), each("item_id", "in", ["", ...givenIds])]))
       .select(({ fn }) => [
         "item_id",
         fn.countAll().as("answers"),
@@ -60,6 +67,7 @@ export const listAskedItems = operation({
           gradedByHand: Number(byHand),
           isEdited: oldest < version,
           correction: corrections.get(itemId) ?? null,
+          graderIds: graders.get(itemId) ?? [],
         };
       });
     const urgency = ({ toGrade, isEdited, correction }: z.output<typeof AskedItem>) =>

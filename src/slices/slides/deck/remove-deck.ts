@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { Step } from "#kernel/declare/step.ts";
+import { requireInstructor } from "#slices/courses/api.ts";
 import { dropExports } from "../exports/exports.ts";
 import { deckImages } from "../images/images.ts";
 import { deckIdField, deckRows, teachesDeck } from "../policy.ts";
@@ -17,6 +18,7 @@ export const removeDeck = operation({
   policy: teachesDeck,
   async handle(context) {
     const { row, courseId } = context.found;
+    requireInstructor(context, row.updated_by);
     await replaceJob(context, row, null);
     await deckRows.update(context, row, { removed_at: context.now });
     await context.enqueue(purgeJob, { deckId: row.id }, { courseId });

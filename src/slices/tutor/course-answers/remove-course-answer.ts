@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { requireInstructor } from "#slices/courses/api.ts";
 import { courseAnswerChanged } from "../events.ts";
 import { operation } from "../tables.ts";
 import { courseAnswerIdField, editsCourseAnswer } from "./course-answers.ts";
@@ -11,7 +12,9 @@ export const removeCourseAnswer = operation({
   input: z.strictObject({ courseAnswerId: courseAnswerIdField }),
   output: z.object({}),
   policy: editsCourseAnswer,
-  async handle({ found: { row }, tx, emit }) {
+  async handle({ found, actor, tx, emit }) {
+    const { row } = found;
+    requireInstructor({ actor, found }, row.updated_by);
     await tx.deleteFrom("course_answers").where("id", "=", row.id).execute();
     emit(courseAnswerChanged, { courseAnswerId: row.id, courseId: row.course_id });
     return {};

@@ -19,8 +19,8 @@ export const exportRatings = operation({
   output: TextFile,
   whileLocked: "open",
   policy: teachesCourse,
-  async handle({ input, actor, db, now }) {
-    const { turns: shared } = await sharedTurns(db, input, now);
+  async handle({ input, found, actor, db, now }) {
+    const { turns: shared } = await sharedTurns(db, input, now, found);
     const rated = shared.filter(({ rating, result }) => rating !== null && result !== "hinted");
     const materialIds = [...new Set(rated.flatMap(({ source_id }) => source_id ?? []))];
     const materials = await openMaterials(db, actor, { materialIds, now });

@@ -23,8 +23,8 @@ export const getInsights = operation({
   }),
   whileLocked: "open",
   policy: teachesCourse,
-  async handle({ input, db, now }) {
-    const { turns, isPartial, showsNames } = await sharedTurns(db, input, now);
+  async handle({ input, found, db, now }) {
+    const { turns, isPartial, showsNames } = await sharedTurns(db, input, now, found);
     const count = (wanted: Result) => turns.filter(({ result }) => result === wanted).length;
     const durations = turns.map(({ duration_ms }) => duration_ms).sort((one, other) => one - other);
     return {

@@ -50,9 +50,9 @@ export const listAskedQuestions = operation({
   output: pageOf(Asked),
   whileLocked: "open",
   policy: teachesCourse,
-  async handle({ input, actor, db, now, slices }) {
+  async handle({ input, found, actor, db, now, slices }) {
     const { courseId, topic } = input;
-    const listed = (await sharedTurns(db, input, now)).turns.filter(lists[input.list]);
+    const listed = (await sharedTurns(db, input, now, found)).turns.filter(lists[input.list]);
     const placeOf = await placesOf({ database: db, actor, now, slices }, courseId, listed);
     const chosen = listed.filter((turn) => topic === undefined || placeOf(turn)?.path === topic);
     const { questions, redact } = await askedQuestions(db, courseId, chosen);

@@ -23,8 +23,8 @@ export const listTopics = operation({
   output: pageOf(Topic),
   whileLocked: "open",
   policy: teachesCourse,
-  async handle({ input, actor, db, now, slices }) {
-    const { turns } = await sharedTurns(db, input, now);
+  async handle({ input, found, actor, db, now, slices }) {
+    const { turns } = await sharedTurns(db, input, now, found);
     const placeOf = await placesOf({ database: db, actor, now, slices }, input.courseId, turns);
     const topics = [...Map.groupBy(turns, (turn) => placeOf(turn)?.path).values()].flatMap((here) => {
       const place = here[0] && placeOf(here[0]);

@@ -6,7 +6,8 @@
 import type { ExpressionBuilder, Kysely } from "kysely";
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
-import { courseIdField } from "#slices/courses/api.ts";
+import type { InCourse } from "#slices/courses/api.ts";
+import { courseIdField, visibleStudents } from "#slices/courses/api.ts";
 import type { Outcome } from "../pipeline/chunks.ts";
 import { schoolRow } from "../rules/stored-rules.ts";
 import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
@@ -68,7 +69,13 @@ export interface SharedTurn extends Pick<TutorTurnsTable, (typeof columns)[numbe
 }
 
 /** The turns of a course that instructors may learn about, newest first, and whether older ones were left out. */
-export async function sharedTurns(db: Kysely<TutorTables>, { courseId, period }: Scope, now: number) {
+export async function sharedTurns(
+  db: Kysely<TutorTables>,
+  { courseId, period }: Scope,
+  now: number,
+  found: InCourse,
+) {
+  const own = await visibleStudents(db, found);
   // In whole days, or the moment at which a question disappears would tell when it was asked.
   const today = now - (now % dayMs);
   const namesSince = (await schoolRow(db)).names_shown_at;
@@ -94,7 +101,8 @@ export async function sharedTurns(db: Kysely<TutorTables>, { courseId, period }:
     // A turn is stored when its answer ends. What counts is what the student was told before it.
     const began = row.asked_at - row.duration_ms;
     // A question about graded work can contain that work, which may be graded anonymously.
-    const isNamed = namesSince !== null && began > namesSince && row.work_id === null;
+    const isNamed =
+      namesSince !== null && began > namesSince && row.work_id === null && (own?.has(row.person_id) ?? true);
     const question = row.question.slice(0, questionLengthMax).toWellFormed();
     return result === null ? [] : [{ ...row, question, result, isNamed }];
   });

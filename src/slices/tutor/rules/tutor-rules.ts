@@ -8,6 +8,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { activityKind, pathsOf, topIdOf, workOpenTo } from "#slices/activities/api.ts";
+import { examLockOf } from "#slices/courses/api.ts";
 import { languageOf, timeZonesOf } from "#slices/identity/api.ts";
 import type { StageSwitches } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
@@ -47,11 +48,8 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
   const course = await courseRulesRow(database, courseId);
   const modeOf = await modesIn(database, courseId);
   const work = await workOpenTo(asking, courseId);
-  const [exam] = await closedBy(
-    asking,
-    courseId,
-    work.filter((each) => modeOf(each) === "closed_book"),
-  );
+  const closedBook = work.filter((each) => modeOf(each) === "closed_book");
+  const exam = (await examLockOf(asking)) ?? (await closedBy(asking, courseId, closedBook))[0];
   let closed: Refusal | null = null;
   if (exam !== undefined) closed = refusal("closed_book", exam.message);
   else if (!school.enabled) closed = refusal("tutor_off", "Your school has turned the tutor off.");

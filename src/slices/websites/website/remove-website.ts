@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { requireInstructor } from "#slices/courses/api.ts";
 import { dropPage, pageHeads } from "../pages/pages.ts";
 import { changesWebsite } from "../policy.ts";
 import { dropOldRun } from "../runs/runs.ts";
@@ -19,7 +20,9 @@ export const removeWebsite = operation({
   input: z.strictObject({ websiteId: websiteIdField }),
   output: z.object({}),
   policy: changesWebsite,
-  async handle({ tx, now, enqueue, input: { websiteId } }) {
+  async handle({ tx, now, enqueue, actor, found, input: { websiteId } }) {
+    if (found.access !== null)
+      requireInstructor({ actor, found: { access: found.access } }, found.website.created_by);
     await changeWebsite(tx, websiteId, { removed_at: now, next_run_at: null });
     await enqueue(deleteWebsite, { websiteId });
     return {};

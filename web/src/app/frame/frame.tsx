@@ -36,6 +36,10 @@ import { SignInAgain } from "./sign-in-again.tsx";
 import { useLanguage } from "./use-language.ts";
 import { ViewBanner } from "./view-banner.tsx";
 
+const ExamBanner = lazyPart(
+  async () => (await import("../../features/quizzes/exams/exam-banner.tsx")).ExamBanner,
+);
+
 const courseLinksMax = 12;
 const otherNodesMax = 4;
 const phoneItemsMax = 6;
@@ -109,6 +113,7 @@ function FrameOf({ me }: { readonly me: Me }) {
         <ClosedBanner />
         <SecondStepBanner />
         <LockedBanner />
+        <PausedBanner />
         <ConnectionBanner />
         <ArchivedBanner />
         <main id="main" tabIndex={-1}>
@@ -217,6 +222,12 @@ function CourseLinks() {
       ))}
     </nav>
   );
+}
+
+/** Only an exam in a room pauses the list of courses, so other pages make no request for this. */
+function PausedBanner() {
+  const { error } = usePages("courses.listCourses", {});
+  return error instanceof CallError && error.code === "closed_book" && <ExamBanner />;
 }
 
 function ConnectionBanner() {

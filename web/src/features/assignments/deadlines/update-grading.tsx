@@ -2,7 +2,8 @@
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, usePages, useRead } from "../../../client/data.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { useStaff } from "../../../shared/course/use-staff.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { DialogActions } from "../../../ui/forms/dialog-actions.tsx";
@@ -105,16 +106,4 @@ function GradingForm({ courseId, grading, onClose }: GradingFormProps) {
       )}
     </Form>
   );
-}
-
-/** The instructors and teaching assistants of the course. */
-function useStaff(courseId: string) {
-  const people = usePages("courses.listEnrollments", { courseId });
-  // Loads every page, because they can be on any of them.
-  if (people.hasNextPage && !people.isFetchingNextPage) void people.fetchNextPage();
-  return (people.data?.pages ?? [])
-    .flatMap(({ items }) => items)
-    .filter(
-      ({ role, endedAt }) => (role === "instructor" || role === "teaching_assistant") && endedAt === null,
-    );
 }

@@ -1,4 +1,4 @@
-/** Chooses the materials that questions or slides are made from. */
+/** Chooses the materials that questions or slides are made from, or that an exam allows. */
 
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
@@ -20,10 +20,11 @@ interface Props {
   readonly value: readonly string[];
   /** Gets the ids in the order of the course. */
   readonly onChange: (materialIds: string[]) => void;
+  /** By default, it only offers materials whose text has been read. */
+  readonly offersAll?: boolean;
 }
 
-/** Only offers materials whose text has been read. */
-export function MaterialPicker({ courseId, value, onChange }: Props) {
+export function MaterialPicker({ courseId, value, onChange, offersAll = false }: Props) {
   const [filter, setFilter] = useState("");
   const outline = useRead("courses.getOutline", { courseId }).data;
   const index = useRead("search.getCourseIndex", { courseId, kind: "material" });
@@ -40,7 +41,10 @@ export function MaterialPicker({ courseId, value, onChange }: Props) {
     materials.filter(
       ({ kind, materialId }) => kind !== "link" && wanted.includes(states.get(materialId) ?? ""),
     );
-  const byModule = Map.groupBy(inState("words", "meaning"), ({ moduleId }) => moduleId);
+  const byModule = Map.groupBy(
+    offersAll ? materials : inState("words", "meaning"),
+    ({ moduleId }) => moduleId,
+  );
   const modules = [...(outline?.modules ?? []), ...(outline?.headings.flatMap((each) => each.modules) ?? [])];
   const offered = [{ moduleId: null, title: "" }, ...modules].flatMap(({ moduleId, title: module }) =>
     (byModule.get(moduleId) ?? []).map(({ materialId, title }) => ({ materialId, title, module })),
@@ -48,7 +52,7 @@ export function MaterialPicker({ courseId, value, onChange }: Props) {
   const shown = offered.filter(({ module, title }) =>
     `${module} ${title}`.toLowerCase().includes(filter.trim().toLowerCase()),
   );
-  const waiting = inState("waiting", "scanning").map(({ title }) => title);
+  const waiting = offersAll ? [] : inState("waiting", "scanning").map(({ title }) => title);
 
   function select(those: typeof offered, isSelected: boolean) {
     const chosen = offered.filter((each) =>

@@ -5,13 +5,14 @@ import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react"
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { readQuery } from "../../../client/data.ts";
-import { useRoom } from "../../../client/rooms/use-room.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
+import { ExamTools, StaffMessages } from "../exams/during-exam.tsx";
 import { timeLimitText } from "../quiz/rules-text.ts";
 import { BackToQuiz } from "./attempt-elements.tsx";
 import { PasswordField } from "./my-attempts.tsx";
@@ -41,7 +42,7 @@ export function AttemptPage() {
     return <Navigate to="/courses/$courseId/quizzes/$quizId/attempts/$attemptId" params={params} replace />;
   return (
     <Loaded of={status}>
-      {({ title, state, rules, needsPassword, isMonitored }) => (
+      {({ title, state, rules, needsPassword, needsProctor, isMonitored, messages }) => (
         <>
           <PageHead
             key={state}
@@ -50,12 +51,13 @@ export function AttemptPage() {
             lead={<p className="soft">{timeLimitText(rules)}</p>}
           />
           <div className="stack">
+            {state === "open" && <StaffMessages messages={messages} />}
+            {state === "open" && isMonitored && <ExamTools {...params} title={title} />}
             {state === "open" ? (
               <OpenAttempt key={attemptId} attemptId={attemptId} clock={clock} />
             ) : (
-              <Elsewhere attemptId={attemptId} needsPassword={needsPassword} />
+              <Elsewhere attemptId={attemptId} needsPassword={needsPassword} needsProctor={needsProctor} />
             )}
-            {state === "open" && isMonitored && <Presence quizId={params.quizId} />}
           </div>
         </>
       )}
@@ -63,16 +65,12 @@ export function AttemptPage() {
   );
 }
 
-/** Shows the proctor that the student is online, and tells the student so. */
-function Presence({ quizId }: { readonly quizId: string }) {
-  useRoom("quizzes.presence", { id: quizId });
-  return <p className="faint">{text("take.monitored")}</p>;
-}
-
 function Elsewhere({
   attemptId,
   needsPassword,
+  needsProctor,
 }: {
+  readonly needsProctor: boolean;
   readonly attemptId: string;
   readonly needsPassword: boolean;
 }) {
@@ -83,9 +81,18 @@ function Elsewhere({
           <>
             <div role="alert" className="stack-tight">
               <h2>{text("take.elsewhere")}</h2>
-              <p>{text("take.elsewhereHint")}</p>
+              <p>{text(needsProctor ? "take.needsProctor" : "take.elsewhereHint")}</p>
             </div>
-            {needsPassword && <PasswordField {...form.field("password")} />}
+            {needsProctor ? (
+              <TextField
+                {...form.field("password")}
+                label={text("take.moveCode")}
+                autoComplete="one-time-code"
+                isRequired
+              />
+            ) : (
+              needsPassword && <PasswordField {...form.field("password")} />
+            )}
             <div>
               <Button type="submit" look="primary" isPending={isPending}>
                 {text("take.moveHere")}

@@ -15,6 +15,8 @@ import { type Column, Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { AddStudentTime } from "./add-student-time.tsx";
+import { MessageList } from "./during-exam.tsx";
+import { DeviceDialog, MessageEveryone } from "./proctor.tsx";
 import "../attempts/messages.ts";
 import "../results/messages.ts";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
@@ -36,6 +38,7 @@ const tickMs = 10_000;
 
 export function MonitorPage() {
   const { quizId, courseId, isMonitored } = useQuiz();
+  const isOpenCourse = useIsOpen();
   const [search, setSearch] = useState("");
   const exam = useRead("quizzes.monitorExam", { quizId, ...useSectionFilter(courseId) });
   const room = useRoom("quizzes.presence", { id: quizId });
@@ -51,13 +54,15 @@ export function MonitorPage() {
       <div className="row grading-bar">
         <TextField label={text("quiz.findStudent")} type="search" value={search} onChange={setSearch} />
         <SectionFilter courseId={courseId} />
+        {isOpenCourse && <MessageEveryone />}
       </div>
       {online === null && room.status !== "connecting" && (
         <Notice tone="warm">{text("monitor.unknown")}</Notice>
       )}
       <Loaded of={exam}>
-        {({ students, hasMore, quitPassword, now }) => (
+        {({ students, hasMore, quitPassword, messages, now }) => (
           <>
+            <MessageList messages={messages} />
             {quitPassword !== null && (
               <details>
                 <summary>{text("monitor.quitPassword")}</summary>
@@ -82,6 +87,8 @@ interface StudentsProps {
 function Students({ rows, search, serverAheadMs }: StudentsProps) {
   const isOpenCourse = useIsOpen();
   const [chosen, choose] = useState<Student | null>(null);
+  const [movingId, setMovingId] = useState<string | null>(null);
+  const moving = rows.find(({ studentId }) => studentId === movingId);
   const [, tick] = useState(0);
   useEffect(() => {
     const ticking = setInterval(() => tick(Date.now()), tickMs);
@@ -98,7 +105,12 @@ function Students({ rows, search, serverAheadMs }: StudentsProps) {
     { title: text("name"), isLead: true, cell: ({ name }) => <span className="item-title">{name}</span> },
     {
       title: text("status"),
-      cell: ({ status }) => <Badge tone={tones[status]}>{text(`monitor.${status}`)}</Badge>,
+      cell: ({ status, isLocked }) => (
+        <>
+          <Badge tone={tones[status]}>{text(`monitor.${status}`)}</Badge>{" "}
+          {isLocked === false && <Badge tone="warm">{text("monitor.notLocked")}</Badge>}
+        </>
+      ),
     },
     {
       title: text("take.timeLeft"),
@@ -112,15 +124,24 @@ function Students({ rows, search, serverAheadMs }: StudentsProps) {
       cell: ({ extraMinutes }) => (extraMinutes > 0 ? minutes(extraMinutes) : null),
     },
     {
-      title: text("addTime.go"),
+      title: text("monitor.help"),
       align: "end",
       cell: (row) =>
         isOpenCourse && row.state !== "submitted" ? (
-          <IconButton
-            icon="clock"
-            label={text("monitor.add", { name: row.name })}
-            onPress={() => choose(row)}
-          />
+          <>
+            {row.isLocked !== null && (
+              <IconButton
+                icon="key"
+                label={text("monitor.device", { name: row.name })}
+                onPress={() => setMovingId(row.studentId)}
+              />
+            )}
+            <IconButton
+              icon="clock"
+              label={text("monitor.add", { name: row.name })}
+              onPress={() => choose(row)}
+            />
+          </>
         ) : null,
     },
   ];
@@ -145,6 +166,7 @@ function Students({ rows, search, serverAheadMs }: StudentsProps) {
           keyOf={(row) => row.studentId}
         />
       )}
+      {moving !== undefined && <DeviceDialog student={moving} onClose={() => setMovingId(null)} />}
       {chosen !== null && <AddStudentTime student={chosen} onClose={() => choose(null)} />}
     </>
   );

@@ -92,7 +92,11 @@ function ForStudent({ quiz }: { readonly quiz: Quiz }) {
         {rules.hasOwnDates && <p className="faint">{text("quiz.ownDates")}</p>}
       </div>
       {quiz.isPublished && <MyAttempts courseId={courseId} quizId={quizId} />}
-      <WorkMode courseId={courseId} workId={quizId} />
+      <WorkMode
+        courseId={courseId}
+        workId={quizId}
+        isInRoom={settings.requiresExamBrowser || settings.requiresSchoolNetwork}
+      />
     </>
   );
 }

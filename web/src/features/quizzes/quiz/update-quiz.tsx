@@ -79,7 +79,11 @@ export function SettingsPage() {
           </fieldset>
         )}
       </Form>
-      <WorkMode courseId={courseId} workId={quizId} />
+      <WorkMode
+        courseId={courseId}
+        workId={quizId}
+        isInRoom={quiz.settings.requiresExamBrowser || quiz.settings.requiresSchoolNetwork}
+      />
     </div>
   );
 }

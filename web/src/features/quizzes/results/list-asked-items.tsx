@@ -2,6 +2,7 @@
 
 import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { GradingReport } from "../../../shared/grading/grading-report.tsx";
@@ -14,6 +15,7 @@ import { text } from "../../../ui/text.ts";
 import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
 import { Regrade } from "./regrade-item.tsx";
+import { QuestionGraders } from "./set-question-graders.tsx";
 import "../../question-bank/bank/messages.ts";
 import "./messages.ts";
 
@@ -26,8 +28,14 @@ export function GradingPage() {
   const job = list.data?.pages[0]?.job ?? null;
   const mayManage = useRead("courses.getCourse", { courseId: quiz.courseId }).data?.mayManage === true;
   const [reportId, setReportId] = useState<string | null>(null);
+  const hasSections =
+    (useRead("courses.listSections", { courseId: quiz.courseId }).data?.items.length ?? 0) > 0;
+  const [assigning, setAssigning] = useState<ReadOutput<"quizzes.listAskedItems">["items"][number] | null>(
+    null,
+  );
   return (
     <div className="stack">
+      {" "}
       <SectionFilter courseId={quiz.courseId} />
       {job !== null && <JobProgress job={job} label={text("regrade.running")} />}
       <Paged of={list}>
@@ -46,6 +54,9 @@ export function GradingPage() {
                       {text(`bank.type.${item.type}`)} · {text("results.answers", { count: item.answers })}
                     </p>
                   </div>
+                  {item.graderIds.length > 0 && (
+                    <Badge>{text("results.gradersCount", { count: item.graderIds.length })}</Badge>
+                  )}
                   {item.correction !== null && <Badge>{text(`regrade.is.${item.correction}`)}</Badge>}
                   {item.correction === null && item.isEdited && (
                     <Badge tone="warm">{text("regrade.isEdited")}</Badge>
@@ -53,6 +64,9 @@ export function GradingPage() {
                   <span className="row">
                     {mayManage && item.gradedByHand > 0 && (
                       <Button onPress={() => setReportId(item.itemId)}>{text("gradingReport.title")}</Button>
+                    )}
+                    {quiz.mayManage && hasSections && (
+                      <Button onPress={() => setAssigning(item)}>{text("results.graders")}</Button>
                     )}
                     <Regrade item={item} />
                     {item.answers > 0 && (
@@ -72,6 +86,7 @@ export function GradingPage() {
           )
         }
       </Paged>
+      {assigning !== null && <QuestionGraders item={assigning} onClose={() => setAssigning(null)} />}
       {reportId !== null && (
         <GradingReport
           part={{ activityId: quiz.quizId, partId: reportId }}

@@ -1,0 +1,91 @@
+/** The materials that an instructor has opened for closed-book work, or for an exam in a room. */
+
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import type { Question } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
+import { activitiesByIds, managesActivity, seesActivity, setActivity } from "#slices/activities/api.ts";
+import { idField } from "#slices/courses/api.ts";
+import { materialIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { listMaterialOutline } from "./material-outline.ts";
+import { openMaterials } from "./open-materials.ts";
+
+const openMaterialsMax = 200;
+
+const isOpenDuring = ({ open_materials: open }: ActivityRow, materialId: string) =>
+  open !== null && (open.all || open.ids.includes(materialId));
+
+/** For `staysOpen` and `openInExamRoom`. Without a material, the request is for all of them. */
+export async function areOpenDuring(
+  activityIds: readonly string[],
+  _found: unknown,
+  { database, input }: Question<{ readonly materialId?: string; readonly materialIds?: readonly string[] }>,
+): Promise<boolean> {
+  const ids = input.materialIds ?? [input.materialId ?? ""];
+  return (await activitiesByIds(database, activityIds)).every((work) =>
+    ids.every((id) => isOpenDuring(work, id)),
+  );
+}
+
+export const setOpenMaterials = operation({
+  name: "materials.setOpenMaterials",
+  summary: "Chooses the materials that students can use during closed-book work or an exam in a room.",
+  kind: "command",
+  input: z.strictObject({
+    activityId: idField("the exam or other work"),
+    allMaterials: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Opens all of them, also those added later." }),
+    materialIds: z.array(materialIdField).max(openMaterialsMax).default([]),
+  }),
+  output: z.object({}),
+  policy: managesActivity,
+  async handle({ input: { allMaterials, materialIds }, found: { row, courseId }, tx }) {
+    const known = new Set((await listMaterialOutline(tx, courseId)).map(({ materialId }) => materialId));
+    if (!materialIds.every((id) => known.has(id)))
+      throw invalidField("materialIds", "This course has no such material.");
+    await setActivity(tx, row.id, { open_materials: { all: allMaterials, ids: [...new Set(materialIds)] } });
+    return {};
+  },
+});
+
+/** The other things come from what the guards apply, so the lists are always true. */
+export const getOpenMaterials = operation({
+  name: "materials.getOpenMaterials",
+  summary:
+    "Lists the materials, and all else, that students can use during closed-book work or an exam in a room.",
+  kind: "read",
+  input: z.strictObject({ activityId: idField("the exam or other work") }),
+  output: z.object({
+    allMaterials: z.boolean(),
+    materials: z
+      .array(z.object({ materialId: z.string(), title: z.string() }))
+      .meta({ description: "For students, only those that they can open." }),
+    alsoInClosedBook: z.array(serverText).meta({ description: "What else stays open in the course." }),
+    alsoInExamRoom: z
+      .array(serverText)
+      .meta({ description: "What else stays open in a room, in any course." }),
+  }),
+  policy: seesActivity,
+  async handle({ found: { row, courseId }, actor, db, now, slices }) {
+    const materialIds = (await listMaterialOutline(db, courseId))
+      .map(({ materialId }) => materialId)
+      .filter((id) => isOpenDuring(row, id));
+    const open = await openMaterials(db, actor, { materialIds, now });
+    const reasons = (rules: readonly { readonly reason: string }[]) => rules.map(({ reason }) => reason);
+    return {
+      allMaterials: row.open_materials?.all === true,
+      materials: materialIds.flatMap((id) => open.get(id) ?? []),
+      alsoInClosedBook: reasons(
+        slices.flatMap(({ staysOpen = [], rooms = [] }) => [
+          ...staysOpen,
+          ...rooms.flatMap((room) => room.closedBookPart ?? []),
+        ]),
+      ),
+      alsoInExamRoom: reasons(slices.flatMap(({ openInExamRoom = [] }) => openInExamRoom)),
+    };
+  },
+});
