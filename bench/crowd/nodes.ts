@@ -105,7 +105,7 @@ export async function untilIndexed(
     if (
       state.position === state.eventLogPosition &&
       state.queuedFiles === 0 &&
-      state.entriesWithoutVector === 0
+      (state.entriesWithoutVector === 0 || process.env.LYCEUM_EMBEDDING_MODEL === "off")
     )
       return;
   }
