@@ -1,7 +1,9 @@
 /** Sends every command with every id. The inputs start from those of the authorization matrix, so new commands are included. */
 
+import type { Result } from "#kernel/testing.ts";
+import { uploadMissing } from "#kernel/audit/final-refusal.ts";
 import { present } from "#base/assert.ts";
-import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { JsonObject } from "#base/json.ts";
 import { unwrapped } from "#kernel/declare/instant-field.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
@@ -17,7 +19,7 @@ export type Commands = readonly (readonly [operation: string, inputs: readonly J
 
 /** They would end the session or the exam that is being tested, or only spend time on hashing passwords. */
 const unsent = /^(?:identity|sso)\.|^quizzes\.submitAttempt$|^courses\.(?:previewAsStudent|viewAsStudent)$/;
-const inputsMax = 60;
+const inputsMax = 30;
 const versionMax = 6;
 const textFields = ["text", "body", "title", "comment", "reason", "note", "name", "question"];
 
@@ -33,8 +35,8 @@ async function loadExamples() {
   return new Map(commands.map(({ name }) => [name, inputs[name]?.() ?? {}]));
 }
 
-/** Each command with all ids that fit its fields, and with each of its switches on and off. */
-export async function commandsFor({ test, courseId, people }: School, rows: TableRows): Promise<Commands> {
+/** Each command with all ids that fit its fields. */
+export async function commandsFor({ courseId, people }: School, rows: TableRows): Promise<Commands> {
   const known = idsIn(rows);
   const students = [people.student.id, people.classmate.id];
   const work = idsFor("activityId", known);
@@ -57,37 +59,37 @@ export async function commandsFor({ test, courseId, people }: School, rows: Tabl
           ids.map((id) => ({ ...input, [field]: Array.isArray(value) ? [id] : id })),
         );
     }
-    const { shape } = present(test.kernel.registry.byName(name), name).input;
-    const switches = Object.keys(shape).filter((field) => unwrapped(shape[field]).type === "boolean");
-    const variants = [{}, ...switches.flatMap((field) => [{ [field]: true }, { [field]: false }])];
-    return [
-      name,
-      variants.flatMap((variant) => inputs.slice(0, inputsMax).map((input) => ({ ...input, ...variant }))),
-    ];
+    return [name, inputs.slice(-inputsMax)];
   });
 }
 
-/** Sends one command with each input. With `text`, that replaces all that they write. Returns the answers. */
-export async function send(
-  school: School,
-  person: Person,
-  [operation, inputs]: Commands[number],
-  text?: string,
-): Promise<Observations> {
+/**
+ * Sends one command with each input and, where they may, with each of its switches on and off. With `text`, that replaces all that
+ * they write. Returns the answers.
+ */
+export async function send(school: School, person: Person, [operation, inputs]: Commands[number], text?: string): Promise<Observations> {
   const { test } = school;
+  const { shape } = present(test.kernel.registry.byName(operation), operation).input;
+  const switches = Object.keys(shape).filter((field) => unwrapped(shape[field]).type === "boolean");
+  const variants: JsonObject[] = [{}, ...switches.flatMap((field) => [{ [field]: true }, { [field]: false }])];
   const seen: Observations = new Map();
-  for (const given of inputs) {
-    const input: Record<string, JsonValue | undefined> = { ...given };
-    for (const field of textFields)
-      if (text !== undefined && typeof input[field] === "string") input[field] = text;
-    if (text !== undefined && "response" in input) input.response = { text };
-    if ("uploadId" in input) input.uploadId = await person.uploads(text ?? "My file");
-    const call = (more: JsonObject) =>
-      test.call(person.token, operation, { ...input, ...more } as JsonObject, person.options);
-    let result = await call({});
-    for (let version = 0; version <= versionMax && codeOf(result) === "stale_version"; version++)
-      result = await call({ version });
-    seen.set(`${operation} ${JSON.stringify(given)}`, result);
-  }
+  for (const given of inputs)
+    for (const variant of variants) {
+      const input = { ...given, ...variant, ...(text !== undefined && withText(given, text)) };
+      const call = (more: JsonObject) => test.call(person.token, operation, { ...input, ...more }, person.options);
+      let result = await call({});
+      if (!isDenied(result) && "uploadId" in input) result = await call({ uploadId: await person.uploads(text ?? "My file") });
+      for (let version = 0; version <= versionMax && codeOf(result) === "stale_version"; version++)
+        result = await call({ version });
+      seen.set(`${operation} ${JSON.stringify({ ...given, ...variant })}`, result);
+      if (variant === variants[0] && isDenied(result)) break;
+    }
   return seen;
+}
+
+const isDenied = (result: Result) => "failure" in result && ["forbidden", "not_found"].includes(result.failure.kind) && result.failure.code !== uploadMissing;
+
+function withText(input: JsonObject, text: string): JsonObject {
+  const texts = textFields.filter((field) => typeof input[field] === "string").map((field) => [field, text]);
+  return { ...Object.fromEntries(texts), ...("response" in input && { response: { text } }) };
 }

@@ -4,14 +4,13 @@ import { commandsFor, send } from "./act.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Result } from "#kernel/testing.ts";
-import { submit } from "#slices/assignments/submissions/submission.ts";
 import { slices } from "../../src/app/slices.ts";
 import { rowsOf } from "../../src/app/testing/known-ids.ts";
 import { differencesOf } from "./differences.ts";
 import { School } from "./school.ts";
 import { secret } from "./secret.ts";
 import { otherSectionSecrets } from "./secrets/sections.ts";
-import { essay, exam, question } from "./secrets/work.ts";
+import { essay, exam, question, submit } from "./secrets/work.ts";
 import { targetsOf } from "./targets.ts";
 
 /** A student's work, groups and grades. */

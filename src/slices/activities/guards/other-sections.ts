@@ -24,7 +24,7 @@ import {
   studentIdsOf,
   visibleStudents,
 } from "#slices/courses/api.ts";
-import { workInCourse } from "../activity/course-work.ts";
+import { workInCourse, workInGradebook } from "../activity/course-work.ts";
 import { loadVisibility, topIdOf } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
 import { isDue } from "../kind.ts";
@@ -79,11 +79,13 @@ async function workOfOthers(asking: Asking, found: InCourse) {
   const isVisible = await loadVisibility(database, work);
   const assigned = await loadAssigned(database, [courseId], []);
   const ids = work.map(({ id }) => id);
+// Hidden work gets a column for everyone once a student has started it.
+const columnIds = (await workInGradebook(asking, courseId)).map(({ id }) => id);
   return [
     work.map((each) => {
       const { declared, version, updated_at, updated_by, module_id, place, facts_cursor, ...settings } = each;
       const dates = assigned.all(each.id, (assignee) => !isOwn(assignee)).map((own) => JSON.stringify(own));
-      return [settings, isVisible(each), dates.sort()];
+      return [settings, isVisible(each), columnIds.includes(each.id), dates.sort()];
     }),
     await gather(otherStudentsHave.of(slices), async (load) => [await load(asking, courseId, ids)]),
   ];

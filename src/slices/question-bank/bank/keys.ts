@@ -122,7 +122,7 @@ export async function requireKeys(asking: Asking, showing: Showing): Promise<Key
   return keys;
 }
 
-/** The versions of the questions that other sections' work asks or can draw. */
+/** The questions that other sections' work asks or can draw. */
 export const keysOfOtherSections = otherStudentsHave(async (asking, courseId, workIds) => {
   const { database } = asking;
   const uses = (await loadItemUses(asking, courseId)).filter(({ id }) => workIds.includes(id));
@@ -135,7 +135,7 @@ export const keysOfOtherSections = otherStudentsHave(async (asking, courseId, wo
   return [[...asked.values()], ...[...new Set(pools)].map((pool) => pool.slice(0, pool.length))].map(
     (items) =>
       items
-        .map(({ itemId, version }) => `${itemId} ${version}`)
+        .map((item) => JSON.stringify(item))
         .sort()
         .join(),
   );
