@@ -23,9 +23,6 @@ export function uuidv7(nowMs: number, random: Random, counter?: number): string 
   return hyphenated(bytes);
 }
 
-/** When an id of `uuidv7` was made, in milliseconds UTC. */
-export const uuidv7Time = (id: string): number => Number.parseInt(id.replace("-", "").slice(0, 12), 16);
-
 /** A UUIDv4 (RFC 9562 §5.4) from 16 random bytes, for ids that must not reveal their time. */
 export function uuidv4(bytes: Uint8Array): string {
   const marked = Uint8Array.from(bytes);

@@ -24,6 +24,8 @@ export const notebookType = "text/x-ipynb+json";
 const typeByEnding = new Map<string, string>([
   ["md", "text/markdown"],
   ["markdown", "text/markdown"],
+  ["rmd", "text/markdown"],
+  ["qmd", "text/markdown"],
   ["html", "text/html"],
   ["htm", "text/html"],
   ["xhtml", "text/html"],

@@ -1,6 +1,6 @@
 /** Says where the answers of two schools differ. Everything that the comparison ignores is in this file. */
 import type { TableRows } from "#app/testing/known-ids.ts";
-import { uuidv7Time } from "#base/ids.ts";
+import { timeOfId } from "#base/ids.ts";
 import { minuteMs } from "#base/time-units.ts";
 import type { Observations } from "./observe.ts";
 
@@ -46,7 +46,7 @@ function comparable(value: unknown, shared: ReadonlySet<string>): string {
       .replaceAll(/eyJ[\w.-]+/g, "<token>")
       // Background work runs on the full minute. The random part of its ids depends on how much else it had to do.
       .replaceAll(anId, (id, time) =>
-        shared.has(id) && uuidv7Time(id) % minuteMs !== 0 ? id : `<id of ${time}>`,
+        shared.has(id) && timeOfId(id) % minuteMs !== 0 ? id : `<id of ${time}>`,
       )
       // A gap between the sort keys of materials shows that something is or was there, but not what.
       .replaceAll(/"order":\d+/g, '"order":0')

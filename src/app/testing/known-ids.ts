@@ -4,7 +4,7 @@ import { sql } from "kysely";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { decryptCell, textsIn } from "#kernel/encryption/encrypted-texts.ts";
 
-const anId = /^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$/;
+const anId = /^[0-9a-f]{8}-[0-9a-f]{4}-[47][0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 
 export type Row = Readonly<Record<string, unknown>>;
 export type TableRows = readonly (readonly [table: string, rows: readonly Row[]])[];

@@ -22,6 +22,7 @@ const tables = declareTables({
     personal: ["id"],
     person: { theirs: ["id"], shown: "Diary", isPrivate: true },
   }),
+  likes: table({ columns: { id: text }, key: ["id"], personal: ["id"], person: { theirs: ["id"], shown: "Likes", inView: false } }),
 });
 type Tables = RowsOf<typeof tables>;
 
@@ -79,11 +80,17 @@ const review = operation({
   handle: ({ db }) => count(db),
 });
 
+const listLikes = operation({
+  ...read,
+  name: "diaries.listLikes",
+  handle: async ({ db }) => ({ count: (await db.selectFrom("likes").select("id").execute()).length }),
+});
+
 const slice: Slice = {
   name: "diaries",
   grpcService: "DiaryService",
   summary: "Diaries.",
-  operations: [...careless, getTotal, inCommand, review],
+  operations: [...careless, getTotal, inCommand, review, listLikes],
   ...withoutHistory("diaries", tables),
 };
 
@@ -94,7 +101,7 @@ eachEngine("private tables", (engine) => {
     await using _kernel = { [Symbol.asyncDispose]: close };
     const owner = { kind: "person", personId: "ada", sessionId: "one", roles: [], scope: "full" } as const;
     const viewer = tokenOf({ ...owner, view: { viewerId: "noor", courseId: null } });
-    for (const { name } of [...careless, review]) {
+    for (const { name } of [...careless, review, listLikes]) {
       assert.equal(codeOf(await call(tokenOf(owner), name, {})), "done", name);
       assert.equal(codeOf(await call(viewer, name, {})), "read_only_view", name);
     }
@@ -102,6 +109,6 @@ eachEngine("private tables", (engine) => {
     const locked = tokenOf({ ...owner, isLocked: true });
     for (const { name } of [...careless, inCommand])
       assert.equal(codeOf(await call(locked, name, {})), "private_data_locked", name);
-    assert.equal(codeOf(await call(locked, review.name, {})), "done");
+    for (const { name } of [review, listLikes]) assert.equal(codeOf(await call(locked, name, {})), "done");
   });
 });

@@ -1,5 +1,5 @@
 /**
- * Keeps the tables that are marked `isPrivate` from people who view the school as someone else, and from locked sessions.
+ * Keeps tables that aren't `inView` from people who view the school as someone else, and private ones from locked sessions.
  * A read that doesn't think of those is refused, instead of showing a ballot or a conversation.
  */
 import { handleOver } from "#engines/store/handle.ts";
@@ -18,6 +18,10 @@ export function privateTablesOf({ tables }: Slice): string[] {
   return Object.keys(tables).filter((name) => tables[name]?.person?.isPrivate);
 }
 
+function tablesOutOfView({ tables }: Slice): string[] {
+  return Object.keys(tables).filter((name) => tables[name]?.person && !tables[name].person.inView);
+}
+
 /** The handle for everything that is read for `actor`. It wraps the read cache's, so kept rows are refused too. */
 export function databaseFor(
   actor: Actor,
@@ -26,7 +30,7 @@ export function databaseFor(
   operation?: Pick<Operation, "whileLocked">,
 ): Database {
   if (operation?.whileLocked === "open" ? !isToldToOthers(actor) : seesPrivateRows(actor)) return database;
-  const refused = new Set(slices.flatMap(privateTablesOf));
+  const refused = new Set(slices.flatMap(isToldToOthers(actor) ? tablesOutOfView : privateTablesOf));
   const db = tablesOf(database);
   const guarded = handleOver(
     db.getExecutor(),
@@ -42,7 +46,7 @@ export function databaseFor(
   return onSameSnapshot(database, guarded);
 }
 
-/** Opens private tables in a view or a locked session. Only for what reveals no row, such as the totals of a poll. */
+/** Opens these tables in a view or a locked session. Only for what reveals no row, such as the totals of a poll. */
 export function evenInView<Db extends Database>(database: Db): Db {
   return (unguarded.get(database) ?? database) as Db;
 }

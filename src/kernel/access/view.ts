@@ -77,6 +77,11 @@ export function isToldToOthers(actor: Actor): boolean {
   return isLookedAs(actor) || (actor.kind === "person" && actor.isExplained === true);
 }
 
+/** Whose own marks to look up in a table that isn't `inView`, such as votes. Null in a view, which shows none. */
+export function ownIdOf(actor: Actor): string | null {
+  return actor.kind === "person" && !isToldToOthers(actor) ? actor.personId : null;
+}
+
 /** Whether the actor can read private tables. A read that works without them asks first, or it would be refused. */
 export function seesPrivateRows(actor: Actor): boolean {
   return !isToldToOthers(actor) && !isLocked(actor);

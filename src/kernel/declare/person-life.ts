@@ -16,7 +16,26 @@ export const erasedPersonId = "00000000-0000-7000-8000-000000000000";
 export const conflictsShownMax = 50;
 
 /** What a table has about people. Tables are erased and merged in the order in which they are declared. */
-export interface PersonRows<Column extends string = string> {
+export type PersonRows<Column extends string = string> = RowsOfPeople<Column> & Privacy;
+
+/** Every table says one or the other. The store enforces both (`private-tables.ts`). */
+type Privacy =
+  | {
+      /** Whether a view as someone else may read it. Only true for what the people who teach them could know anyway. */
+      readonly inView: boolean;
+      readonly isPrivate?: never;
+    }
+  | {
+      /**
+       * For rows that admins must not learn about, not even how many there are. Previews, reports and an admin's export
+       * leave them out, and neither a view nor a locked session can read the table.
+       * They are erased in a merge and when someone starts over (`private-rows.ts`), unless `whenMerged` keeps them.
+       */
+      readonly isPrivate: true;
+      readonly inView?: never;
+    };
+
+interface RowsOfPeople<Column extends string> {
   /** If one of these columns has the person's id, the row belongs to them: it's exported, and deleted with them. */
   readonly theirs?: readonly Column[];
   /** Who did something that stays when the person is erased. The id is then replaced. */
@@ -39,12 +58,6 @@ export interface PersonRows<Column extends string = string> {
    * stay, because the slice handles them.
    */
   readonly whenMerged?: "moved" | "ended" | "stays";
-  /**
-   * For rows that admins must not learn about, not even how many there are. Previews, reports and an admin's export
-   * leave them out, and a view as someone else can't read the table (`private-tables.ts`).
-   * They are erased in a merge and when someone starts over (`private-rows.ts`), unless `whenMerged` keeps them.
-   */
-  readonly isPrivate?: true;
   /** For a table in which only some rows are private. Admins get no counts, and only what a section exports. */
   readonly isPartlyPrivate?: true;
 }

@@ -3,13 +3,13 @@ import type { PersonRows, RowErasure } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 
 /** How the rows of one table are exported, merged and erased. */
-export interface Plan extends PersonRows {
+export type Plan = PersonRows & {
   readonly key: readonly string[];
   /** The columns of unique indexes, so that a merge doesn't create duplicates. Partial ones are up to the slice's `merge`. */
   readonly unique: readonly (readonly string[])[];
   readonly erase: RowErasure | undefined;
   readonly disown: RowErasure | undefined;
-}
+};
 
 /** The tables of a slice that have rows about people, each with its plan. */
 export function plansOf(slice: Slice): (readonly [string, Plan])[] {

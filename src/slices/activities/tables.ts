@@ -94,7 +94,7 @@ export const activitiesTables = declareTables({
       activities_by_facts_cursor: ["facts_cursor"],
     },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** One student's facts in one activity. A group has a row only for its draft. Without a row, nothing has happened. */
@@ -120,6 +120,7 @@ export const activitiesTables = declareTables({
       theirs: ["owner_id"],
       authored: ["graded_by"],
       shown: { never: "a summary of work that is included in full" },
+      inView: true,
     },
   }),
 
@@ -152,7 +153,12 @@ export const activitiesTables = declareTables({
       extensions_by_closing: ["closes_at"],
     },
     personal: ["owner_id", "time_percent", "extra_minutes", "reason", "updated_by"],
-    person: { theirs: ["owner_id"], authored: ["updated_by"], shown: "Extensions and accommodations" },
+    person: {
+      theirs: ["owner_id"],
+      authored: ["updated_by"],
+      shown: "Extensions and accommodations",
+      inView: true,
+    },
   }),
 });
 export type ActivitiesTables = RowsOf<typeof activitiesTables>;

@@ -34,7 +34,7 @@ export const aiGradingTables = declareTables({
     key: ["id"],
     unique: { ai_grading_tasks_by_work: ["course_id", "work_id", "part_id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** The text of one edition of an answer as models get it, and the latest proposal for it. */
@@ -64,6 +64,7 @@ export const aiGradingTables = declareTables({
     person: {
       theirs: ["student_id"],
       shown: { never: "Copies of work that is exported itself, with proposals that aren't grades." },
+      inView: true,
     },
   }),
 
@@ -111,6 +112,7 @@ export const aiGradingTables = declareTables({
       shown: "Work that was graded with AI",
       // The grade may not be released.
       leaveOut: ["proposed", "edition"],
+      inView: true,
     },
   }),
 });

@@ -542,4 +542,13 @@ export const migrations = [
   migration("assignments/0004-keep-on-time-grades", [
     { addColumn: "on_time_hundredths", to: "grades", as: "integer" },
   ]),
+  migration("assignments/0005-add-seen-work", [
+    { addColumn: "created_at", to: "submission_drafts", as: "integer" },
+    {
+      createTable: "seen_work",
+      columns: { assignment_id: "text not null", student_id: "text not null", seen_at: "integer not null" },
+      key: ["assignment_id", "student_id"],
+    },
+    { createIndex: "seen_work_by_student", on: "seen_work", columns: ["student_id"] },
+  ]),
 ];

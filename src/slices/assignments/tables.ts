@@ -45,7 +45,7 @@ export const assignmentsTables = declareTables({
     key: ["id"],
     indexes: { assignments_by_course: ["course_id"] },
     personal: ["created_by"],
-    person: { authored: ["created_by"] },
+    person: { authored: ["created_by"], inView: true },
   }),
 
   /** A file in an assignment's description. New versions replace it, and older ones are kept. */
@@ -73,7 +73,7 @@ export const assignmentsTables = declareTables({
     },
     key: ["attachment_id", "version"],
     personal: ["added_by"],
-    person: { authored: ["added_by"] },
+    person: { authored: ["added_by"], inView: true },
   }),
 
   /** What a student or group is about to submit. The row stays, empty, after submitting, so that versions only grow. */
@@ -87,11 +87,18 @@ export const assignmentsTables = declareTables({
       version: integer,
       updated_by: text,
       updated_at: integer,
+      /** Null for drafts from before this was recorded. */
+      created_at: integer.orNull,
     },
     key: ["assignment_id", "owner_key"],
     parent: { table: "assignments", column: "assignment_id" },
     personal: ["owner_key", "text", "updated_by"],
-    person: { theirs: ["owner_key"], authored: ["updated_by"], shown: "Drafts of submissions" },
+    person: {
+      theirs: ["owner_key"],
+      authored: ["updated_by"],
+      shown: "Drafts of submissions",
+      inView: false,
+    },
   }),
 
   submission_draft_files: table({
@@ -106,7 +113,7 @@ export const assignmentsTables = declareTables({
     key: ["id"],
     indexes: { submission_draft_files_by_draft: ["assignment_id", "owner_key", "id"] },
     personal: ["owner_key", "file_name", "added_by"],
-    person: { theirs: ["owner_key"], authored: ["added_by"], shown: { by: "draft-files" } },
+    person: { theirs: ["owner_key"], authored: ["added_by"], shown: { by: "draft-files" }, inView: false },
   }),
 
   /** One student's or group's work for one assignment: one row for all attempts. */
@@ -139,7 +146,7 @@ export const assignmentsTables = declareTables({
       submissions_of_student: ["student_id", "assignment_id"],
     },
     personal: ["student_id", "updated_by"],
-    person: { theirs: ["student_id"], authored: ["updated_by"], shown: { by: "submissions" } },
+    person: { theirs: ["student_id"], authored: ["updated_by"], shown: { by: "submissions" }, inView: true },
   }),
 
   /** One attempt. The file columns are for its first file, and the name is empty if there is none. */
@@ -165,7 +172,7 @@ export const assignmentsTables = declareTables({
     },
     key: ["submission_id", "attempt"],
     personal: ["file_name", "submitted_by", "text_answer", "receipt_text", "staff_reason"],
-    person: { theirs: ["submitted_by"], shown: { by: "submissions" } },
+    person: { theirs: ["submitted_by"], shown: { by: "submissions" }, inView: true },
   }),
 
   /** The second and further files of an attempt. */
@@ -182,7 +189,7 @@ export const assignmentsTables = declareTables({
     parent: { table: "submissions", column: "submission_id" },
     indexes: { submission_members_by_student: ["assignment_id", "student_id", "submission_id"] },
     personal: ["student_id"],
-    person: { theirs: ["student_id"], shown: { by: "submissions" } },
+    person: { theirs: ["student_id"], shown: { by: "submissions" }, inView: true },
   }),
 
   /** Which group's submission counts for a student. It's decided when they take part in an attempt. */
@@ -198,7 +205,17 @@ export const assignmentsTables = declareTables({
     parent: { table: "assignments", column: "assignment_id" },
     indexes: { counted_submissions_by_student: ["student_id"] },
     personal: ["student_id"],
-    person: { theirs: ["student_id"], shown: { by: "submissions" } },
+    person: { theirs: ["student_id"], shown: { by: "submissions" }, inView: true },
+  }),
+
+  /** When a student or their group last opened a classmate's work. See `submissions/others-work.ts`. */
+  seen_work: table({
+    columns: { assignment_id: text, student_id: text, seen_at: integer },
+    key: ["assignment_id", "student_id"],
+    parent: { table: "assignments", column: "assignment_id" },
+    indexes: { seen_work_by_student: ["student_id"] },
+    personal: ["student_id"],
+    person: { theirs: ["student_id"], shown: "When you saw classmates' work", inView: true },
   }),
 
   /** Where an attempt went that belonged to another submission, as its receipt says. */
@@ -263,7 +280,7 @@ export const assignmentsTables = declareTables({
       "feedback",
       "graded_by",
     ],
-    person: { theirs: ["student_id"], authored: ["graded_by"], shown: { by: "grades" } },
+    person: { theirs: ["student_id"], authored: ["graded_by"], shown: { by: "grades" }, inView: true },
   }),
 
   ...gradingTables,

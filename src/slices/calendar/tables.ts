@@ -29,7 +29,7 @@ export const calendarTables = declareTables({
       calendar_events_by_series: ["series_id", "starts_at"],
     },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** The private address for subscribing to a person's calendar. */
@@ -50,6 +50,7 @@ export const calendarTables = declareTables({
       leaveOut: ["feed_id", "secret_hash"],
       // People who know the old address could see that account, but must not see this one.
       whenMerged: "ended",
+      inView: false,
     },
   }),
 });

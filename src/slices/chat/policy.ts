@@ -3,6 +3,7 @@
 import type { CourseAccess } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { withReasons } from "#kernel/access/explain-policy.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
@@ -52,7 +53,7 @@ export async function roomsOpenTo(
   const needsDirect = seesPrivateRows(actor) && rooms.some(({ kind }) => kind === "direct");
   const direct = new Set(needsDirect ? await directRoomIdsOf(database, courseId, personId) : []);
   const embedded = rooms.filter(({ kind }) => kind === "embedded").map(({ id }) => id);
-  const own = await memberRows(database, { courseId, personId, roomIds: embedded });
+  const own = await memberRows(evenInView(database), { courseId, personId, roomIds: embedded });
   const hidden = embedded.length === 0 ? [] : await notAssignedTo({ database, actor }, [courseId]);
   return rooms.filter((room) => {
     if (room.removed_at !== null || hidden.includes(room.id) || own.get(room.id)?.is_banned === true)

@@ -70,7 +70,7 @@ export const chatTables = declareTables({
     distributedBy: "course_id",
     personal: ["author_id", "body"],
     encrypted: ["body"],
-    person: { theirs: ["author_id"], isPartlyPrivate: true, shown: { by: "messages" } },
+    person: { theirs: ["author_id"], isPartlyPrivate: true, shown: { by: "messages" }, inView: true },
   }),
 
   chat_reactions: table({
@@ -79,7 +79,12 @@ export const chatTables = declareTables({
     indexes: { chat_reactions_by_person: ["person_id"] },
     distributedBy: "course_id",
     personal: ["person_id"],
-    person: { theirs: ["person_id"], isPartlyPrivate: true, shown: "Reactions to chat messages" },
+    person: {
+      theirs: ["person_id"],
+      isPartlyPrivate: true,
+      shown: "Reactions to chat messages",
+      inView: false,
+    },
   }),
 
   /** What is known about one person in one room. It gives no access, and without a row everything is 0. */
@@ -101,6 +106,7 @@ export const chatTables = declareTables({
       isPartlyPrivate: true,
       shown: "Chat rooms read or muted",
       leaveOut: ["room_id"],
+      inView: false,
     },
   }),
 
@@ -129,7 +135,7 @@ export const chatTables = declareTables({
       chat_files_by_person: ["added_by"],
     },
     personal: ["added_by", "file_name"],
-    person: { theirs: ["added_by"], isPartlyPrivate: true, shown: { by: "files" } },
+    person: { theirs: ["added_by"], isPartlyPrivate: true, shown: { by: "files" }, inView: true },
   }),
 
   /** One row, once an admin has changed the default. */
@@ -144,7 +150,12 @@ export const chatTables = declareTables({
     columns: { course_id: text, person_id: text, muted_by: text, muted_at: integer },
     key: ["course_id", "person_id"],
     personal: ["person_id", "muted_by"],
-    person: { theirs: ["person_id"], authored: ["muted_by"], shown: "Muted in the chat of a course" },
+    person: {
+      theirs: ["person_id"],
+      authored: ["muted_by"],
+      shown: "Muted in the chat of a course",
+      inView: true,
+    },
   }),
 
   /** `person_id` wants no direct messages from `blocked_id`, in any course. Merging accounts can leave a pair twice. */

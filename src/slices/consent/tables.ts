@@ -40,7 +40,7 @@ export const consentTables = declareTables({
     columns: consentChoiceColumns,
     key: ["person_id", "purpose"],
     personal: ["person_id", "is_given"],
-    person: { theirs: ["person_id"], shown: "Consent", whenMerged: "ended" },
+    person: { theirs: ["person_id"], shown: "Consent", whenMerged: "ended", inView: false },
   }),
 
   /** Every choice that was ever made. Rows are never changed. */
@@ -55,7 +55,7 @@ export const consentTables = declareTables({
     key: ["id"],
     indexes: { consent_history_by_person: ["person_id", "id"] },
     personal: ["person_id", "is_given", "chosen_by", "note"],
-    person: { theirs: ["person_id"], authored: ["chosen_by"], shown: "History of consent" },
+    person: { theirs: ["person_id"], authored: ["chosen_by"], shown: "History of consent", inView: false },
   }),
 
   /** What applies to adults who haven't chosen, where the school has changed that. */
@@ -70,7 +70,7 @@ export const consentTables = declareTables({
     columns: { person_id: text, adult_on: text },
     key: ["person_id"],
     personal: ["person_id", "adult_on"],
-    person: { theirs: ["person_id"], shown: "Coming of age" },
+    person: { theirs: ["person_id"], shown: "Coming of age", inView: true },
   }),
 
   guardians: table({
@@ -81,6 +81,7 @@ export const consentTables = declareTables({
     person: {
       theirs: ["student_id", "guardian_id"],
       shown: { never: "It only has the ids of two people. The export of observers has their names." },
+      inView: true,
     },
   }),
 
@@ -94,6 +95,7 @@ export const consentTables = declareTables({
       theirs: ["person_id"],
       authored: ["recipient_id", "recorded_by"],
       shown: { by: "disclosures" },
+      inView: false,
     },
   }),
 
@@ -138,6 +140,7 @@ export const consentTables = declareTables({
       theirs: ["person_id"],
       authored: ["requested_by", "answered_by"],
       shown: "Requests to correct a record",
+      inView: false,
     },
   }),
 

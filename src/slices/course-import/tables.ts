@@ -45,7 +45,7 @@ export const courseImportTables = declareTables({
     key: ["id"],
     indexes: { course_imports_by_course: ["course_id", "id"] },
     personal: ["made_by", "applied_by", "undone_by"],
-    person: { authored: ["made_by", "applied_by", "undone_by"] },
+    person: { authored: ["made_by", "applied_by", "undone_by"], inView: true },
   }),
 
   /** One item of the package. */

@@ -41,7 +41,7 @@ export const coursesTables = declareTables({
     unique: { course_links_by_secret: ["secret_hash"] },
     indexes: { course_links_by_course: ["course_id", "id"] },
     personal: ["made_by", "revoked_by"],
-    person: { authored: ["made_by", "revoked_by"] },
+    person: { authored: ["made_by", "revoked_by"], inView: true },
   }),
 
   courses: table({
@@ -84,7 +84,7 @@ export const coursesTables = declareTables({
     unique: { courses_by_code: ["code_key", "term_key"], courses_by_join_code: ["join_code"] },
     indexes: { courses_by_trash: ["trashed_at", "id"], courses_by_term: ["term_key", "id"] },
     personal: ["created_by", "updated_by", "archived_by", "trashed_by"],
-    person: { authored: ["created_by", "updated_by", "archived_by", "trashed_by"] },
+    person: { authored: ["created_by", "updated_by", "archived_by", "trashed_by"], inView: true },
   }),
 
   enrollments: table({
@@ -109,7 +109,7 @@ export const coursesTables = declareTables({
     unique: { enrollments_by_person: ["person_id", "course_id"] },
     indexes: { enrollments_by_course: ["course_id", "id"], enrollments_by_origin: ["origin_id", "id"] },
     personal: ["person_id", "ended_by"],
-    person: { theirs: ["person_id"], authored: ["ended_by"], shown: { by: "enrollments" } },
+    person: { theirs: ["person_id"], authored: ["ended_by"], shown: { by: "enrollments" }, inView: true },
   }),
 
   /** A part of the class, such as a Tuesday lab. */
@@ -135,7 +135,7 @@ export const coursesTables = declareTables({
       section_members_by_person: ["person_id", "course_id"],
     },
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: { by: "sections" } },
+    person: { theirs: ["person_id"], shown: { by: "sections" }, inView: true },
   }),
 
   ...announcementTables,
@@ -164,7 +164,7 @@ export const coursesTables = declareTables({
     key: ["id"],
     indexes: { course_headings_by_course: ["course_id", "position"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** A module, such as a week or a topic. Its contents belong to their own slices. */
@@ -187,7 +187,7 @@ export const coursesTables = declareTables({
     key: ["id"],
     indexes: { course_modules_by_course: ["course_id", "heading_id", "position"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   ...groupTables,
@@ -210,7 +210,7 @@ export const coursesTables = declareTables({
     unique: { terms_by_name: ["name_key"] },
     indexes: { terms_by_day: ["first_day", "id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** One row, `school`, with the defaults for all courses. */
@@ -243,7 +243,7 @@ export const coursesTables = declareTables({
     outlivesCourse: true,
     indexes: { course_copies_by_person: ["asked_by", "id"], course_copies_by_end: ["ended_at", "id"] },
     personal: ["asked_by"],
-    person: { authored: ["asked_by"] },
+    person: { authored: ["asked_by"], inView: true },
   }),
 
   ...assignTables,

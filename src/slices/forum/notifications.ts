@@ -1,5 +1,5 @@
 /** Who is notified about questions and answers. */
-import { uuidv7Time } from "#base/ids.ts";
+import { timeOfId } from "#base/ids.ts";
 import { hourMs } from "#base/time-units.ts";
 import { notification, type Occasion } from "#contributions/notifications.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -76,7 +76,7 @@ export const forumNotifications = [
       id,
       to: { people: (database) => followersOf(database, courseId, replyId) },
       // A busy thread must not flood its followers.
-      oncePer: Math.floor(uuidv7Time(replyId) / hourMs),
+      oncePer: Math.floor(timeOfId(replyId) / hourMs),
     })),
     mail: "digest",
     line: (title) => `New replies: ${title}`,

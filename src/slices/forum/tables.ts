@@ -74,7 +74,7 @@ export const forumTables = declareTables({
       threads_by_activity: ["course_id", "updated_at", "id"],
     },
     personal: ["asker_id", "title", "body", "poll"],
-    person: { theirs: ["asker_id"], shown: { by: "threads" } },
+    person: { theirs: ["asker_id"], shown: { by: "threads" }, inView: true },
   }),
 
   replies: table({
@@ -101,7 +101,7 @@ export const forumTables = declareTables({
     parent: { table: "threads", column: "thread_id" },
     indexes: { replies_by_thread: ["thread_id", "id"] },
     personal: ["author_id", "body", "endorsed_by"],
-    person: { theirs: ["author_id"], authored: ["endorsed_by"], shown: { by: "replies" } },
+    person: { theirs: ["author_id"], authored: ["endorsed_by"], shown: { by: "replies" }, inView: true },
   }),
 
   /** A classmate who said "me too". */
@@ -111,7 +111,7 @@ export const forumTables = declareTables({
     parent: { table: "threads", column: "thread_id" },
     indexes: { same_questions_by_person: ["person_id"] },
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Questions marked as theirs too" },
+    person: { theirs: ["person_id"], shown: "Questions marked as theirs too", inView: false },
   }),
 
   /** An earlier version of a question or answer. */
@@ -129,7 +129,7 @@ export const forumTables = declareTables({
     parent: { table: "threads", column: "thread_id" },
     indexes: { thread_revisions_by_thread: ["thread_id", "id"] },
     personal: ["title", "body", "written_by"],
-    person: { authored: ["written_by"] },
+    person: { authored: ["written_by"], inView: true },
   }),
 
   /** An instructor who is writing an answer. */
@@ -141,6 +141,7 @@ export const forumTables = declareTables({
     person: {
       theirs: ["person_id"],
       shown: { never: "only shows for a minute that someone is writing an answer" },
+      inView: true,
     },
   }),
 
@@ -154,7 +155,7 @@ export const forumTables = declareTables({
       thread_attachments_by_course: ["course_id", "id"],
     },
     personal: ["added_by", "file_name"],
-    person: { theirs: ["added_by"], shown: { by: "attachments" } },
+    person: { theirs: ["added_by"], shown: { by: "attachments" }, inView: true },
   }),
 
   /** Courses without a row have the defaults. */
@@ -167,7 +168,7 @@ export const forumTables = declareTables({
     },
     key: ["course_id"],
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   forum_votes: table({
@@ -176,7 +177,7 @@ export const forumTables = declareTables({
     unique: { forum_votes_by_post: ["course_id", "post_id", "person_id"] },
     distributedBy: "course_id",
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Posts marked as helpful" },
+    person: { theirs: ["person_id"], shown: "Posts marked as helpful", inView: false },
   }),
 
   forum_follows: table({
@@ -185,7 +186,7 @@ export const forumTables = declareTables({
     unique: { forum_follows_by_post: ["course_id", "post_id", "person_id"] },
     distributedBy: "course_id",
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Followed threads" },
+    person: { theirs: ["person_id"], shown: "Followed threads", inView: false },
   }),
 
   /** Someone's vote in the poll of a thread. */

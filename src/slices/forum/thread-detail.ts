@@ -47,11 +47,13 @@ export async function threadDetailOf(
     page,
     pageCount,
     poll: await loadPoll(db, row, viewer),
-    isFollowing: await isFollowing(db, {
-      course_id: row.course_id,
-      post_id: row.id,
-      person_id: viewer.personId,
-    }),
+    isFollowing:
+      viewer.marksOf !== null &&
+      (await isFollowing(db, {
+        course_id: row.course_id,
+        post_id: row.id,
+        person_id: viewer.marksOf,
+      })),
     merged: merged.map(({ id, title, asker_id }) => ({ threadId: id, title, asker: person(asker_id) })),
     answering: answering.map(person),
   };

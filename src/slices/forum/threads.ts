@@ -1,7 +1,7 @@
 /** Reads and changes the rows of questions, for the operations of this slice. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { seesPrivateRows } from "#kernel/access/view.ts";
+import { ownIdOf, seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
@@ -18,6 +18,8 @@ export type Db = Kysely<ForumTables>;
 export interface Viewer {
   readonly personId: string;
   readonly seesOwnBallot: boolean;
+  /** Whose votes, follows and "me too" are shown. Null in a view as someone else. */
+  readonly marksOf: string | null;
   readonly teaches: (courseId: string) => boolean;
   readonly sees: (row: Pick<ThreadsTable, "course_id" | "asker_id" | "visibility">) => boolean;
 }
@@ -31,6 +33,7 @@ export async function viewerIn(db: Db, actor: Actor, courseIds: Iterable<string>
   return {
     personId,
     seesOwnBallot: seesPrivateRows(actor),
+    marksOf: ownIdOf(actor),
     teaches: (courseId) => teaches(courseAccessOf(courseId)),
     sees: ({ course_id, asker_id, visibility }) =>
       decideSee(courseAccessOf(course_id), { isOwn: asker_id === personId, visibility }).allowed,
@@ -51,15 +54,18 @@ export async function threadsOf(db: Db, rows: readonly ThreadsTable[], viewer: V
     rows.map((row) => row.asker_id),
   );
   const ids = rows.map((row) => row.id);
-  const sames = await db
-    .selectFrom("same_questions")
-    .select("thread_id")
-    .where("thread_id", "in", ids)
-    .where("person_id", "=", viewer.personId)
-    .execute();
+  const sames =
+    viewer.marksOf === null
+      ? []
+      : await db
+          .selectFrom("same_questions")
+          .select("thread_id")
+          .where("thread_id", "in", ids)
+          .where("person_id", "=", viewer.marksOf)
+          .execute();
   const targets = await targetsOf(db, rows);
   const discussions = rows.filter(({ kind }) => kind === "discussion");
-  const votesFor = await loadVotes(db, discussions, viewer.personId);
+  const votesFor = await loadVotes(db, discussions, viewer.marksOf);
   return rows.map((row) => {
     const target = row.merged_into === null ? undefined : targets.get(row.merged_into);
     return {

@@ -75,7 +75,7 @@ export const gamesTables = declareTables({
     unique: { game_players_by_person: ["person_id", "game_id"] },
     indexes: { game_players_by_game: ["game_id"], game_players_by_course: ["course_id"] },
     personal: ["person_id", "name", "time_percent"],
-    person: { theirs: ["person_id"], shown: { by: "games-played" } },
+    person: { theirs: ["person_id"], shown: { by: "games-played" }, inView: true },
   }),
 
   /** An answer. Its key allows one for each player and question, and it never changes. */
@@ -101,7 +101,7 @@ export const gamesTables = declareTables({
     indexes: { game_answers_by_person: ["person_id"] },
     distributedBy: "game_id",
     personal: ["person_id", "response", "fraction", "points"],
-    person: { theirs: ["person_id"], shown: { by: "games-played" } },
+    person: { theirs: ["person_id"], shown: { by: "games-played" }, inView: true },
   }),
 });
 

@@ -39,7 +39,7 @@ export const gradesTables = declareTables({
     },
     key: ["course_id"],
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   grade_categories: table({
@@ -71,7 +71,7 @@ export const gradesTables = declareTables({
     key: ["column_id", "student_id"],
     indexes: { grade_cells_by_student: ["course_id", "student_id"] },
     personal: ["student_id", "hundredths", "excused"],
-    person: { theirs: ["student_id"], shown: { by: "gradebook-grades" } },
+    person: { theirs: ["student_id"], shown: { by: "gradebook-grades" }, inView: true },
   }),
 
   /** The full history of each cell. */
@@ -109,6 +109,7 @@ export const gradesTables = declareTables({
       theirs: ["student_id"],
       authored: ["changed_by"],
       shown: { never: "how a grade was decided. The grade itself is included once it's released" },
+      inView: true,
     },
   }),
 
@@ -144,6 +145,7 @@ export const gradesTables = declareTables({
       theirs: ["student_id"],
       authored: ["changed_by"],
       shown: { never: "how a grade was decided. Students see the grade itself if the course shows totals" },
+      inView: true,
     },
   }),
 
@@ -162,7 +164,7 @@ export const gradesTables = declareTables({
     key: ["id"],
     indexes: { final_grade_records_by_course: ["course_id", "id"] },
     personal: ["made_by"],
-    person: { authored: ["made_by"] },
+    person: { authored: ["made_by"], inView: true },
   }),
 
   /** One student in a record. */
@@ -187,6 +189,7 @@ export const gradesTables = declareTables({
         never:
           "the instructor's record, which can have grades that aren't released. Released grades are included",
       },
+      inView: true,
     },
   }),
 
@@ -216,7 +219,7 @@ export const gradesTables = declareTables({
     key: ["id"],
     indexes: { grade_imports_by_course: ["course_id", "id"], grade_imports_by_time: ["made_at", "id"] },
     personal: ["made_by", "applied_by"],
-    person: { authored: ["made_by", "applied_by"] },
+    person: { authored: ["made_by", "applied_by"], inView: true },
   }),
 
   /** What an import does to one cell. Unchanged cells have no row. */
@@ -266,6 +269,7 @@ export const gradesTables = declareTables({
       shown: {
         never: "previews of imported grades, deleted after 30 days. The results are included in the grades",
       },
+      inView: true,
     },
   }),
 });

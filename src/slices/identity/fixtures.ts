@@ -214,6 +214,7 @@ export const matrixInputs = {
   "identity.setLanguage": () => ({ language: "en" }),
   "identity.setTimeZone": () => ({ timeZone: "Europe/Vienna" }),
   "identity.unlockPrivateData": () => ({}),
+  "identity.requireOwnSignIn": () => ({ isRequired: false, currentPassword: fixturePassword }),
   "identity.erasePrivateData": (school) => ({ personId: school.student.id, table: "none", keys: [] }),
   "identity.rotateKeys": () => ({}),
   "identity.completeSignIn": () => ({ challengeToken: "any", code: "123456" }),

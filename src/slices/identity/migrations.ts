@@ -375,4 +375,7 @@ export const migrations = [
     { addColumn: "allows_assistants", to: "school", as: "flag not null default 1" },
     { addColumn: "rotation", to: "access_tokens", as: "integer not null default 0" },
   ]),
+  migration("identity/0003-require-own-sign-in", [
+    { addColumn: "requires_own_sign_in", to: "people", as: "flag not null default 0" },
+  ]),
 ];

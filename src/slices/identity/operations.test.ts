@@ -960,6 +960,7 @@ const scenarios: readonly Scenario[] = [
   ...themselvesOnly("identity.listExternalIdentities"),
   { operation: "identity.listExternalIdentities", as: "instructor", outcome: "forbidden" },
   ...themselvesOnly("identity.unlockPrivateData"),
+  ...themselvesOnly("identity.requireOwnSignIn"),
   ...themselvesOnly("identity.unlinkExternalIdentity"),
   { operation: "identity.unlinkExternalIdentity", as: "instructor", outcome: "forbidden" },
   ...themselvesOnly("identity.authorizeCli"),

@@ -88,6 +88,7 @@ import { viewAs } from "./sessions/view-as.ts";
 import { whoAmIWith } from "./sessions/who-am-i.ts";
 import { identityTables } from "./tables.ts";
 import { identityActs, identityThings } from "./things.ts";
+import { requireOwnSignIn } from "./trust/require-own-sign-in.ts";
 import { unlockPrivateData } from "./trust/unlock-private-data.ts";
 import { beginRequiredTotp } from "./two-step/begin-required-totp.ts";
 import { beginTotp } from "./two-step/begin-totp.ts";
@@ -187,6 +188,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       authorizeAssistantWith(coursesTaughtBy),
       issueAssistantTokens,
       unlockPrivateData,
+      requireOwnSignIn,
     ],
     endpoints: [...oauthEndpoints, demoReady],
     staysOpen: [

@@ -68,7 +68,7 @@ export const identityTables = declareTables({
     key: ["person_id", "role"],
     indexes: { person_roles_by_role: ["role", "person_id"] },
     personal: [],
-    person: { theirs: ["person_id"], shown: "Roles in the school" },
+    person: { theirs: ["person_id"], shown: "Roles in the school", inView: true },
   }),
 
   ...signInTables,
@@ -103,6 +103,7 @@ export const identityTables = declareTables({
       shown: "Mails",
       leaveOut: ["mail_key", "about_id"],
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -126,6 +127,7 @@ export const identityTables = declareTables({
       named: ["email"],
       shown: "Email address changes",
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -136,7 +138,7 @@ export const identityTables = declareTables({
     columns: { person_id: text, time_zone: text },
     key: ["person_id"],
     personal: ["person_id", "time_zone"],
-    person: { theirs: ["person_id"], shown: "Time zone" },
+    person: { theirs: ["person_id"], shown: "Time zone", inView: true },
   }),
 
   // Last, so that an erasure deletes the account after everything that refers to it.
@@ -169,6 +171,8 @@ export const identityTables = declareTables({
       sort_name: text.orNull,
       /** The school's own student ID. Not unique, because a person can have two accounts until they're merged. */
       student_number: text.orNull,
+      /** Whether only their own password or passkey opens their private data. */
+      requires_own_sign_in: flag.withDefault(false),
     },
     key: ["id"],
     unique: { people_by_email: ["email"] },
@@ -197,6 +201,7 @@ export const identityTables = declareTables({
         "trusted_credentials",
         "demo",
       ],
+      inView: true,
     },
   }),
 });

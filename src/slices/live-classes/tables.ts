@@ -29,7 +29,13 @@ export const liveClassesTables = declareTables({
     indexes: { attendance_marks_by_person: ["person_id"] },
     distributedBy: "class_id",
     personal: ["person_id", "status", "marked_by"],
-    person: { theirs: ["person_id"], authored: ["marked_by"], shown: "Roll calls", leaveOut: ["marked_by"] },
+    person: {
+      theirs: ["person_id"],
+      authored: ["marked_by"],
+      shown: "Roll calls",
+      leaveOut: ["marked_by"],
+      inView: true,
+    },
   }),
 
   /** A class. Home pages watch these rows, so nothing that changes during a class belongs here. */
@@ -66,7 +72,7 @@ export const liveClassesTables = declareTables({
       live_classes_live: ["live_since", "course_id"],
     },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** What a class shows, and what its students may do. It exists from the first start. */
@@ -114,7 +120,12 @@ export const liveClassesTables = declareTables({
     indexes: { live_class_attendance_by_person: ["person_id"] },
     distributedBy: "class_id",
     personal: ["person_id", "joined_at", "seen_at", "present_ms", "removed"],
-    person: { theirs: ["person_id"], shown: "Live classes attended", leaveOut: ["ended_media_session"] },
+    person: {
+      theirs: ["person_id"],
+      shown: "Live classes attended",
+      leaveOut: ["ended_media_session"],
+      inView: true,
+    },
   }),
 
   /** A question from a student. */
@@ -132,7 +143,7 @@ export const liveClassesTables = declareTables({
     indexes: { live_class_questions_by_person: ["person_id"] },
     distributedBy: "class_id",
     personal: ["person_id", "text"],
-    person: { theirs: ["person_id"], shown: "Questions in live classes" },
+    person: { theirs: ["person_id"], shown: "Questions in live classes", inView: true },
   }),
 
   /** A poll. Only the latest one can be open. */
@@ -185,7 +196,7 @@ export const liveClassesTables = declareTables({
     indexes: { live_class_shapes_by_person: ["person_id"] },
     distributedBy: "class_id",
     personal: ["person_id", "shape"],
-    person: { theirs: ["person_id"], shown: "Whiteboard drawings" },
+    person: { theirs: ["person_id"], shown: "Whiteboard drawings", inView: true },
   }),
 
   /** The slides of a class as a PDF, or the picture of its whiteboard until that becomes a material. */

@@ -46,7 +46,7 @@ export const ltiTables = declareTables({
     },
     key: ["id"],
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** A resource link: something of a tool in a course. */
@@ -72,7 +72,7 @@ export const ltiTables = declareTables({
     key: ["link_id", "person_id"],
     indexes: { lti_link_completions_by_course: ["course_id"], lti_link_completions_by_person: ["person_id"] },
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Tool links that you have completed" },
+    person: { theirs: ["person_id"], shown: "Tool links that you have completed", inView: true },
   }),
 
   /** A tool's column in the gradebook. Its activity belongs to that of its link, if it has one. */
@@ -109,7 +109,7 @@ export const ltiTables = declareTables({
     indexes: { lti_scores_by_person: ["person_id"] },
     distributedBy: "course_id",
     personal: ["person_id", "fraction", "comment"],
-    person: { theirs: ["person_id"], shown: { by: "tool-grades" } },
+    person: { theirs: ["person_id"], shown: { by: "tool-grades" }, inView: true },
   }),
 
   /** An LMS that launches Lyceum. */
@@ -134,7 +134,7 @@ export const ltiTables = declareTables({
     key: ["id"],
     unique: { lti_platforms_unique: ["issuer", "client_id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** Connects a course on a platform to one here. */
@@ -198,7 +198,7 @@ export const ltiTables = declareTables({
     indexes: { lti_passback_scores_by_person: ["person_id"] },
     distributedBy: "course_id",
     personal: ["person_id", "subject", "sent"],
-    person: { theirs: ["person_id"], shown: "Grades sent to another LMS" },
+    person: { theirs: ["person_id"], shown: "Grades sent to another LMS", inView: true },
   }),
 
   /**
@@ -241,6 +241,7 @@ export const ltiTables = declareTables({
       shown: "Launches of tools in the last 7 days",
       leaveOut: ["return_key"],
       whenMerged: "ended",
+      inView: true,
     },
   }),
 

@@ -71,7 +71,7 @@ export const materialsTables = declareTables({
       materials_by_content: ["sha256"],
     },
     personal: ["created_by", "updated_by", "revised_by"],
-    person: { authored: ["created_by", "updated_by", "revised_by"] },
+    person: { authored: ["created_by", "updated_by", "revised_by"], inView: true },
   }),
 
   material_revisions: table({
@@ -89,7 +89,7 @@ export const materialsTables = declareTables({
     key: ["material_id", "revision"],
     indexes: { material_revisions_by_content: ["sha256"] },
     personal: ["made_by"],
-    person: { authored: ["made_by"] },
+    person: { authored: ["made_by"], inView: true },
   }),
 
   /** The Markdown of all revisions of a page. */
@@ -110,7 +110,7 @@ export const materialsTables = declareTables({
     },
     key: ["material_id", "person_id"],
     personal: ["person_id", "text"],
-    person: { theirs: ["person_id"], shown: "Drafts of pages" },
+    person: { theirs: ["person_id"], shown: "Drafts of pages", inView: false },
   }),
 
   material_page_images: table({
@@ -124,7 +124,7 @@ export const materialsTables = declareTables({
     key: ["id"],
     indexes: { material_page_images_by_material: ["material_id", "id"] },
     personal: ["created_by"],
-    person: { authored: ["created_by"] },
+    person: { authored: ["created_by"], inView: true },
   }),
 
   material_captions: table({
@@ -142,7 +142,7 @@ export const materialsTables = declareTables({
     key: ["id"],
     indexes: { material_captions_by_material: ["material_id", "id"] },
     personal: ["created_by"],
-    person: { authored: ["created_by"] },
+    person: { authored: ["created_by"], inView: true },
   }),
 
   /** What a transcription server heard in a recording, with the instructor's corrections. One for each material. */
@@ -171,7 +171,7 @@ export const materialsTables = declareTables({
     },
     key: ["material_id"],
     personal: ["created_by", "updated_by"],
-    person: { authored: ["created_by", "updated_by"] },
+    person: { authored: ["created_by", "updated_by"], inView: true },
   }),
 
   /** A converted office document, by the content of its file. */
@@ -240,7 +240,7 @@ export const materialsTables = declareTables({
       material_readings_by_course: ["course_id", "person_id"],
     },
     personal: ["person_id", "place", "opened_at", "read_at"],
-    person: { theirs: ["person_id"], shown: "Materials read" },
+    person: { theirs: ["person_id"], shown: "Materials read", inView: true },
   }),
 });
 

@@ -67,7 +67,7 @@ export const moderationTables = declareTables({
     key: ["id"],
     indexes: { moderation_backlog_by_course: ["course_id", "id"] },
     personal: ["author_id"],
-    person: { theirs: ["author_id"], shown: { never: "only a place in a queue" } },
+    person: { theirs: ["author_id"], shown: { never: "only a place in a queue" }, inView: false },
   }),
 
   /** The support contact that an instructor chose. `id` is the course's. */
@@ -75,7 +75,7 @@ export const moderationTables = declareTables({
     columns: { id: text, course_id: text, person_id: text },
     key: ["id"],
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Courses as support contact" },
+    person: { theirs: ["person_id"], shown: "Courses as support contact", inView: true },
   }),
 });
 

@@ -40,7 +40,7 @@ export const notificationsTables = declareTables({
     },
     distributedBy: "person_id",
     personal: ["person_id"],
-    person: { theirs: ["person_id"], isPartlyPrivate: true, shown: { by: "notifications" } },
+    person: { theirs: ["person_id"], isPartlyPrivate: true, shown: { by: "notifications" }, inView: true },
   }),
 
   /** An email about some notifications, which refer to it. */
@@ -59,14 +59,19 @@ export const notificationsTables = declareTables({
       notification_mails_by_age: ["made_at"],
     },
     personal: ["person_id"],
-    person: { theirs: ["person_id"], isPartlyPrivate: true, shown: "Notification emails" },
+    person: { theirs: ["person_id"], isPartlyPrivate: true, shown: "Notification emails", inView: false },
   }),
 
   notification_preferences: table({
     columns: { person_id: text, kind: text.as<NotificationKind>(), mail: text.as<MailMode>() },
     key: ["person_id", "kind"],
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Notifications sent by email", whenMerged: "ended" },
+    person: {
+      theirs: ["person_id"],
+      shown: "Notifications sent by email",
+      whenMerged: "ended",
+      inView: false,
+    },
   }),
 
   notification_settings: table({
@@ -79,7 +84,12 @@ export const notificationsTables = declareTables({
     },
     key: ["person_id"],
     personal: ["person_id", "digest_minute", "quiet_from", "quiet_to"],
-    person: { theirs: ["person_id"], shown: "Times for notification emails", whenMerged: "ended" },
+    person: {
+      theirs: ["person_id"],
+      shown: "Times for notification emails",
+      whenMerged: "ended",
+      inView: false,
+    },
   }),
 
   /** A due date with reminders sent. */
@@ -114,6 +124,7 @@ export const notificationsTables = declareTables({
       shown: "Devices with push notifications",
       leaveOut: ["session_id", "endpoint", "p256dh", "auth"],
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -128,6 +139,7 @@ export const notificationsTables = declareTables({
       isPartlyPrivate: true,
       shown: { never: "only says that a notification is about to be pushed" },
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -146,6 +158,7 @@ export const notificationsTables = declareTables({
       isPartlyPrivate: true,
       shown: "Push notifications",
       whenMerged: "ended",
+      inView: false,
     },
   }),
 });

@@ -24,7 +24,12 @@ export const observersTables = declareTables({
       observer_links_by_student: ["student_id", "id"],
     },
     personal: ["observer_id", "student_id", "made_by"],
-    person: { theirs: ["observer_id", "student_id"], authored: ["made_by"], shown: { by: "observer-links" } },
+    person: {
+      theirs: ["observer_id", "student_id"],
+      authored: ["made_by"],
+      shown: { by: "observer-links" },
+      inView: true,
+    },
   }),
 
   /** A code with which one person can observe the student. The row is deleted when it is used or revoked. */
@@ -48,6 +53,7 @@ export const observersTables = declareTables({
       shown: "Unused pairing codes",
       leaveOut: ["secret_id", "code_hash"],
       whenMerged: "ended",
+      inView: false,
     },
   }),
 });

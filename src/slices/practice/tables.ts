@@ -113,7 +113,7 @@ export const practiceTables = declareTables({
     key: ["course_id", "subject_id", "person_id"],
     indexes: { practice_reports_by_person: ["person_id"] },
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Reported flashcards and questions" },
+    person: { theirs: ["person_id"], shown: "Reported flashcards and questions", inView: false },
   }),
 
   practice_rounds: table({
@@ -130,7 +130,7 @@ export const practiceTables = declareTables({
     indexes: { practice_rounds_by_person: ["person_id", "course_id", "started_at"] },
     distributedBy: "course_id",
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Practice rounds" },
+    person: { theirs: ["person_id"], shown: "Practice rounds", inView: false },
   }),
 
   /** A question of a round, with the reason why it was chosen. */
@@ -166,6 +166,7 @@ export const practiceTables = declareTables({
       shown: "Practice answers",
       // They would give away the key of a question that isn't answered yet.
       leaveOut: ["content", "seed"],
+      inView: false,
     },
   }),
 

@@ -77,7 +77,7 @@ export const predictionsTables = declareTables({
     unique: { prediction_versions_number: ["model", "number"] },
     indexes: { prediction_versions_by_status: ["model", "status"] },
     personal: ["decided_by"],
-    person: { authored: ["decided_by"] },
+    person: { authored: ["decided_by"], inView: true },
   }),
 
   /** How far the delivery to an outside server is. */
@@ -123,7 +123,7 @@ export const predictionsTables = declareTables({
     },
     key: ["id"],
     personal: ["created_by"],
-    person: { authored: ["created_by"] },
+    person: { authored: ["created_by"], inView: false },
   }),
 });
 

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { AttendedCourse } from "#contributions/membership.ts";
+import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Actor, Person } from "#kernel/declare/actor.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import type { OwnWork } from "#slices/activities/api.ts";
@@ -46,11 +47,13 @@ export const getToday = operation({
     const studied = all.filter(({ studies }) => studies).map(({ courseId }) => courseId);
     const taught = all.filter(({ teaches }) => teaches).map(({ courseId }) => courseId);
     const timeZone = (await timeZonesOf(db, [person.personId])).get(person.personId) ?? "UTC";
-    const visit = await db
-      .selectFrom("today_visits")
-      .select(["since_at", "seen_at"])
-      .where("person_id", "=", person.personId)
-      .executeTakeFirst();
+    const visit = isToldToOthers(person)
+      ? undefined
+      : await db
+          .selectFrom("today_visits")
+          .select(["since_at", "seen_at"])
+          .where("person_id", "=", person.personId)
+          .executeTakeFirst();
     const since = newsSince(visit, now);
     const reading = await startedReading(sources, {
       actor: person,

@@ -17,7 +17,7 @@ export const progressTables = declareTables({
     },
     key: ["person_id"],
     personal: ["person_id", "since_at", "seen_at"],
-    person: { theirs: ["person_id"], shown: "Visits to the home page" },
+    person: { theirs: ["person_id"], shown: "Visits to the home page", inView: false },
   }),
 
   /** Something that an instructor did to help. Its outcome is calculated, never stored. */
@@ -38,7 +38,7 @@ export const progressTables = declareTables({
     key: ["id"],
     indexes: { interventions_by_course: ["course_id", "id"] },
     personal: ["title", "body", "created_by"],
-    person: { authored: ["created_by"] },
+    person: { authored: ["created_by"], inView: true },
   }),
 
   /** Who was contacted. Pinned practice is for the whole class, and has no rows here. */
@@ -48,7 +48,7 @@ export const progressTables = declareTables({
     parent: { table: "interventions", column: "intervention_id" },
     indexes: { intervention_students_by_student: ["student_id"] },
     personal: ["student_id"],
-    person: { theirs: ["student_id"], shown: { by: "contacts" } },
+    person: { theirs: ["student_id"], shown: { by: "contacts" }, inView: true },
   }),
 });
 

@@ -42,7 +42,7 @@ export const questionBankTables = declareTables({
       items_by_fingerprint: ["course_id", "fingerprint"],
     },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** The content of an item at one time. It never changes, and is only deleted with its course. */
@@ -60,7 +60,7 @@ export const questionBankTables = declareTables({
     key: ["id"],
     indexes: { item_versions_by_item: ["item_id", "version"], item_versions_by_course: ["course_id"] },
     personal: ["created_by"],
-    person: { authored: ["created_by"] },
+    person: { authored: ["created_by"], inView: true },
   }),
 
   /** An image that the items of a course can show. */

@@ -106,7 +106,7 @@ export const quizzesTables = declareTables({
       quiz_attempts_by_submission: ["submitted_at"],
     },
     personal: ["student_id", "points_hundredths"],
-    person: { theirs: ["student_id"], shown: { by: "attempts" } },
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, inView: true },
   }),
 
   /** One item of an attempt. All are created when it starts. */
@@ -165,7 +165,7 @@ export const quizzesTables = declareTables({
       "key_scores",
       "points_hundredths",
     ],
-    person: { theirs: ["student_id"], shown: { by: "attempts" }, authored: ["graded_by"] },
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, authored: ["graded_by"], inView: true },
   }),
 
   /** A file that a student uploaded as an answer. */
@@ -182,7 +182,7 @@ export const quizzesTables = declareTables({
     key: ["id"],
     indexes: { quiz_answer_files_by_course: ["course_id"], quiz_answer_files_by_attempt: ["attempt_id"] },
     personal: ["student_id", "file_name"],
-    person: { theirs: ["student_id"], shown: { by: "attempts" } },
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, inView: true },
   }),
 
   /** A student's request to regrade one answer. */
@@ -210,6 +210,7 @@ export const quizzesTables = declareTables({
       shown: "Regrade requests for quizzes",
       // The points of an answer may be hidden again by then.
       leaveOut: ["points_hundredths", "answered_by", "updated_by"],
+      inView: true,
     },
   }),
 
@@ -229,6 +230,7 @@ export const quizzesTables = declareTables({
       theirs: ["student_id"],
       shown: { never: "Earlier grades are the graders' drafts." },
       authored: ["graded_by"],
+      inView: true,
     },
   }),
 });

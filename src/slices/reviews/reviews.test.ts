@@ -43,6 +43,7 @@ const slices = [
   notificationsSlice,
   calendarSlice,
 ];
+const seenOthers = { code: "seen_others_work" };
 const [ada, ben, cem, dee] = ["student", "classmate", "outsider", "former"] as const;
 
 eachCourse("peer review", slices, (built) => {
@@ -82,7 +83,7 @@ eachCourse("peer review", slices, (built) => {
     ofRound: JsonObject = {},
   ) {
     const dueAt = built().test.clock.now() + dayMs;
-    const essay = { title: "Essay", pointsMax: 10, acceptsText: true, filesMax: 3, published: true, dueAt };
+    const essay = { title: "Essay", pointsMax: 10, acceptsText: true, filesMax: 6, published: true, dueAt };
     const { assignmentId } = await must("instructor", "assignments.createAssignment", {
       ...course(),
       ...essay,
@@ -262,6 +263,36 @@ eachCourse("peer review", slices, (built) => {
     await enroll(dee);
   });
 
+  test("starting a review ends your chance to submit, until an instructor gives an extension", async () => {
+    const { assignmentId, submit, start } = await setUp([ada, ben], { attemptsMax: 1 });
+    const extend = async (as: Persona, version: number) => {
+      await must(as, "assignments.grantExtension", { assignmentId, studentId: person(ada).id, extraAttempts: 1, version });
+    };
+    await extend("instructor", 0);
+    await wait(1);
+    const reviewId = (await start(ada)).of(ben);
+    assert.equal(reviewId[14], "4", "the id has no time");
+    await assert.rejects(must(ada, "assignments.withdrawSubmission", { assignmentId, attempt: 1 }));
+    await assert.rejects(submit(ada, ben), seenOthers);
+    const uploadId = await sendFile(built(), person("assistant"), "copy.txt", Buffer.from(ben));
+    const forAda = { assignmentId, studentId: person(ada).id, uploadId, reason: "By email" };
+    await assert.rejects(must("assistant", "assignments.submitForStudent", forAda), seenOthers);
+    await wait();
+    await extend("assistant", 1);
+    await assert.rejects(submit(ada, ben), seenOthers);
+    await extend("instructor", 2);
+    await submit(ada, "Revised");
+  });
+
+  test("so does having assisted while classmates submitted", async () => {
+    const [early, later] = [await setUp([ada]), await setUp([])];
+    await must("instructor", "courses.enrollPerson", { ...course(), email: person(cem).email, role: "teaching_assistant" });
+    await enroll(cem);
+    await wait();
+    await assert.rejects(early.submit(cem), seenOthers);
+    for (const who of [ada, cem]) await later.submit(who);
+  });
+
   test("every member of a group reviews other groups, and reads the reviews of their own", async () => {
     const { groupSetId } = await must("instructor", "courses.createGroupSet", {
       ...course(),
@@ -277,7 +308,7 @@ eachCourse("peer review", slices, (built) => {
         personId: person(who).id,
         groupId: items[at % 2]?.groupId ?? "",
       });
-    const { mine, start } = await setUp([ada, ben], { groupSetId }, { anonymous: false });
+    const { mine, start, submit } = await setUp([ada, ben], { groupSetId }, { anonymous: false });
     await wait(1);
     const reviews = await start(cem);
     assert.deepEqual(reviews.texts, [ben]);
@@ -287,6 +318,16 @@ eachCourse("peer review", slices, (built) => {
     );
     await send(cem, reviews.of(ben));
     for (const who of [ben, dee]) assert.deepEqual((await mine(who)).receivedIds, [reviews.of(ben)]);
+    await assert.rejects(submit(ada), seenOthers, "her teammate has reviewed");
+
+    const next = await setUp([], { groupSetId });
+    await must(ben, "assignments.saveDraft", { assignmentId: next.assignmentId, text: "Ours", version: 0 });
+    const moveDee = (as: Persona, to: number) =>
+      must(as, "courses.setGroupOfPerson", { groupSetId, personId: person(dee).id, groupId: items[to]?.groupId ?? "" });
+    await moveDee("instructor", 0);
+    await next.submit(dee);
+    await moveDee("assistant", 1);
+    await assert.rejects(next.submit(ben), seenOthers, "Dee knows the other group's work");
   });
 
   test("each section starts after its own due date, and a limited assistant only sees theirs", async () => {
@@ -371,7 +412,10 @@ eachCourse("peer review", slices, (built) => {
     const { assignmentId, submit, start } = await setUp([ada]);
     const files = {
       "Bello.pdf": printedPdf([[[72, 700, "Tides"]]], "/PieceInfo << /Owner (Bello) >>"),
+      "lab.ipynb": Buffer.from(JSON.stringify({ nbformat: 4, cells: [{ cell_type: "code", source: "1", metadata: { user: "Bello" } }] })),
+      "notes.txt": Buffer.from("Tides"),
       "notes.bello": Buffer.from("Tides"),
+      "renamed.txt": Buffer.from('{"author": "Bello"}'),
       "Bello.bin": Buffer.from("\0\0Bello"),
     };
     for (const [name, bytes] of Object.entries(files))
@@ -391,12 +435,13 @@ eachCourse("peer review", slices, (built) => {
     const review = await read(ada, reviewId);
     assert.deepEqual(
       [review.files.map(({ fileName }) => fileName), review.withheld],
-      [["submission-1.pdf", "submission-2.txt"], 1],
+      [["submission-1.pdf", "submission-2.ipynb", "submission-3.txt"], 3],
     );
     const { sha256 } = await must<FileReference>(ada, "reviews.downloadReviewedFile", { reviewId });
     const { services, store } = built().test.kernel;
     const copy = await readFile(await services.blobs.localPath(sha256));
     assert.deepEqual([copy.includes("/MediaBox"), copy.includes("Bello")], [true, false]);
+    assert(!(await readFile(await services.blobs.localPath(review.files[1]?.sha256 ?? ""))).includes("Bello"));
 
     const other = await setUp([ada, dee]);
     await wait(1);

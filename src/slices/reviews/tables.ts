@@ -68,7 +68,7 @@ export const reviewsTables = declareTables({
       peer_reviews_by_time: ["submitted_at", "assigned_at"],
     },
     personal: ["reviewer_id", "comment", "levels", "scores", "notes"],
-    person: { theirs: ["reviewer_id"], shown: { by: "peer-reviews" } },
+    person: { theirs: ["reviewer_id"], shown: { by: "peer-reviews" }, inView: true },
   }),
 
   /** A submitted file as anonymous reviewers get it. `sha256` is empty unless it's ready. */

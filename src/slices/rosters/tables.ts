@@ -31,7 +31,7 @@ export const rostersTables = declareTables({
       external_ids_by_course: ["course_id"],
     },
     personal: ["person_id", "external_id", "synced"],
-    person: { theirs: ["person_id"], shown: "Ids in the school's information system" },
+    person: { theirs: ["person_id"], shown: "Ids in the school's information system", inView: false },
   }),
 
   /** A OneRoster file, and what it changes. */
@@ -57,7 +57,7 @@ export const rostersTables = declareTables({
     },
     key: ["id"],
     personal: ["made_by", "applied_by"],
-    person: { authored: ["made_by", "applied_by"] },
+    person: { authored: ["made_by", "applied_by"], inView: false },
   }),
 
   roster_sync_lines: table({
@@ -87,6 +87,7 @@ export const rostersTables = declareTables({
       theirs: ["person_id"],
       named: ["name", "email"],
       shown: { never: "the same as the account and its external ids" },
+      inView: false,
     },
   }),
 });

@@ -51,7 +51,7 @@ export const scormTables = declareTables({
     indexes: { scorm_attempts_by_package: ["course_id", "package_id"] },
     distributedBy: "course_id",
     personal: ["student_id", "data", "status", "score"],
-    person: { theirs: ["student_id"], shown: "Progress in SCORM packages" },
+    person: { theirs: ["student_id"], shown: "Progress in SCORM packages", inView: true },
   }),
 });
 

@@ -44,7 +44,7 @@ export const skillsTables = declareTables({
     key: ["id"],
     indexes: { skills_by_course: ["course_id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** The skill that a question or a criterion of a rubric tests. */
@@ -90,7 +90,7 @@ export const skillsTables = declareTables({
     key: ["course_id", "person_id"],
     indexes: { student_mastery_by_person: ["person_id"] },
     personal: ["person_id", "skills", "days"],
-    person: { theirs: ["person_id"], shown: { by: "student-mastery" }, whenMerged: "ended" },
+    person: { theirs: ["person_id"], shown: { by: "student-mastery" }, whenMerged: "ended", inView: true },
   }),
 
   /** What is out of date, and when to update it. */
@@ -112,6 +112,7 @@ export const skillsTables = declareTables({
       theirs: ["person_id"],
       shown: { never: "It only says that a calculation is waiting." },
       whenMerged: "ended",
+      inView: true,
     },
   }),
 });

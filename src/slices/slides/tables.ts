@@ -37,7 +37,7 @@ export const slidesTables = declareTables({
     key: ["id"],
     indexes: { slide_decks_by_course: ["course_id", "id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** A slide. Only changes to what it says count as a version. */
@@ -63,7 +63,7 @@ export const slidesTables = declareTables({
     key: ["id"],
     indexes: { slides_by_course: ["course_id", "id"], slides_by_deck: ["deck_id", "position"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** An image for a deck's figures, with its size in pixels. */

@@ -62,6 +62,7 @@ export const ssoTables = declareTables({
       named: ["email"],
       shown: { never: "a sign-in that is under way, deleted within an hour" },
       whenMerged: "ended",
+      inView: false,
     },
   }),
 });

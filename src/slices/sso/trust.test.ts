@@ -160,3 +160,30 @@ test("a role from the provider follows it downward, even if the sign-in is then 
   assert.equal(codeOf(await school.signIn(providerId, as(instructor.email, ["alumni"]))), "no_role");
   assert.deepEqual((await me(instructor)).roles, ["student"]);
 });
+
+test("someone who requires their own sign-in is safe from their provider and their mailbox", async () => {
+  const email = "vera@lindenhof.example";
+  const run = async ({ token }: { token: string }, name: string, input: object) =>
+    codeOf(await school.call(token, `identity.${name}`, { ...input }));
+  const currentPassword = "only Vera knows this one";
+  const own = await enter(email);
+  assert.equal(await run(own, "requireOwnSignIn", { isRequired: true, currentPassword: "" }), "no_own_sign_in");
+  await run(own, "changePassword", { currentPassword: "", newPassword: currentPassword });
+  const earlier = await enter(email);
+  assert.equal(await run(own, "requireOwnSignIn", { isRequired: true, currentPassword }), "done");
+  await assert.rejects(me(earlier), { code: "unauthenticated" });
+
+  await run(await enter(email), "unlockPrivateData", { currentPassword });
+  const provider = await enter(email);
+  assert.deepEqual([await isLocked(own), await isLocked(provider)], [false, true], "unlocking lasts one session");
+  assert.equal(await run(provider, "createAccessToken", { name: "Way in" }), "private_data_locked");
+  assert.equal(await run(provider, "unlockPrivateData", { startsOver: true }), "invalid_input");
+  assert.equal(await isLocked(await school.must(null, "identity.signIn", { email, password: currentPassword })), false);
+
+  const mailbox = await resetByMail(email);
+  const reset = { currentPassword: fixturePassword };
+  assert.equal(await run(mailbox, "unlockPrivateData", reset), "password_untrusted");
+  assert.equal(await run(mailbox, "requireOwnSignIn", { ...reset, isRequired: false }), "private_data_locked");
+  assert.equal(await run(mailbox, "unlockPrivateData", { ...reset, startsOver: true }), "done");
+  assert.equal(await isLocked(await enter(email)), true);
+});

@@ -31,7 +31,7 @@ export const surveysTables = declareTables({
     indexes: { survey_participants_by_student: ["student_id"] },
     distributedBy: "survey_id",
     personal: ["student_id", "answers"],
-    person: { theirs: ["student_id"], shown: "Surveys answered" },
+    person: { theirs: ["student_id"], shown: "Surveys answered", inView: true },
   }),
 
   /** The responses to an anonymous survey, in random order. Positions count from 0, without gaps. */

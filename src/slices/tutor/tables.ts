@@ -25,7 +25,7 @@ export const tutorTables = declareTables({
     },
     key: ["id"],
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** A course's rules, once an instructor has changed something. */
@@ -39,7 +39,7 @@ export const tutorTables = declareTables({
     },
     key: ["course_id"],
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** How the tutor helps with an assignment or other graded work, if an instructor has chosen. */
@@ -69,7 +69,7 @@ export const tutorTables = declareTables({
     key: ["id"],
     indexes: { course_answers_by_course: ["course_id", "id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** One person's conversation with the tutor of a course. Only they can read it. */

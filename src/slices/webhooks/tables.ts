@@ -32,7 +32,7 @@ export const webhooksTables = declareTables({
     key: ["id"],
     personal: ["person_id"],
     // It stays when its owner is erased, and waits for another access token.
-    person: { authored: ["person_id"] },
+    person: { authored: ["person_id"], inView: false },
   }),
 
   /** An event for one webhook, and how sending it went. Its id is the `webhook-id`, which stays the same in every attempt. */
@@ -70,6 +70,7 @@ export const webhooksTables = declareTables({
       theirs: ["person_id"],
       shown: "What other systems were told in the last 30 days",
       leaveOut: ["job_id", "problem"],
+      inView: false,
     },
   }),
 });

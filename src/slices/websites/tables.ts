@@ -65,7 +65,7 @@ export const websitesTables = declareTables({
     key: ["id"],
     indexes: { websites_by_course: ["course_id", "id"], websites_by_next_run: ["next_run_at"] },
     personal: ["created_by"],
-    person: { authored: ["created_by"] },
+    person: { authored: ["created_by"], inView: true },
   }),
 
   /** The latest copy of an address. Pages without an article are kept too, for conditional requests. */
@@ -140,7 +140,7 @@ export const websitesTables = declareTables({
     unique: { web_page_readings_by_person: ["course_id", "person_id", "page_id"] },
     distributedBy: "course_id",
     personal: ["person_id", "opened_at"],
-    person: { theirs: ["person_id"], shown: "Web pages opened" },
+    person: { theirs: ["person_id"], shown: "Web pages opened", inView: true },
   }),
 });
 

@@ -19,7 +19,7 @@ export const talksTables = declareTables({
     key: ["id"],
     indexes: { talks_by_course: ["course_id"] },
     personal: ["student_id", "title"],
-    person: { theirs: ["student_id"], shown: "Talks" },
+    person: { theirs: ["student_id"], shown: "Talks", inView: true },
   }),
 });
 

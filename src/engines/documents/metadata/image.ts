@@ -1,11 +1,11 @@
 /** Keeps only the parts of a JPEG or PNG that are needed to draw it. The pixels aren't decoded, so they lose nothing. */
 import { imageSize } from "image-size";
 
-/** Returns any other bytes as they are. Throws for a damaged image. */
+/** Returns nothing of any other bytes. Throws for a damaged image. */
 export function cleanImage(bytes: Buffer): Buffer {
   const start = bytes.toString("hex", 0, 4);
   if (start.startsWith("ffd8ff")) return cleanJpeg(bytes);
-  return start === "89504e47" ? cleanPng(bytes) : bytes;
+  return start === "89504e47" ? cleanPng(bytes) : Buffer.of();
 }
 
 const markers = { end: 0xd9, scan: 0xda, firstApplication: 0xe0, padding: 0xff };

@@ -1,4 +1,5 @@
 /** The process behind `withoutMetadata`. It only loads the library for its kind of file. */
+import { notebookType } from "#base/text-kinds.ts";
 import { readerArguments, serveReader } from "../far-side.ts";
 import { cleanImage } from "./image.ts";
 
@@ -6,6 +7,8 @@ const [type = ""] = readerArguments();
 
 await serveReader(async function* (bytes) {
   if (type.startsWith("image/")) yield cleanImage(bytes);
+  else if (type === notebookType) yield (await import("./text.ts")).cleanNotebook(bytes);
+  else if (type.startsWith("text/")) yield (await import("./text.ts")).cleanText(bytes);
   else if (type === "application/pdf") yield (await import("./pdf.ts")).cleanPdf(bytes);
   else yield (await import("./office.ts")).cleanOffice(bytes);
 });

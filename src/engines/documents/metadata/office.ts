@@ -22,6 +22,8 @@ const placeholder = "-";
 
 export async function cleanOffice(bytes: Buffer): Promise<Buffer> {
   const parts = await openParts(bytes);
+  const isDocument = parts.names().some((name) => name === "[Content_Types].xml" || name === "mimetype");
+  if (!isDocument) throw new Error("An archive with the name of a document");
   const zip = new JSZip();
   for (const name of parts.names()) {
     const content = await parts.bytes(name);
@@ -36,12 +38,14 @@ export async function cleanOffice(bytes: Buffer): Promise<Buffer> {
   return zip.generateAsync({ type: "nodebuffer" });
 }
 
+/** Parts that we can't clean are emptied, such as embedded objects, macros and pictures in other formats. */
 async function cleanPart(name: string, content: Buffer): Promise<Buffer> {
+  if (name === "mimetype") return content;
   // A chart brings its own workbook.
   if (/\.(docx|xlsx|pptx)$/.test(name)) return cleanOffice(content);
-  if (!/\.(xml|rels)$/.test(name) || content.length === 0) return cleanImage(content);
+  if (!/\.(xml|rels|vml|rdf)$/.test(name) || content.length === 0) return cleanImage(content);
   const root = new DOMParser().parseFromString(decodeText(content), "text/xml").documentElement;
-  if (root === null) return content;
+  if (root === null) return Buffer.of();
   if (propertyParts.test(name)) root.textContent = "";
   for (const element of [...root.getElementsByTagName("*")]) cleanElement(element);
   return Buffer.from(

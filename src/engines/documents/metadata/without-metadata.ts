@@ -1,15 +1,21 @@
 /** Makes a copy of a file that doesn't say who made it. What a person wrote on the page stays as it is. */
+import { languageOf, textTypeOf } from "#base/text-kinds.ts";
 import { type DocumentReader, documentFormatOf } from "../port.ts";
 
 const program = new URL("./metadata-process.ts", import.meta.url);
-const officeFormats = ["docx", "pptx", "xlsx", "odt", "odp", "ods"];
+const documentFormats = ["docx", "pptx", "xlsx", "odt", "odp", "ods", "ipynb"];
+/** Programs write these, with keys that we don't know. */
+const dataLanguages = ["json", "xml", "yaml", "toml"];
 
-/** Whether `withoutMetadata` knows this type from `readingTypeOf`. */
-export function canRemoveMetadata(type: string): boolean {
-  return (
-    ["application/pdf", "image/jpeg", "image/png"].includes(type) ||
-    officeFormats.includes(documentFormatOf(type) ?? "")
-  );
+/** Whether `withoutMetadata` knows this type from `readingTypeOf`. Any format can look like text, so there the name must agree. */
+export function canRemoveMetadata(type: string, fileName: string): boolean {
+  if (["application/pdf", "image/jpeg", "image/png"].includes(type)) return true;
+  if (documentFormats.includes(documentFormatOf(type) ?? "")) return true;
+  if (textTypeOf("application/octet-stream", fileName) !== type) return false;
+  const language = languageOf(type);
+  return language === null
+    ? ["text/plain", "text/markdown", "text/csv"].includes(type)
+    : !dataLanguages.includes(language);
 }
 
 /** The whole file is in memory, so limit its size first. Waits and throws like `readWith`. */

@@ -79,6 +79,7 @@ export async function touchDraft(
       assignment_id: assignment.id,
       owner_key: owner.key,
       course_id: assignment.course_id,
+      created_at: now,
       ...changes,
     })
     .onConflict((conflict) => conflict.columns(["assignment_id", "owner_key"]).doUpdateSet(changes))

@@ -33,7 +33,7 @@ export const gradingTables = declareTables({
       annotations_by_course: ["course_id", "id"],
     },
     personal: ["shape", "comment", "author_id"],
-    person: { authored: ["author_id"] },
+    person: { authored: ["author_id"], inView: true },
   }),
 
   /** Each change of a rubric is a new row, so that old grades stay readable. */
@@ -57,7 +57,7 @@ export const gradingTables = declareTables({
     },
     key: ["assignment_id", "version"],
     personal: ["made_by"],
-    person: { authored: ["made_by"] },
+    person: { authored: ["made_by"], inView: true },
   }),
 
   /** What graders take off for a mistake, in an assignment or in one question of a quiz. Grades keep a copy. */
@@ -80,7 +80,7 @@ export const gradingTables = declareTables({
     unique: { deductions_by_part: ["activity_id", "part_id", "position"] },
     indexes: { deductions_by_course: ["course_id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** How an assignment is graded. Without a row, the defaults apply. */
@@ -103,7 +103,7 @@ export const gradingTables = declareTables({
     key: ["assignment_id"],
     indexes: { assignment_grading_of_course: ["course_id"] },
     personal: ["names_shown_by", "names_shown_reason", "updated_by"],
-    person: { authored: ["names_shown_by", "updated_by"] },
+    person: { authored: ["names_shown_by", "updated_by"], inView: true },
   }),
 
   /** The two graders of an assignment. If none are named, everyone who teaches the course can grade. */
@@ -112,7 +112,7 @@ export const gradingTables = declareTables({
     key: ["assignment_id", "place", "grader_id"],
     parent: { table: "assignment_grading", column: "assignment_id" },
     personal: ["grader_id"],
-    person: { theirs: ["grader_id"], shown: "Named as grader" },
+    person: { theirs: ["grader_id"], shown: "Named as grader", inView: true },
   }),
 
   /** The grade of one of two graders, kept apart from the other one and the final grade. */
@@ -135,7 +135,7 @@ export const gradingTables = declareTables({
     key: ["submission_id", "place"],
     indexes: { provisional_grades_by_assignment: ["assignment_id", "submission_id", "place"] },
     personal: ["grader_id", "points_hundredths", "levels", "deductions", "feedback"],
-    person: { authored: ["grader_id"] },
+    person: { authored: ["grader_id"], inView: true },
   }),
 
   /** The history of grades. Rows are only added, never changed. */
@@ -179,6 +179,7 @@ export const gradingTables = declareTables({
       shown: {
         never: "a grader's notes on the way to a grade. The grade itself is included once it's released",
       },
+      inView: true,
     },
   }),
 
@@ -203,7 +204,7 @@ export const gradingTables = declareTables({
     key: ["id"],
     indexes: { grade_releases_by_assignment: ["assignment_id", "id"] },
     personal: ["reason", "made_by"],
-    person: { authored: ["made_by"] },
+    person: { authored: ["made_by"], inView: true },
   }),
 
   regrade_requests: table({
@@ -225,6 +226,7 @@ export const gradingTables = declareTables({
       theirs: ["student_id"],
       authored: ["answered_by", "updated_by"],
       shown: { by: "regrade-requests" },
+      inView: true,
     },
   }),
 
@@ -242,7 +244,7 @@ export const gradingTables = declareTables({
     key: ["id"],
     indexes: { feedback_files_by_submission: ["submission_id", "id"] },
     personal: ["file_name", "added_by"],
-    person: { authored: ["added_by"] },
+    person: { authored: ["added_by"], inView: true },
   }),
 
   /** A comment that a grader saved to use again. */
@@ -251,7 +253,7 @@ export const gradingTables = declareTables({
     key: ["id"],
     indexes: { grading_comments_by_owner: ["owner_id", "id"] },
     personal: ["owner_id", "text"],
-    person: { theirs: ["owner_id"], shown: "Saved comments" },
+    person: { theirs: ["owner_id"], shown: "Saved comments", inView: false },
   }),
 });
 

@@ -5,7 +5,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { assignedStudents, changedBy, idField } from "#slices/courses/api.ts";
+import { assignedStudents, changedBy, idField, manages } from "#slices/courses/api.ts";
 import { requireAccepted } from "../drafts/accepted-files.ts";
 import { reasonField } from "../grading/grading-schema.ts";
 import { teachesAssignment } from "../policy.ts";
@@ -67,6 +67,11 @@ export const submitForStudent = operation({
     const submitter = await loadSubmissionContext(tx, assignment, studentId);
     if (submitter.owner.lacksGroup)
       throw new Refusal("no_group", "Groups submit this assignment. Add the student to a group first.");
+    if (submitter.hasSeenOthers && !manages(found.access))
+      throw new Refusal(
+        "seen_others_work",
+        "This student has had access to classmates' work, so only an instructor can submit for them.",
+      );
     const receivedAt = input.receivedAt ?? now;
     if (receivedAt > now)
       throw invalidField("receivedAt", "This time is in the future. Choose an earlier one.");

@@ -19,6 +19,7 @@ import { type Sign, writeReceipt } from "../receipts/receipt.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
 import { recordWork } from "./facts.ts";
+import { hasSeenOthersWork } from "./others-work.ts";
 import { type Owner, ownerOf, submissionOf } from "./owners.ts";
 import { type Allowance, type SubmissionState, submit } from "./submission.ts";
 import type { SubmissionReceipt } from "./submission-schema.ts";
@@ -32,6 +33,7 @@ export const submitRefusals = {
   not_open: "failed_precondition",
   closed: "failed_precondition",
   no_group: "failed_precondition",
+  seen_others_work: "failed_precondition",
 } as const;
 
 /** Reasons to refuse a change of a draft. */
@@ -39,6 +41,7 @@ export const openRefusals = {
   not_open: submitRefusals.not_open,
   closed: submitRefusals.closed,
   no_group: submitRefusals.no_group,
+  seen_others_work: submitRefusals.seen_others_work,
 } as const;
 
 type Context = Pick<
@@ -52,6 +55,7 @@ type Context = Pick<
 export interface SubmissionContext extends Deadline {
   readonly assignment: AssignmentsTable;
   readonly owner: Owner;
+  readonly hasSeenOthers: boolean;
 }
 
 /** Who the person submits as, and which dates apply to them. */
@@ -61,11 +65,13 @@ export async function loadSubmissionContext(
   personId: string,
 ): Promise<SubmissionContext> {
   const owner = await ownerOf(tx, assignment, personId);
-  return { assignment, owner, ...(await loadDeadline(tx, assignment, owner.key)) };
+  const deadline = await loadDeadline(tx, assignment, owner.key);
+  const hasSeenOthers = await hasSeenOthersWork(tx, assignment, owner, deadline.extension);
+  return { assignment, owner, hasSeenOthers, ...deadline };
 }
 
-/** Refuses work before the assignment opens, after it closes for this student, and from students without a group. */
-export function requireOpen({ owner, dates }: Pick<SubmissionContext, "owner" | "dates">, now: number): void {
+/** Refuses work before the assignment opens, after it closes for this student, without a group, and after seeing others'. */
+export function requireOpen({ owner, dates, hasSeenOthers }: SubmissionContext, now: number): void {
   const window = windowAt(dates, now);
   if (window === "upcoming")
     throw new Refusal("not_open", "This assignment isn't open yet. Nothing was submitted.");
@@ -78,6 +84,13 @@ export function requireOpen({ owner, dates }: Pick<SubmissionContext, "owner" | 
     throw new Refusal(
       "no_group",
       "You need a group to submit this assignment. See if you can join one under Groups, or ask your instructor.",
+    );
+  if (hasSeenOthers)
+    throw new Refusal(
+      "seen_others_work",
+      owner.groupId === null
+        ? "You've had access to classmates' work for this assignment, so you can't change yours. Your instructor can allow it with an extension."
+        : "Someone in your group has had access to another group's work for this assignment, so you can't change yours. Your instructor can allow it with an extension.",
     );
 }
 
@@ -93,12 +106,13 @@ export interface Work {
 /** Makes `work` the next attempt. The caller has checked the content; this checks whether it can be submitted now. */
 export async function takeAttempt(
   { tx, now, newId, random, emit, blobs }: Context,
-  { assignment, owner, extension, dates }: SubmissionContext,
+  submitter: SubmissionContext,
   personId: string,
   { files, text, queuedAt, staff }: Work,
   sign: Sign,
 ): Promise<SubmissionReceipt> {
-  if (staff === undefined) requireOpen({ owner, dates }, now);
+  const { assignment, owner, extension, dates } = submitter;
+  if (staff === undefined) requireOpen(submitter, now);
   const { personId: submittedBy, receivedAt } = staff ?? { personId, receivedAt: now };
   const earlier = await submissionOf(tx, assignment.id, owner);
   const state = earlier === undefined ? null : await stateOf(tx, earlier);
@@ -107,8 +121,7 @@ export async function takeAttempt(
   if (earlier !== undefined && files.length > 0) await requireRoomForFiles(tx, assignment, earlier.id);
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
-  const freshId = () => (assignment.anonymous ? uuidv4(random(16)) : newId());
-  const submissionId = earlier?.id ?? freshId();
+  const submissionId = earlier?.id ?? (assignment.anonymous ? uuidv4(random(16)) : newId());
   const part =
     owner.groupId === null ? null : await takePart(tx, assignment.id, submissionId, owner.memberIds);
   // Graders find the grade of a group's submission by this student, so it must be one for whom it counts.

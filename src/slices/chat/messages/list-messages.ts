@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { ownIdOf } from "#kernel/access/view.ts";
 import { isInRoom } from "../policy.ts";
 import { memberState } from "../rooms/members.ts";
-import { personIdOf } from "../rooms/rooms.ts";
 import { ChatMessage, messagesPerPageMax, roomIdField, seqField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { lastSeqOf, messagesIn } from "./message-store.ts";
@@ -36,10 +36,10 @@ export const listMessages = operation({
     );
     const page = found.slice(0, limit).sort((one, other) => one.seq - other.seq);
     return {
-      messages: await shownMessages(db, row, page, personIdOf(actor)),
+      messages: await shownMessages(db, row, page, ownIdOf(actor)),
       hasMore: found.length > limit,
       lastSeq: await lastSeqOf(db, row),
-      readSeq: (await memberState(db, row, personIdOf(actor))).read_seq,
+      readSeq: (await memberState(db, row, ownIdOf(actor))).read_seq,
     };
   },
 });

@@ -1,6 +1,8 @@
 /** Turns stored messages into what people see. History and the topic both use this. */
+
 import { plainText } from "#base/plain-text.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import type { RoomKey } from "../rooms/members.ts";
@@ -72,7 +74,7 @@ async function countReactions(
   readerId: string | null,
 ): Promise<ReadonlyMap<string, ChatMessage["reactions"]>> {
   if (messageIds.length === 0) return new Map();
-  const rows = await tablesOf<ChatTables>(database)
+  const rows = await tablesOf<ChatTables>(evenInView(database))
     .selectFrom("chat_reactions")
     .select(({ fn, eb }) => [
       "message_id",

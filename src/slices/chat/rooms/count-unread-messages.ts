@@ -1,10 +1,11 @@
 import { z } from "zod";
+import { ownIdOf } from "#kernel/access/view.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { chatsInCourse } from "../policy.ts";
 import { roomIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { memberRows } from "./members.ts";
-import { listedRooms, personIdOf } from "./rooms.ts";
+import { listedRooms } from "./rooms.ts";
 
 /** Beyond this, more messages don't change the answer, so open pages don't load it again. */
 const countMax = 100;
@@ -29,7 +30,7 @@ export const countUnreadMessages = operation({
   policy: chatsInCourse,
   async handle({ input: { courseId, exceptRoomId }, db, actor, found }) {
     const listed = (await listedRooms(db, { ...found, actor })).map(({ id }) => id);
-    const own = await memberRows(db, { courseId, personId: personIdOf(actor), roomIds: listed });
+    const own = await memberRows(db, { courseId, personId: ownIdOf(actor), roomIds: listed });
     const counted = listed.filter((id) => id !== exceptRoomId && own.get(id)?.is_muted !== true);
     if (counted.length === 0) return { rooms: [] };
     const counters = await db

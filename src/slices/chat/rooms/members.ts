@@ -11,9 +11,9 @@ type MemberState = Pick<ChatMembersTable, keyof typeof defaults>;
 /** One person's rows in these rooms, by the room's id. */
 export async function memberRows(
   database: Database,
-  { courseId, personId, roomIds }: { courseId: string; personId: string; roomIds: readonly string[] },
+  { courseId, personId, roomIds }: { courseId: string; personId: string | null; roomIds: readonly string[] },
 ): Promise<ReadonlyMap<string, MemberState>> {
-  if (roomIds.length === 0) return new Map();
+  if (personId === null || roomIds.length === 0) return new Map();
   const rows = await tablesOf<ChatTables>(database)
     .selectFrom("chat_members")
     .selectAll()
@@ -24,7 +24,11 @@ export async function memberRows(
   return new Map(rows.map((row) => [row.room_id, row]));
 }
 
-export async function memberState(database: Database, room: RoomKey, personId: string): Promise<MemberState> {
+export async function memberState(
+  database: Database,
+  room: RoomKey,
+  personId: string | null,
+): Promise<MemberState> {
   const rows = await memberRows(database, { courseId: room.course_id, personId, roomIds: [room.id] });
   return rows.get(room.id) ?? defaults;
 }

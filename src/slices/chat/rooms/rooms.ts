@@ -1,6 +1,6 @@
 /** Creates rooms, and names them for the person who is looking. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { seesPrivateRows } from "#kernel/access/view.ts";
+import { ownIdOf, seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { groupsByIds } from "#slices/courses/api.ts";
@@ -102,7 +102,7 @@ export async function shownRooms(
   const nameOf = await roomNames(database, actor, rooms);
   const own = await memberRows(database, {
     courseId,
-    personId: personIdOf(actor),
+    personId: ownIdOf(actor),
     roomIds: rooms.map(({ id }) => id),
   });
   return rooms.map((room) => ({

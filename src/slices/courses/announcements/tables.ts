@@ -31,7 +31,7 @@ export const announcementTables = {
       announcements_waiting: ["posted", "posted_at"],
     },
     personal: ["title", "body", "posted_by", "updated_by"],
-    person: { authored: ["posted_by", "updated_by"] },
+    person: { authored: ["posted_by", "updated_by"], inView: true },
   }),
 
   /** Who has read which announcement, and when. */
@@ -43,7 +43,7 @@ export const announcementTables = {
       announcement_reads_by_person: ["person_id"],
     },
     personal: ["person_id", "read_at"],
-    person: { theirs: ["person_id"], shown: "Announcements read" },
+    person: { theirs: ["person_id"], shown: "Announcements read", inView: true },
   }),
 
   announcement_files: table({
@@ -59,6 +59,6 @@ export const announcementTables = {
       announcement_files_by_time: ["added_at"],
     },
     personal: ["added_by", "file_name"],
-    person: { authored: ["added_by"] },
+    person: { authored: ["added_by"], inView: true },
   }),
 };

@@ -51,7 +51,7 @@ export const assignTables = declareTables({
       assignees_by_closing: ["closes_at"],
     },
     personal: ["assignee_id"],
-    person: { theirs: ["assignee_id"], shown: "Work assigned by name" },
+    person: { theirs: ["assignee_id"], shown: "Work assigned by name", inView: true },
   }),
 
   /** What one change of sections, or a submission of their group, left a student with. */
@@ -66,7 +66,7 @@ export const assignTables = declareTables({
     key: ["id"],
     indexes: { kept_activities_by_course: ["course_id", "student_id"] },
     personal: ["student_id", "activities"],
-    person: { theirs: ["student_id"], shown: "Work kept after changing sections" },
+    person: { theirs: ["student_id"], shown: "Work kept after changing sections", inView: true },
   }),
 });
 

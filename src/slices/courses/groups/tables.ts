@@ -23,7 +23,7 @@ export const groupTables = {
     key: ["id"],
     indexes: { group_sets_by_course: ["course_id", "id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"] },
+    person: { authored: ["updated_by"], inView: true },
   }),
 
   course_groups: table({
@@ -48,7 +48,7 @@ export const groupTables = {
     parent: { table: "course_groups", column: "group_id" },
     indexes: { group_members_by_group: ["group_id", "person_id"], group_members_by_person: ["person_id"] },
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: { by: "groups" } },
+    person: { theirs: ["person_id"], shown: { by: "groups" }, inView: true },
   }),
 
   /** Former members of groups. The group's submissions from their time are still theirs. */
@@ -69,6 +69,6 @@ export const groupTables = {
       former_group_members_by_person: ["person_id"],
     },
     personal: ["person_id", "ended_by"],
-    person: { theirs: ["person_id"], authored: ["ended_by"], shown: "Former groups" },
+    person: { theirs: ["person_id"], authored: ["ended_by"], shown: "Former groups", inView: true },
   }),
 };

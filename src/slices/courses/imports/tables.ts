@@ -34,7 +34,7 @@ export const memberImportTables = declareTables({
     key: ["id"],
     indexes: { roster_imports_by_course: ["course_id", "id"], roster_imports_by_time: ["made_at", "id"] },
     personal: ["made_by", "applied_by", "file_name"],
-    person: { authored: ["made_by", "applied_by"] },
+    person: { authored: ["made_by", "applied_by"], inView: true },
   }),
 
   roster_import_rows: table({
@@ -63,7 +63,12 @@ export const memberImportTables = declareTables({
       roster_import_rows_by_email: ["email"],
     },
     personal: ["person_id", "name", "email", "student_number", "reason"],
-    person: { theirs: ["person_id"], named: ["name", "email"], shown: "Lines of imported files" },
+    person: {
+      theirs: ["person_id"],
+      named: ["name", "email"],
+      shown: "Lines of imported files",
+      inView: true,
+    },
   }),
 
   /** What the last import said about a member. */
@@ -82,7 +87,7 @@ export const memberImportTables = declareTables({
     key: ["course_id", "person_id"],
     indexes: { course_roster_by_person: ["person_id"] },
     personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: "Last import" },
+    person: { theirs: ["person_id"], shown: "Last import", inView: true },
   }),
 });
 

@@ -8,7 +8,7 @@ import { type Parameter, prepared, preparedForRow } from "#kernel/declare/prepar
 import { type Person, peopleByIds, personById } from "#slices/identity/api.ts";
 import { enrollmentEnded, enrollmentRoleChanged, enrollmentStarted } from "../events.ts";
 import { leaveGroupsOfCourse, membershipIn, placeInGroup, type Writing } from "../groups/group-members.ts";
-import { type Enrollment, type EnrollmentOrigin, enrollmentsMax } from "../schema.ts";
+import { type Enrollment, type EnrollmentOrigin, enrollmentsMax, staffRoles } from "../schema.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrollmentsTable } from "../tables.ts";
 
@@ -111,9 +111,10 @@ async function continueAs(
   const isStudent = (changes.role ?? known.role) === "student";
   const open = known.absences.find(({ until }) => until === stillAway);
   const from = open?.from ?? (known.role === "student" ? (known.ended_at ?? now) : known.since);
+  const taught = open?.taught || staffRoles.includes(known.role);
   const absences = [
     ...known.absences.filter((each) => each !== open),
-    { from, until: isStudent ? now : stillAway },
+    { from, until: isStudent ? now : stillAway, ...(taught && { taught }) },
   ];
   await tx
     .updateTable("enrollments")

@@ -1,4 +1,5 @@
 /** Votes and follows: at most one row for each person and post. They are counted when read, so no total can drift. */
+import { evenInView } from "#kernel/access/private-tables.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ForumTables, MarksTable } from "../tables.ts";
 import type { Db } from "../threads.ts";
@@ -44,17 +45,26 @@ export interface Votes {
 export async function loadVotes(
   db: Db,
   posts: readonly { readonly id: string; readonly course_id: string }[],
-  personId: string,
+  personId: string | null,
 ): Promise<(postId: string) => Votes> {
   const rows =
     posts.length === 0
       ? []
-      : await db
+      : await evenInView(db)
           .selectFrom("forum_votes")
           .select((each) => [
             "post_id",
             each.fn.countAll<number>().as("count"),
-            each.fn.max<number>(each.case().when("person_id", "=", personId).then(1).else(0).end()).as("own"),
+            each.fn
+              .max<number>(
+                each
+                  .case()
+                  .when("person_id", "=", personId ?? "")
+                  .then(1)
+                  .else(0)
+                  .end(),
+              )
+              .as("own"),
           ])
           .where("course_id", "in", [...new Set(posts.map((post) => post.course_id))])
           .where(

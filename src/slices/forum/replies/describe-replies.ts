@@ -30,7 +30,7 @@ export async function describeReplies(
     reply_id: replies.map(({ id }) => id),
   });
   const posts = replies.map(({ id }) => ({ id, course_id: row.course_id }));
-  const votesFor = await loadVotes(db, posts, viewer.personId);
+  const votesFor = await loadVotes(db, posts, viewer.marksOf);
 
   const person = (personId: string) => ({ personId, name: nameOf(personId) });
   const seesAll = (reply: RepliesTable) =>

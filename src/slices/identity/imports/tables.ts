@@ -25,7 +25,7 @@ export const peopleImportTables = {
     },
     key: ["id"],
     personal: ["file_name"],
-    person: { authored: ["made_by", "applied_by"] },
+    person: { authored: ["made_by", "applied_by"], inView: false },
   }),
 
   /** What happens to one row, or to someone who isn't in the file. */
@@ -57,6 +57,7 @@ export const peopleImportTables = {
       theirs: ["person_id"],
       shown: { never: "the same for the account and the last import" },
       named: ["name", "email", "said_name"],
+      inView: false,
     },
   }),
 
@@ -72,6 +73,6 @@ export const peopleImportTables = {
     },
     key: ["person_id"],
     personal: ["name"],
-    person: { theirs: ["person_id"], shown: "Last import" },
+    person: { theirs: ["person_id"], shown: "Last import", inView: false },
   }),
 };

@@ -51,6 +51,7 @@ export async function tryInsertPerson(db: Db, person: NewPerson, now: number): P
     merged_into: null,
     language: null,
     trusted_credentials: null,
+    requires_own_sign_in: false,
   };
   const inserted = await db
     .insertInto("people")

@@ -32,6 +32,7 @@ export const personalDataTables = {
       authored: ["asked_by"],
       shown: "Merged accounts",
       leaveOut: ["shares", "slices_done", "slices_total"],
+      inView: false,
     },
   }),
 
@@ -52,6 +53,7 @@ export const personalDataTables = {
       authored: ["asked_by"],
       shown: "Exports of this data",
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -83,6 +85,6 @@ export const personalDataTables = {
     indexes: { person_erasures_by_person: ["person_id"] },
     personal: ["person_id", "name", "email", "known_as", "asked_by"],
     // Its own row names the person until the end, so it isn't processed like the others.
-    person: { authored: ["asked_by"] },
+    person: { authored: ["asked_by"], inView: false },
   }),
 };

@@ -11,7 +11,7 @@ import { findPerson } from "../people/people.ts";
 import { mayOpen } from "../policy.ts";
 import { SignedIn, TaughtCourse, tokenField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { credentialOf, lockFor } from "../trust/trusted-credentials.ts";
+import { credentialOf, isRequiredPasskey, lockFor } from "../trust/trusted-credentials.ts";
 import { keepRecoveryCodes, newRecoveryCodes, recoveryCodes } from "../two-step/recovery-codes.ts";
 import { checkSecondStep, codeRefusals, spendProof } from "../two-step/second-step-proof.ts";
 import { enrollmentRefusals } from "../two-step/totp-enrollments.ts";
@@ -91,9 +91,10 @@ export function completeSignInWith(coursesTaughtBy: CoursesTaughtBy) {
       const lock = isAlone
         ? await lockFor(tx, person.id, credentialOf.passkey(proof.passkeyId))
         : challenge.untrusted_credential;
+      const isOwner = proof.kind === "passkey" && (await isRequiredPasskey(tx, person.id, proof.passkeyId));
       const session = await openSession(context, person.id, scope, {
         by,
-        lock,
+        lock: isOwner ? null : lock,
         deviceId: challenge.device_id,
       });
       return { session, person, secondStep: null, courses: [...courses], recoverySetId: codes?.id ?? null };

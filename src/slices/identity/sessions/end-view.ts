@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { signedInThemselves } from "../policy.ts";
 import { operation } from "../tables.ts";
@@ -15,7 +16,7 @@ export const endView = operation({
   underView: "open",
   examples: [{ summary: "Stop viewing as someone else", input: {} }],
   async handle({ actor, tx }) {
-    await tx
+    await evenInView(tx)
       .updateTable("sessions")
       .set({ view_person_id: null, view_course_id: null, view_until: null })
       .where("id", "=", personOf(actor).sessionId)

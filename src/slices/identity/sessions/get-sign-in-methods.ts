@@ -5,6 +5,7 @@ import type { CoursesTaughtBy } from "../courses-taught.ts";
 import { findPerson } from "../people/people.ts";
 import { signedInPerson } from "../policy.ts";
 import { operation } from "../tables.ts";
+import { loadTrust } from "../trust/trusted-credentials.ts";
 import { isTwoStep, secondStepsOf } from "../two-step/two-step.ts";
 import { mustHave } from "./finish-sign-in.ts";
 
@@ -39,6 +40,7 @@ export function getSignInMethodsWith(coursesTaughtBy: CoursesTaughtBy) {
           .meta({ description: "When you set up the authenticator app. Null without one." }),
         recoveryCodesLeft: z.int(),
         passkeys: z.array(Passkey),
+        requiresOwnSignIn: z.boolean().meta({ description: "See `requireOwnSignIn`." }),
       })
       .meta({ id: "SignInMethods" }),
     policy: signedInPerson,
@@ -59,6 +61,7 @@ export function getSignInMethodsWith(coursesTaughtBy: CoursesTaughtBy) {
         isRequired: await mustHave(db, person, coursesTaughtBy),
         totpSince: steps.totp?.since ?? null,
         recoveryCodesLeft: steps.recoveryCodesLeft,
+        requiresOwnSignIn: (await loadTrust(db, personId)).row.requires_own_sign_in,
         passkeys: passkeys.map((row) => ({
           id: row.id,
           name: row.name,

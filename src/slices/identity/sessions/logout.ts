@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { sessionRevoked } from "../events.ts";
 import { signedInThemselves } from "../policy.ts";
@@ -18,7 +19,11 @@ export const logout = operation({
   async handle({ actor, tx, now, emit }) {
     const { sessionId, view, ...shown } = personOf(actor);
     const personId = view?.viewerId ?? shown.personId;
-    await tx.updateTable("sessions").set({ revoked_at: now }).where("id", "=", sessionId).execute();
+    await evenInView(tx)
+      .updateTable("sessions")
+      .set({ revoked_at: now })
+      .where("id", "=", sessionId)
+      .execute();
     emit(sessionRevoked, { sessionId, personId });
     return {};
   },

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { CoursesTaughtBy } from "../courses-taught.ts";
 import { signedInThemselves } from "../policy.ts";
@@ -23,7 +24,10 @@ export function renewSessionWith(coursesTaughtBy: CoursesTaughtBy) {
     underView: "open",
     refusals: { second_step_due: "failed_precondition" },
     examples: [{ summary: "Stay signed in", input: {} }],
-    async handle({ actor, tx, now }) {
+    async handle(context) {
+      const { actor, now } = context;
+      // The session is the viewer's own.
+      const tx = evenInView(context.tx);
       const row = await tx
         .selectFrom("sessions")
         .selectAll()

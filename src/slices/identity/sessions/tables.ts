@@ -46,6 +46,7 @@ export const signInTables = {
       shown: "Sessions",
       leaveOut: ["untrusted_credential"],
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -69,7 +70,7 @@ export const signInTables = {
     key: ["id"],
     indexes: { access_tokens_by_person: ["person_id", "id"] },
     personal: ["name"],
-    person: { theirs: ["person_id"], shown: "Access tokens", whenMerged: "ended" },
+    person: { theirs: ["person_id"], shown: "Access tokens", whenMerged: "ended", inView: false },
   }),
 
   invitations: table({
@@ -83,7 +84,7 @@ export const signInTables = {
     key: ["id"],
     indexes: { invitations_by_person: ["person_id"] },
     personal: [],
-    person: { theirs: ["person_id"], shown: "Invitations", whenMerged: "ended" },
+    person: { theirs: ["person_id"], shown: "Invitations", whenMerged: "ended", inView: false },
   }),
 
   password_resets: table({
@@ -101,7 +102,13 @@ export const signInTables = {
     key: ["id"],
     indexes: { password_resets_by_person: ["person_id"] },
     personal: [],
-    person: { theirs: ["person_id"], authored: ["made_by"], shown: "Password resets", whenMerged: "ended" },
+    person: {
+      theirs: ["person_id"],
+      authored: ["made_by"],
+      shown: "Password resets",
+      whenMerged: "ended",
+      inView: false,
+    },
   }),
 
   /** Addresses that asked for a new password, until a job has looked them up. */
@@ -109,7 +116,7 @@ export const signInTables = {
     columns: { id: text, email: text, made_at: integer },
     key: ["id"],
     personal: ["email"],
-    person: { named: ["email"] },
+    person: { named: ["email"], inView: false },
   }),
 
   /** An authenticator app. The secret is derived from the id and the master key, so it isn't stored. */
@@ -131,6 +138,7 @@ export const signInTables = {
       shown: "Authenticator apps",
       leaveOut: ["last_step"],
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -151,6 +159,7 @@ export const signInTables = {
       theirs: ["person_id"],
       shown: { never: "a secret that only this school can use" },
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -181,6 +190,7 @@ export const signInTables = {
       shown: "Passkeys",
       leaveOut: ["credential_id", "public_key", "counter"],
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -209,6 +219,7 @@ export const signInTables = {
       theirs: ["person_id"],
       shown: { never: "a secret that only this school can use" },
       whenMerged: "ended",
+      inView: false,
     },
   }),
 
@@ -230,6 +241,6 @@ export const signInTables = {
     unique: { external_identities_by_subject: ["protocol", "issuer", "subject"] },
     indexes: { external_identities_by_person: ["person_id"] },
     personal: ["subject"],
-    person: { theirs: ["person_id"], shown: "Linked accounts" },
+    person: { theirs: ["person_id"], shown: "Linked accounts", inView: false },
   }),
 };

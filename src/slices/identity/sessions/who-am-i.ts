@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { previewedStudentId, type SchoolRole } from "#kernel/declare/actor.ts";
 import { languageField } from "#kernel/declare/language-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -64,7 +65,7 @@ export function whoAmIWith(coursesTaughtBy: CoursesTaughtBy) {
       const found = await findPerson(db, isPreview ? view.viewerId : personId);
       const row = present(found, "the actor is a person with a row");
       const person = isPreview ? { ...row, ...previewedStudent } : row;
-      const session = await db
+      const session = await evenInView(db)
         .selectFrom("sessions")
         .selectAll()
         .where("id", "=", sessionId)

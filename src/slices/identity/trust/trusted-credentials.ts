@@ -1,12 +1,14 @@
 /**
  * Admins can make a way into any account, so only the credentials on the account's own list open its private data. One gets
  * there if a trusted one caused it. Whatever else adds or changes a credential leaves it untrusted, without knowing of this.
+ * With `requires_own_sign_in`, no linked account is trusted and the mailbox proves nothing, because others run both.
  */
 
 import { hash } from "node:crypto";
 import type { Kysely } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { noPassword } from "../passwords/passwords.ts";
 import type { Credential } from "../stored-values.ts";
 import type { IdentityTables } from "../tables.ts";
 
@@ -54,7 +56,7 @@ export async function recordCredential(
   const proofs = causes.filter((cause) =>
     "kind" in cause
       ? cause.kind === "person" && cause.personId === personId && !cause.isLocked && !cause.isProgram
-      : includes(trusted, cause),
+      : includes(trusted, cause) && !(row.requires_own_sign_in && cause.id === "address"),
   );
   const isByOwner = proofs.length > 0;
   const replacesOthers = isByOwner && proofs.every((proof) => !("kind" in proof) && proof.id === "address");
@@ -72,6 +74,12 @@ export async function lockFor(
   const { row, trusted } = await loadTrust(db, personId);
   const used = credential.id === "password" ? [credential, credentialOf.address(row.email)] : [credential];
   return used.every((each) => includes(trusted, each)) ? undefined : used;
+}
+
+/** Whether the person requires their own sign-in, and this passkey meets that even as the second step. */
+export async function isRequiredPasskey(db: Db, personId: string, passkeyId: string): Promise<boolean> {
+  const { row, trusted } = await loadTrust(db, personId);
+  return row.requires_own_sign_in && includes(trusted, credentialOf.passkey(passkeyId));
 }
 
 /** A trusted address can replace its key. A trusted key never vouches for an address, which may have an admin's key too. */
@@ -101,12 +109,13 @@ export async function loadTrust(db: Db, personId: string) {
   const idsIn = (table: "passkeys" | "external_identities") =>
     db.selectFrom(table).select("id").where("person_id", "=", personId).execute();
   const own = [
-    credentialOf.password(row.password_version),
+    ...(row.password_hash === noPassword ? [] : [credentialOf.password(row.password_version)]),
     credentialOf.address(row.email),
     ...(await idsIn("passkeys")).map(({ id }) => credentialOf.passkey(id)),
   ];
   if (row.trusted_credentials === null) return { row, trusted: own };
-  const ids = new Set([...own, ...(await idsIn("external_identities"))].map(({ id }) => id));
+  const linked = row.requires_own_sign_in ? [] : await idsIn("external_identities");
+  const ids = new Set([...own, ...linked].map(({ id }) => id));
   return {
     row,
     trusted: row.trusted_credentials.filter(({ id }) => ids.has(id)),

@@ -6,6 +6,7 @@ import {
   confirmPasswordRefusals,
   currentPasswordField,
 } from "../passwords/confirm-password.ts";
+import { noPassword } from "../passwords/passwords.ts";
 import { eraseAllPrivateData } from "../personal-data/erase-private-data.ts";
 import { signedInThemselves } from "../policy.ts";
 import { operation } from "../tables.ts";
@@ -24,7 +25,7 @@ export const unlockPrivateData = operation({
       .meta({ description: "A password that you chose without a link from an admin." }),
     startsOver: z.boolean().default(false).meta({
       description:
-        "Instead of the password: deletes your private data, such as conversations and flashcard reviews, and signs you out elsewhere.",
+        "Instead of the password: deletes your private data, such as conversations and flashcard reviews, and signs you out elsewhere. If you require your own sign-in, also send your current password, whoever set it.",
     }),
   }),
   output: z.object({}),
@@ -36,25 +37,32 @@ export const unlockPrivateData = operation({
     const { currentPassword, startsOver } = context.input;
     const { personId, isLocked } = personOf(context.actor);
     if (!isLocked) return null;
-    if (startsOver === (currentPassword !== undefined))
-      throw invalidField("currentPassword", "Either enter your password or start over.");
-    if (currentPassword !== undefined)
-      return credentialOf.password((await confirmPassword(context, currentPassword)).passwordVersion);
-    await eraseAllPrivateData(context, personId);
-    return null;
+    const { row } = await context.read((db) => loadTrust(db, personId));
+    const needsPassword = !startsOver || row.requires_own_sign_in;
+    if (needsPassword !== (currentPassword !== undefined))
+      throw invalidField(
+        "currentPassword",
+        row.requires_own_sign_in ? "Enter your password." : "Either enter your password or start over.",
+      );
+    if (startsOver && needsPassword && row.password_hash === noPassword)
+      throw invalidField("currentPassword", "Sign in with your passkey, or set a password first.");
+    const confirmed = currentPassword === undefined ? null : await confirmPassword(context, currentPassword);
+    if (startsOver) await eraseAllPrivateData(context, personId);
+    return confirmed && credentialOf.password(confirmed.passwordVersion);
   },
   async handle(context) {
-    const { tx, actor, facts: password } = context;
+    const { tx, actor, input, facts: password } = context;
     const { personId, sessionId } = personOf(actor);
     const session = tx.selectFrom("sessions").select("untrusted_credential").where("id", "=", sessionId);
     const { untrusted_credential: added } = await session.executeTakeFirstOrThrow();
     if (added === null) return {};
     const { trusted } = await loadTrust(tx, personId);
-    if (password === null) {
+    if (input.startsOver) {
       // Nothing shows who the owner is, so the earlier ways in must not open what is written from now on.
-      await trustOnly(tx, personId, added);
+      await trustOnly(tx, personId, password === null ? added : [...added, password]);
       await endOtherAccess(context, personId, sessionId);
-    } else if (includes(trusted, password)) await trustOnly(tx, personId, [...trusted, ...added, password]);
+    } else if (password !== null && includes(trusted, password))
+      await trustOnly(tx, personId, [...trusted, ...added, password]);
     else
       throw new Refusal(
         "password_untrusted",

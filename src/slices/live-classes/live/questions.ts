@@ -1,4 +1,6 @@
 /** Questions from students, and votes for them. */
+import { hash } from "node:crypto";
+import { uuidv4 } from "#base/ids.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import {
   openQuestionsMax,
@@ -27,7 +29,8 @@ export function ask(state: ClassState, attendee: Attendee, text: string, room: C
     );
   const row: QuestionRow = {
     class_id: asker.class_id,
-    id: room.newId(),
+    // Classmates don't see who asked, and the time in a normal id would tell who was there.
+    id: uuidv4(hash("sha256", room.newId(), "buffer").subarray(0, 16)),
     person_id: asker.person_id,
     text,
     state: "open",

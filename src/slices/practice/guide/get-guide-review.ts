@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { teachesCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { listedItems } from "#slices/question-bank/api.ts";
@@ -101,7 +102,7 @@ async function reportsIn(
   inUse: readonly Extract[],
   excluded: ReadonlySet<string>,
 ) {
-  const rows = await db
+  const rows = await evenInView(db)
     .selectFrom("practice_reports")
     .select(({ fn }) => ["subject_id as id", fn.countAll().as("students")])
     .where("course_id", "=", courseId)

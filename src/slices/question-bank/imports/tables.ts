@@ -29,7 +29,7 @@ export const itemImportTables = declareTables({
     key: ["id"],
     indexes: { item_imports_by_course: ["course_id", "id"] },
     personal: ["made_by", "applied_by"],
-    person: { authored: ["made_by", "applied_by"] },
+    person: { authored: ["made_by", "applied_by"], inView: true },
   }),
 
   /** One question of the file. */

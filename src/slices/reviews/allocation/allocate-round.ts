@@ -1,6 +1,7 @@
 /** Brings the reviews of one round up to date with its class. */
 
 import { hash } from "node:crypto";
+import { uuidv4 } from "#base/ids.ts";
 import { dayMs } from "#base/time-units.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -18,7 +19,7 @@ const changesPerStep = 100;
 
 /** Returns when to do it again: now if there is more, at the next deadline, or null if only an event can change anything. */
 export async function allocateRound(step: Step<ReviewsTables>, round: LoadedRound): Promise<number | null> {
-  const { tx, now, newId } = step;
+  const { tx, now, random } = step;
   const studentIds = [...(await studentIdsOf(tx, round.course_id))];
   const submitters = await loadSubmitters(tx, round.assignment, studentIds);
   // Students don't know the ids of their classmates' submissions, so they can't work out this order.
@@ -57,7 +58,8 @@ export async function allocateRound(step: Step<ReviewsTables>, round: LoadedRoun
       isExtra: row.is_extra,
       isOverdue: row.submitted_at === null && now > dueAfter(round, row.assigned_at),
     })),
-    newId,
+    // The time in a normal id would tell an author that their reviewer was late.
+    newId: () => uuidv4(random(16)),
   })
     .take(changesPerStep)
     .toArray();

@@ -54,12 +54,7 @@ export async function prepareCopies(
       id: step.newId(),
       file_name: `submission-${at + 1}${endingOf(file, type)}`,
     };
-    // A text file has nothing but its text.
-    if (textTypeOf(file.mediaType, file.fileName) !== null) {
-      await reviewFiles.insert(step, { ...row, state: "ready" });
-      continue;
-    }
-    const canCopy = canRemoveMetadata(type) && file.bytes <= documentBytesMax;
+    const canCopy = canRemoveMetadata(type, file.fileName) && file.bytes <= documentBytesMax;
     await reviewFiles.insert(step, { ...row, sha256: "", bytes: 0, state: canCopy ? "waiting" : "withheld" });
     if (canCopy)
       await step.enqueue(
@@ -73,7 +68,7 @@ export async function prepareCopies(
 /** The original's ending only stays if it decides the type, because `essay.bello` has a name there. */
 function endingOf({ fileName }: FileReference, type: string): string {
   if (textTypeOf("application/octet-stream", fileName) === type) return extname(fileName).toLowerCase();
-  return `.${documentFormatOf(type) ?? (type.startsWith("text/") ? "txt" : type.split("/")[1])}`;
+  return `.${documentFormatOf(type) ?? type.split("/")[1]}`;
 }
 
 type Copied = Pick<FilesTable, "state" | "sha256" | "bytes">;

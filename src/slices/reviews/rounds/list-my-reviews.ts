@@ -46,12 +46,14 @@ export const listMyReviews = operation({
       mayReview: own !== undefined && mayReview(own, now),
       opensAt: own?.deadline ?? null,
       dueAt: progressOf(round, reviews, now)?.dueAt ?? null,
-      toWrite: reviews.map((row) => ({
-        reviewId: row.id,
-        state: stateOf(row),
-        isExtra: row.is_extra,
-        isErased: row.submission_id === emptiedReview.submission_id,
-      })),
+      toWrite: reviews
+        .toSorted((one, other) => Number(one.is_extra) - Number(other.is_extra))
+        .map((row) => ({
+          reviewId: row.id,
+          state: stateOf(row),
+          isExtra: row.is_extra,
+          isErased: row.submission_id === emptiedReview.submission_id,
+        })),
       receivedIds: (await receivedReviews(db, own)).map(({ id }) => id),
     };
   },

@@ -20,6 +20,7 @@ import { LinkedAccountsSection } from "./external/list-external-identities.tsx";
 import { ChangePasswordSection } from "./passwords/change-password.tsx";
 import { LanguageChoice } from "./people/set-language.tsx";
 import { OwnDataSection } from "./personal-data/export-person.tsx";
+import { OwnSignInSection } from "./trust/require-own-sign-in.tsx";
 import { UnlockSection } from "./trust/unlock-private-data.tsx";
 import "./messages.ts";
 import { PasskeysSection } from "./passkeys/passkeys-section.tsx";
@@ -42,6 +43,7 @@ export function AccountPage() {
       <TwoStepSection />
       <PasskeysSection />
       <ChangePasswordSection />
+      <OwnSignInSection />
       <ObserversSection />
       <AccessTokensSection />
       <PrivacySection />

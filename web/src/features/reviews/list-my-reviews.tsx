@@ -73,6 +73,9 @@ function ToWrite({ courseId, reviews }: { readonly courseId: string; readonly re
   return (
     <>
       <ErrorNotice error={start.error} />
+      {reviews.some(({ state }) => state === "to_do") && (
+        <Notice title={text("peer.endsSubmitting")}>{text("peer.endsSubmittingHint")}</Notice>
+      )}
       <ul className="list">
         {reviews.map(({ reviewId, state, isExtra, isErased }, at) => {
           const title = text("peer.submissionNumber", { number: at + 1 });

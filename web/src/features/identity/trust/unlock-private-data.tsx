@@ -1,15 +1,15 @@
 /** Unlocks private data after a change to sign-in that the person didn't make. */
-import { useState } from "react";
+
 import { useMe } from "../../../app/frame/me.ts";
-import { useCommand } from "../../../client/data.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { FormDialogButton } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { useHasPassword } from "../passwords/current-password.tsx";
+import { CurrentPassword, useHasPassword } from "../passwords/current-password.tsx";
 
 const form = formFor("identity.unlockPrivateData", ["currentPassword"]);
 
@@ -17,7 +17,7 @@ export function UnlockSection() {
   const { person, isLocked } = useMe();
   const command = useCommand("identity.unlockPrivateData");
   const hasPassword = useHasPassword();
-  const [isAsking, setAsking] = useState(false);
+  const isChosen = useRead("identity.getSignInMethods", {}).data?.requiresOwnSignIn === true;
   if (!isLocked) return null;
 
   async function unlock(input: Parameters<typeof command.run>[0], key: string) {
@@ -28,7 +28,9 @@ export function UnlockSection() {
   return (
     <section className="section" aria-labelledby="unlock">
       <h2 id="unlock">{text("unlock.title")}</h2>
-      <p className="soft prose">{text("unlock.lead", { email: person.email })}</p>
+      <p className="soft prose">
+        {isChosen ? text("ownSignIn.on") : text("unlock.lead", { email: person.email })}
+      </p>
       <div className="card prose stack">
         {hasPassword && (
           <Form
@@ -55,24 +57,27 @@ export function UnlockSection() {
             )}
           </Form>
         )}
-        <p>
-          {text("unlock.noPassword")} <a href="/forgot-password">{text("unlock.byMail")}</a>
-        </p>
+        {!isChosen && (
+          <p>
+            {text("unlock.noPassword")} <a href="/forgot-password">{text("unlock.byMail")}</a>
+          </p>
+        )}
         <div>
-          <Button onPress={() => setAsking(true)}>{text("unlock.startOver")}</Button>
+          <FormDialogButton
+            form={form}
+            title={text("unlock.startOver")}
+            submitLabel={text("unlock.startOver")}
+            draft={null}
+            refusals={{ wrong_password: "currentPassword" }}
+            onSubmit={(values, key) => unlock({ ...values, startsOver: true }, key)}
+          >
+            <p>{text("unlock.startOverText")}</p>
+            {isChosen && (
+              <CurrentPassword {...form.field("currentPassword")} label={text("unlock.password")} />
+            )}
+          </FormDialogButton>
         </div>
       </div>
-      <ConfirmDialog
-        title={text("unlock.startOver")}
-        isOpen={isAsking}
-        isDanger
-        onClose={() => setAsking(false)}
-        confirmLabel={text("unlock.startOver")}
-        cancelLabel={text("cancel")}
-        onConfirm={(key) => unlock({ startsOver: true }, key)}
-      >
-        <p>{text("unlock.startOverText")}</p>
-      </ConfirmDialog>
     </section>
   );
 }
