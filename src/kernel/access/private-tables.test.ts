@@ -22,7 +22,12 @@ const tables = declareTables({
     personal: ["id"],
     person: { theirs: ["id"], shown: "Diary", isPrivate: true },
   }),
-  likes: table({ columns: { id: text }, key: ["id"], personal: ["id"], person: { theirs: ["id"], shown: "Likes", inView: false } }),
+  likes: table({
+    columns: { id: text },
+    key: ["id"],
+    personal: ["id"],
+    person: { theirs: ["id"], shown: "Likes", inView: false },
+  }),
 });
 type Tables = RowsOf<typeof tables>;
 

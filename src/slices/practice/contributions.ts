@@ -4,6 +4,7 @@ import { learningEvidence } from "#contributions/evidence.ts";
 import { lastActive } from "#contributions/last-active.ts";
 import { practiceOffers } from "#contributions/practice.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import { on } from "#kernel/declare/event.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -17,7 +18,7 @@ import type { PracticeTables } from "./tables.ts";
 export const practiceEvidence = learningEvidence({
   kind: "practice",
   async ofStudents(database, { courseIds, studentIds }) {
-    const rows = await tablesOf<PracticeTables>(database)
+    const rows = await tablesOf<PracticeTables>(evenInView(database))
       .selectFrom("practice_answers")
       .select(["person_id", "round_id", "position", "question_id", "skill_id", "credit", "answered_at"])
       .select("course_id")
@@ -41,7 +42,7 @@ export const practiceEvidence = learningEvidence({
 });
 
 export const lastPracticed = lastActive(async (database, courseId) => {
-  const rows = await tablesOf<PracticeTables>(database)
+  const rows = await tablesOf<PracticeTables>(evenInView(database))
     .selectFrom("practice_rounds")
     .select(({ fn }) => ["person_id", fn.max("started_at").as("at")])
     .where("course_id", "=", courseId)

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { seesPrivateRows } from "#kernel/access/view.ts";
+import { isToldToOthers, seesPrivateRows } from "#kernel/access/view.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { isOnTrack, masteryLevels } from "#slices/skills/api.ts";
 import { loadDeck } from "./flashcards/deck.ts";
@@ -47,7 +47,8 @@ export const getOverview = operation({
   async handle(context) {
     const practicing = practicingOf(context.db, context);
     const student = await loadStudent(practicing);
-    const slots = slotsFor(student, await recentAnswers(practicing), { kind: "practice" });
+    const recent = isToldToOthers(context.actor) ? [] : await recentAnswers(practicing);
+    const slots = slotsFor(student, recent, { kind: "practice" });
     const titles = slots.flatMap(({ skillId }) => student.skills.get(skillId)?.title ?? []);
     const isOwn = seesPrivateRows(context.actor);
     const { total, due, unseen } = await loadDeck(practicing, student.catalog, isOwn ? undefined : []);

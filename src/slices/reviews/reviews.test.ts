@@ -266,7 +266,12 @@ eachCourse("peer review", slices, (built) => {
   test("starting a review ends your chance to submit, until an instructor gives an extension", async () => {
     const { assignmentId, submit, start } = await setUp([ada, ben], { attemptsMax: 1 });
     const extend = async (as: Persona, version: number) => {
-      await must(as, "assignments.grantExtension", { assignmentId, studentId: person(ada).id, extraAttempts: 1, version });
+      await must(as, "assignments.grantExtension", {
+        assignmentId,
+        studentId: person(ada).id,
+        extraAttempts: 1,
+        version,
+      });
     };
     await extend("instructor", 0);
     await wait(1);
@@ -286,7 +291,11 @@ eachCourse("peer review", slices, (built) => {
 
   test("so does having assisted while classmates submitted", async () => {
     const [early, later] = [await setUp([ada]), await setUp([])];
-    await must("instructor", "courses.enrollPerson", { ...course(), email: person(cem).email, role: "teaching_assistant" });
+    await must("instructor", "courses.enrollPerson", {
+      ...course(),
+      email: person(cem).email,
+      role: "teaching_assistant",
+    });
     await enroll(cem);
     await wait();
     await assert.rejects(early.submit(cem), seenOthers);
@@ -323,7 +332,11 @@ eachCourse("peer review", slices, (built) => {
     const next = await setUp([], { groupSetId });
     await must(ben, "assignments.saveDraft", { assignmentId: next.assignmentId, text: "Ours", version: 0 });
     const moveDee = (as: Persona, to: number) =>
-      must(as, "courses.setGroupOfPerson", { groupSetId, personId: person(dee).id, groupId: items[to]?.groupId ?? "" });
+      must(as, "courses.setGroupOfPerson", {
+        groupSetId,
+        personId: person(dee).id,
+        groupId: items[to]?.groupId ?? "",
+      });
     await moveDee("instructor", 0);
     await next.submit(dee);
     await moveDee("assistant", 1);
@@ -412,7 +425,12 @@ eachCourse("peer review", slices, (built) => {
     const { assignmentId, submit, start } = await setUp([ada]);
     const files = {
       "Bello.pdf": printedPdf([[[72, 700, "Tides"]]], "/PieceInfo << /Owner (Bello) >>"),
-      "lab.ipynb": Buffer.from(JSON.stringify({ nbformat: 4, cells: [{ cell_type: "code", source: "1", metadata: { user: "Bello" } }] })),
+      "lab.ipynb": Buffer.from(
+        JSON.stringify({
+          nbformat: 4,
+          cells: [{ cell_type: "code", source: "1", metadata: { user: "Bello" } }],
+        }),
+      ),
       "notes.txt": Buffer.from("Tides"),
       "notes.bello": Buffer.from("Tides"),
       "renamed.txt": Buffer.from('{"author": "Bello"}'),
@@ -441,7 +459,9 @@ eachCourse("peer review", slices, (built) => {
     const { services, store } = built().test.kernel;
     const copy = await readFile(await services.blobs.localPath(sha256));
     assert.deepEqual([copy.includes("/MediaBox"), copy.includes("Bello")], [true, false]);
-    assert(!(await readFile(await services.blobs.localPath(review.files[1]?.sha256 ?? ""))).includes("Bello"));
+    assert(
+      !(await readFile(await services.blobs.localPath(review.files[1]?.sha256 ?? ""))).includes("Bello"),
+    );
 
     const other = await setUp([ada, dee]);
     await wait(1);

@@ -167,7 +167,10 @@ test("someone who requires their own sign-in is safe from their provider and the
     codeOf(await school.call(token, `identity.${name}`, { ...input }));
   const currentPassword = "only Vera knows this one";
   const own = await enter(email);
-  assert.equal(await run(own, "requireOwnSignIn", { isRequired: true, currentPassword: "" }), "no_own_sign_in");
+  assert.equal(
+    await run(own, "requireOwnSignIn", { isRequired: true, currentPassword: "" }),
+    "no_own_sign_in",
+  );
   await run(own, "changePassword", { currentPassword: "", newPassword: currentPassword });
   const earlier = await enter(email);
   assert.equal(await run(own, "requireOwnSignIn", { isRequired: true, currentPassword }), "done");
@@ -175,15 +178,25 @@ test("someone who requires their own sign-in is safe from their provider and the
 
   await run(await enter(email), "unlockPrivateData", { currentPassword });
   const provider = await enter(email);
-  assert.deepEqual([await isLocked(own), await isLocked(provider)], [false, true], "unlocking lasts one session");
+  assert.deepEqual(
+    [await isLocked(own), await isLocked(provider)],
+    [false, true],
+    "unlocking lasts one session",
+  );
   assert.equal(await run(provider, "createAccessToken", { name: "Way in" }), "private_data_locked");
   assert.equal(await run(provider, "unlockPrivateData", { startsOver: true }), "invalid_input");
-  assert.equal(await isLocked(await school.must(null, "identity.signIn", { email, password: currentPassword })), false);
+  assert.equal(
+    await isLocked(await school.must(null, "identity.signIn", { email, password: currentPassword })),
+    false,
+  );
 
   const mailbox = await resetByMail(email);
   const reset = { currentPassword: fixturePassword };
   assert.equal(await run(mailbox, "unlockPrivateData", reset), "password_untrusted");
-  assert.equal(await run(mailbox, "requireOwnSignIn", { ...reset, isRequired: false }), "private_data_locked");
+  assert.equal(
+    await run(mailbox, "requireOwnSignIn", { ...reset, isRequired: false }),
+    "private_data_locked",
+  );
   assert.equal(await run(mailbox, "unlockPrivateData", { ...reset, startsOver: true }), "done");
   assert.equal(await isLocked(await enter(email)), true);
 });

@@ -1,17 +1,18 @@
 /** A name in any of the usual places is gone from the copy, and the content is still there. */
-import { readingTypeOf } from "../documents/formats.ts";
-import { canRemoveMetadata } from "./without-metadata.ts";
-import { cleanNotebook, cleanText } from "./text.ts";
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { PDFDocument, PDFName, PDFString } from "@cantoo/pdf-lib";
 import { imageSize } from "image-size";
+import { readingTypeOf } from "../documents/formats.ts";
 import { openParts } from "../documents/parts.ts";
 import { archiveOf } from "../sample-documents.ts";
 import { cleanImage } from "./image.ts";
 import { cleanOffice } from "./office.ts";
 import { cleanPdf } from "./pdf.ts";
+import { cleanNotebook, cleanText } from "./text.ts";
+import { canRemoveMetadata } from "./without-metadata.ts";
 
 const name = "Aisha Bello";
 const plain = readFileSync(new URL("../testdata/tides.jpg", import.meta.url));
@@ -72,7 +73,10 @@ test("a PDF loses its properties, leftovers, and the authors of comments and pho
 });
 
 test("an Office document loses its properties, local paths, and the authors of changes and photos", async () => {
-  const core = { "[Content_Types].xml": "<Types/>", "docProps/core.xml": `<core><lastModifiedBy>${name}</lastModifiedBy></core>` };
+  const core = {
+    "[Content_Types].xml": "<Types/>",
+    "docProps/core.xml": `<core><lastModifiedBy>${name}</lastModifiedBy></core>`,
+  };
   const original = await archiveOf({
     ...core,
     "word/document.xml": `<w:p xmlns:w="w"><w:ins w:author="${name}"><w:t>Tides &amp; moons</w:t></w:ins></w:p>`,
@@ -91,7 +95,10 @@ test("an Office document loses its properties, local paths, and the authors of c
 
 test("only text that is plain by its name and its content is passed on, without front matter", async () => {
   const names = "a.txt a.py a.Rmd a.csv a.svg a.html a.xml a.json a.yaml a.eml a.tex".split(" ");
-  assert.deepEqual(names.filter((each) => canRemoveMetadata(readingTypeOf("text/plain", each), each)), names.slice(0, 4));
+  assert.deepEqual(
+    names.filter((each) => canRemoveMetadata(readingTypeOf("text/plain", each), each)),
+    names.slice(0, 4),
+  );
   for (const renamed of ["<svg>", '{"cells": []}', "{\\rtf1", "%!PS", "![](data:image/jpeg;base64,AA)"])
     assert.throws(() => cleanText(Buffer.from(renamed)), renamed);
   assert.equal(String(cleanText(Buffer.from(`---\r\nauthor: ${name}\r\n---\r\nTides`))), "Tides");
@@ -104,7 +111,9 @@ test("a notebook keeps its cells and results, and loses metadata, home folders a
     { output_type: "display_data", data, metadata: { name } },
     { output_type: "stream", name: "stderr", text: `C:\\Users\\${name}\\lab.py` },
   ];
-  const cells = [{ cell_type: "code", id: name, source: ["6 * 7"], metadata: { executionInfo: { name } }, outputs }];
+  const cells = [
+    { cell_type: "code", id: name, source: ["6 * 7"], metadata: { executionInfo: { name } }, outputs },
+  ];
   const copy = String(cleanNotebook(Buffer.from(JSON.stringify({ metadata: { authors: [name] }, cells }))));
   assert.deepEqual(
     [name, "6 * 7", '"42"', cleanImage(photo).toString("base64")].map((each) => copy.includes(each)),

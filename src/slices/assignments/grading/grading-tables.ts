@@ -253,7 +253,7 @@ export const gradingTables = declareTables({
     key: ["id"],
     indexes: { grading_comments_by_owner: ["owner_id", "id"] },
     personal: ["owner_id", "text"],
-    person: { theirs: ["owner_id"], shown: "Saved comments", inView: false },
+    person: { theirs: ["owner_id"], shown: "Saved comments", inView: true },
   }),
 });
 

@@ -2,6 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { translatable } from "#base/languages.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
@@ -70,7 +71,7 @@ export async function submittedBytes(
   const drafted = assignments
     .innerJoin("submission_draft_files", "assignment_id", "assignments.id")
     .select(columns);
-  const rows = await db
+  const rows = await evenInView(db)
     .selectFrom(first.unionAll(further).unionAll(drafted).as("files"))
     .select((each) => ["courseId", each.fn.sum<number>("bytes").as("bytes")])
     .groupBy("courseId")

@@ -3,6 +3,7 @@
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { foldText } from "#base/folding.ts";
 import type { School } from "#contributions/subject.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { fromHundredths } from "../grading/points.ts";
@@ -91,7 +92,7 @@ export async function submissionListCounts(
   assignment: AssignmentsTable,
   among: ReadonlySet<string> | undefined,
 ): Promise<SubmissionListCounts & { readonly of: (filter: SubmissionListFilter) => number }> {
-  const rows = await school.database
+  const rows = await evenInView(school.database)
     .selectFrom(
       (await submissionListLines(school, assignment, { hidesNames: assignment.hides_names })).as("lines"),
     )
@@ -196,7 +197,7 @@ export async function neighboursOf(
       .over((over) => over.orderBy("sortKey").orderBy("nameKey").orderBy("lineKey"))
       .as("nextSubmissionId"),
   ]);
-  const found = await school.database
+  const found = await evenInView(school.database)
     .selectFrom(inLine.as("inLine"))
     .selectAll()
     .where("submissionId", "=", submissionId)
@@ -235,7 +236,8 @@ async function namedLines(
   assignment: AssignmentsTable,
   sort: SubmissionListSort,
 ): Promise<Lines> {
-  const db = school.database;
+  // Staff may know that there is a draft.
+  const db = evenInView(school.database);
   const key = await pseudonymKeyOf(db, assignment.id);
   const names = key === null ? namesQuery(db) : pseudonymsQuery(db, await everybodysIds(db, assignment), key);
   const named = db

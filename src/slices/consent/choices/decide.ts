@@ -1,5 +1,7 @@
 /** Decides whether a person's data may be used for a purpose. Every use asks here, and so does the privacy page. */
+
 import type { Database } from "#engines/store/port.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
 import type { ChoiceSource, ConsentBasis } from "../schema.ts";
 import { consentTablesOf } from "../tables.ts";
 import type { Purpose } from "./purpose.ts";
@@ -70,7 +72,8 @@ export async function loadConsent(
 }
 
 async function readFacts(database: Database, purpose: Purpose, among: readonly string[] | null) {
-  const db = consentTablesOf(database);
+  // A choice also holds in a view.
+  const db = consentTablesOf(evenInView(database));
   let choices = db.selectFrom("consent_choices").selectAll().where("purpose", "=", purpose.name);
   let minors = db.selectFrom("minors").select("person_id");
   if (among !== null) {

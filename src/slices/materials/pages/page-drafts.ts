@@ -1,5 +1,7 @@
 /** Drafts of pages: saved while typing, and only visible to the author. */
+
 import { z } from "zod";
+import { ownIdOf } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { requireThere } from "../material/materials.ts";
 import { changesMaterial } from "../policy.ts";
@@ -42,11 +44,13 @@ export const getPageDraft = operation({
   output: z.object({ draft: PageDraft.nullable().meta({ description: "Null if you have no draft." }) }),
   policy: changesMaterial,
   async handle({ input, actor, db }) {
+    const personId = ownIdOf(actor);
+    if (personId === null) return { draft: null };
     const row = await db
       .selectFrom("material_page_drafts")
       .selectAll()
       .where("material_id", "=", input.materialId)
-      .where("person_id", "=", actor.kind === "person" ? actor.personId : "")
+      .where("person_id", "=", personId)
       .executeTakeFirst();
     if (row === undefined) return { draft: null };
     const { material_id, revision, text, saved_at } = row;
