@@ -881,6 +881,7 @@ const scenarios: readonly Scenario[] = [
         isTwoStep: false,
         isRequired: false,
         totpSince: null,
+        requiresOwnSignIn: false,
         recoveryCodesLeft: 0,
         passkeys: [],
       }),

@@ -65,7 +65,7 @@ test("a student reviews a classmate's PDF with notes and the rubric, and the aut
 
   const reviewer = await demo.openAs("mira", "/");
   await follow(reviewer, say("peer.defaultTitle", { title: "Tides" }));
-  await shows(reviewer, say("peer.start"));
+  await shows(reviewer, say("peer.endsSubmitting"));
   await press(reviewer, "peer.start");
   await reviewer.getByText("The Moon pulls").waitFor();
   await press(reviewer, "notes.add");

@@ -1,7 +1,7 @@
 /** A student, a guardian and an admin on the privacy pages. */
 import { after, afterEach, before, test } from "node:test";
 import { say } from "../app-text.ts";
-import { type Demo, openDemo } from "../demo.ts";
+import { type Demo, demoPassword, openDemo } from "../demo.ts";
 
 let demo: Demo;
 before(async () => {
@@ -38,4 +38,13 @@ test("a guardian allows a use for a minor, who sees that and asks for a correcti
   await admin.getByRole("button", { name: say("privacy.answerSend") }).click();
   await admin.getByText(say("privacy.noneWaiting")).waitFor();
   await student.getByText(say("privacy.answerWas", { answer: "Changed." })).waitFor();
+});
+
+test("a student requires their own password for their private data", async () => {
+  const page = await demo.openAs("mira", "/account");
+  const turnOn = { name: say("ownSignIn.turnOn") };
+  await page.getByRole("button", turnOn).click();
+  await page.getByRole("dialog").getByLabel(say("unlock.password")).fill(demoPassword);
+  await page.getByRole("dialog").getByRole("button", turnOn).click();
+  await page.getByText(say("ownSignIn.on")).waitFor();
 });

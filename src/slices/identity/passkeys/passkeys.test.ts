@@ -117,6 +117,39 @@ async function signInBy(test: TestSchool, phone: Authenticator, signing: Omit<Si
 }
 
 eachEngine("passkeys", (engine) => {
+  onSqlite().test("for someone who requires their own sign-in, only a passkey of theirs unlocks as the second step", async (t) => {
+    const test = await openSchool(t, engine, { publicUrl });
+    const { student, admin } = test.school;
+    const { phone, recoveryCodes } = await addPasskey(test, student);
+    const password = fixturePassword;
+    await test.must(student.token, "identity.requireOwnSignIn", {
+      isRequired: true,
+      currentPassword: password,
+    });
+    async function signIn(answer: (nonce: string) => object) {
+      const { secondStep, challengeToken } = await test.must<{ secondStep: Asked; challengeToken: string }>(
+        null,
+        "identity.signIn",
+        { email: student.email, password },
+      );
+      const { token } = await test.must<{ token: string }>(null, "identity.completeSignIn", {
+        challengeToken,
+        ...answer(secondStep.passkey.nonce),
+      });
+      return { token, ...(await test.must<{ isLocked: boolean }>(token, "identity.whoAmI", {})) };
+    }
+    const { resetLink } = await test.must<{ resetLink: string }>(
+      admin.token,
+      "identity.createPasswordReset",
+      { personId: student.id },
+    );
+    await test.must(null, "identity.resetPassword", { resetToken: resetLink, password });
+    const { token } = await signIn(() => ({ code: recoveryCodes?.[0] }));
+    const planted = (await addPasskey(test, { ...student, token })).phone;
+    assert.equal((await signIn((nonce) => ({ passkey: planted.answer({ nonce }) }))).isLocked, true);
+    assert.equal((await signIn((nonce) => ({ passkey: phone.answer({ nonce }) }))).isLocked, false);
+  });
+
   onSqlite().test("one signs in with a passkey alone, and it stands beside the password as the second step", async (t) => {
     const test = await openSchool(t, engine, { publicUrl });
     const { student } = test.school;
@@ -222,6 +255,7 @@ eachEngine("passkeys", (engine) => {
       isTwoStep: false,
       isRequired: false,
       totpSince: null,
+      requiresOwnSignIn: false,
       recoveryCodesLeft: 0,
       passkeys: [],
     });

@@ -25,7 +25,7 @@ export const unlockPrivateData = operation({
       .meta({ description: "A password that you chose without a link from an admin." }),
     startsOver: z.boolean().default(false).meta({
       description:
-        "Instead of the password: deletes your private data, such as conversations and flashcard reviews, and signs you out elsewhere. If you require your own sign-in, also send your current password, whoever set it.",
+        "Instead of the password: deletes your private data, such as conversations and flashcard reviews, and signs you out elsewhere. If you require your own sign-in, also send your current password, even a new one.",
     }),
   }),
   output: z.object({}),

@@ -1,4 +1,4 @@
-/** Keeps private data from whoever runs the provider or LMS that a person signs in with. */
+/** Keeps private data from the people who run the provider or LMS that a person signs in with. */
 import { useMe } from "../../../app/frame/me.ts";
 import { useRead } from "../../../client/data.ts";
 import { FormDialogButton } from "../../../shared/form-dialog.tsx";

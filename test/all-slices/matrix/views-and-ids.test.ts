@@ -5,7 +5,7 @@ import { slices } from "#app/slices.ts";
 import { rowsOf } from "#app/testing/known-ids.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
-import { buildMatrixSchool } from "./matrix-school.ts";
+import { buildMatrixSchool } from "../matrix-school.ts";
 
 const kernel = await openTestKernel({ slices, authenticator: createAuthenticator });
 after(() => kernel.close());
