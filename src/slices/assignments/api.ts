@@ -62,7 +62,7 @@ export {
 } from "./regrade-requests/regrade-rules.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
-export { recordSeenWork } from "./submissions/others-work.ts";
+export { recordSeenWork, setAllowsRevision } from "./submissions/others-work.ts";
 export {
   loadAttempt,
   loadContributors,

@@ -544,6 +544,7 @@ export const migrations = [
   ]),
   migration("assignments/0005-add-seen-work", [
     { addColumn: "created_at", to: "submission_drafts", as: "integer" },
+    { addColumn: "allows_revision", to: "assignments", as: "flag" },
     {
       createTable: "seen_work",
       columns: { assignment_id: "text not null", student_id: "text not null", seen_at: "integer not null" },

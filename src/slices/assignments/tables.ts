@@ -41,6 +41,8 @@ export const assignmentsTables = declareTables({
       withdrawal: text.as<Withdrawal>().withDefault("until_graded"),
       /** Whether names are hidden from graders. */
       anonymous: flag.withDefault(false),
+      /** Whether students can still submit after they have started a peer review. */
+      allows_revision: flag.orNull,
     },
     key: ["id"],
     indexes: { assignments_by_course: ["course_id"] },

@@ -289,7 +289,14 @@ eachCourse("peer review", slices, (built) => {
     await submit(ada, "Revised");
   });
 
-  test("so does having assisted while classmates submitted", async () => {
+  test("an instructor can let the whole class revise after their reviews", async () => {
+    const { submit, start } = await setUp([ada, ben], {}, { allowsRevision: true });
+    await wait(1);
+    await start(ada);
+    await submit(ada, "Revised");
+  });
+
+  test("having assisted while classmates submitted ends your chance to submit", async () => {
     const [early, later] = [await setUp([ada]), await setUp([])];
     await must("instructor", "courses.enrollPerson", {
       ...course(),

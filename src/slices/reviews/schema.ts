@@ -20,6 +20,7 @@ export const Round = z
     reviewsEach: z.int(),
     days: z.int(),
     anonymous: z.boolean(),
+    allowsRevision: z.boolean(),
     points: z.number(),
     version: z.int(),
   })

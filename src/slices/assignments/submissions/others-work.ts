@@ -26,6 +26,15 @@ export async function recordSeenWork(
     .execute();
 }
 
+/** Lets a whole class revise their work after peer review, or ends that. */
+export async function setAllowsRevision(tx: Database, assignmentId: string, allows: boolean): Promise<void> {
+  await tablesOf<AssignmentsTables>(tx)
+    .updateTable("assignments")
+    .set({ allows_revision: allows })
+    .where("id", "=", assignmentId)
+    .execute();
+}
+
 /** Whether that stops this student or group. An instructor's extension allows whatever they had seen before it. */
 export async function hasSeenOthersWork(
   db: Db,
@@ -39,7 +48,7 @@ export async function hasSeenOthersWork(
 
   const seen = db.selectFrom("seen_work").select("seen_at").where("assignment_id", "=", id);
   const reviews = await seen.where("student_id", "in", owner.memberIds).execute();
-  if (reviews.some(({ seen_at }) => seen_at >= since)) return true;
+  if (!assignment.allows_revision && reviews.some(({ seen_at }) => seen_at >= since)) return true;
 
   const periodsOf = await loadEnrollmentPeriods(db, { courseIds: [courseId], personIds: owner.memberIds });
   for (const { until, taught } of owner.memberIds.flatMap((each) => periodsOf(courseId, each).absences))

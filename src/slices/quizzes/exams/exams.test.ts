@@ -1,4 +1,4 @@
-/** Safe Exam Browser's key, who is online, and more time. `test/all-slices/exam-transports.test.ts` tries each transport. */
+/** Safe Exam Browser's key, who is online, and more time. `test/all-slices/exams/exam-transports.test.ts` tries each transport. */
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";

@@ -5,7 +5,7 @@ import { visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadWork } from "../files/files.ts";
 import { readerOf, seesReview } from "../policy.ts";
-import { toRound } from "../rounds/rounds.ts";
+import { loadRound, toRound } from "../rounds/rounds.ts";
 import { ReviewState, Round, reviewIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { stateOf } from "./reviews.ts";
@@ -50,7 +50,7 @@ export const getReview = operation({
     const author = { personId: reviewer?.id ?? "", name: reviewer?.name ?? "" };
     return {
       reviewId: row.id,
-      round: toRound(parent),
+      round: toRound(parent, (await loadRound(db, parent)).assignment.row),
       state: stateOf(row),
       reader,
       reviewerName: reviewer?.name ?? null,

@@ -16,7 +16,10 @@ export const findReviewRound = operation({
   async handle({ input, found: { access }, db }) {
     const [round] = await roundsWith(db, "assignment_id", [input.assignmentId]);
     return {
-      round: round !== undefined && (round.published || teaches(access)) ? toRound(round) : null,
+      round:
+        round !== undefined && (round.published || teaches(access))
+          ? toRound(round, round.assignment.row)
+          : null,
     };
   },
 });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { seesRound } from "../policy.ts";
 import { Round, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { toRound } from "./rounds.ts";
+import { loadRound, toRound } from "./rounds.ts";
 
 /** Like `findReviewRound`, for the links of the home page, the calendar and the gradebook. */
 export const getReviewRound = operation({
@@ -12,5 +12,5 @@ export const getReviewRound = operation({
   input: z.strictObject({ roundId: roundIdField }),
   output: Round,
   policy: seesRound,
-  handle: async ({ found }) => toRound(found.row),
+  handle: async ({ found, db }) => toRound(found.row, (await loadRound(db, found.row)).assignment.row),
 });

@@ -53,7 +53,10 @@ export function dueAfter({ due_after_ms }: ActivityRow, assignedAt: number): num
 }
 
 /** The round as the API returns it. */
-export function toRound(row: RoundsTable): Round {
+export function toRound(
+  row: RoundsTable,
+  { allows_revision }: Pick<ReviewedAssignment["row"], "allows_revision">,
+): Round {
   return {
     roundId: row.id,
     assignmentId: row.assignment_id,
@@ -62,6 +65,7 @@ export function toRound(row: RoundsTable): Round {
     reviewsEach: row.reviews_each,
     days: dueAfter(row, 0) / dayMs,
     anonymous: row.anonymous,
+    allowsRevision: allows_revision === true,
     points: fromHundredths(row.points_max_hundredths),
     version: row.version,
   };

@@ -12,9 +12,11 @@ import {
 import {
   assignmentIdField,
   pointsMaxField,
+  setAllowsRevision,
   teachesAssignment,
   toHundredths,
 } from "#slices/assignments/api.ts";
+import { manages } from "#slices/courses/api.ts";
 import { checkAt } from "../allocation/checks.ts";
 import { roundRows } from "../policy.ts";
 import { hasStartedReviews } from "../review/reviews.ts";
@@ -43,6 +45,13 @@ export const setReviewRound = operation({
       .max(daysMax)
       .meta({ description: "How long students have, from when they get their reviews." }),
     anonymous: z.boolean().meta({ description: "Whether reviewers and authors are hidden from each other." }),
+    allowsRevision: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          "Whether students can still submit after reading classmates' work. Only instructors can change it.",
+      }),
     points: pointsMaxField,
     categoryId: categoryIdField,
   }),
@@ -52,7 +61,7 @@ export const setReviewRound = operation({
   async handle(context) {
     const {
       input,
-      found: { row: assignment, courseId },
+      found: { row: assignment, courseId, access },
       actor,
       tx,
       now,
@@ -67,6 +76,12 @@ export const setReviewRound = operation({
       points_max_hundredths: toHundredths(input.points),
       graded: input.enabled && input.points > 0,
     } as const;
+    const allows_revision = input.allowsRevision ?? assignment.allows_revision === true;
+    if (allows_revision !== (assignment.allows_revision === true)) {
+      if (!manages(access))
+        throw invalidField("allowsRevision", "Only instructors of the course can do this.");
+      await setAllowsRevision(tx, assignment.id, allows_revision);
+    }
     const own = await tx
       .selectFrom("review_rounds")
       .selectAll()
@@ -80,7 +95,7 @@ export const setReviewRound = operation({
       const row = newActivity(context, { ...address, ...settings, ...inherited, kind: roundSubject.kind });
       await roundRows.insert(tx, row);
       await saveCategory(context, row, input.categoryId);
-      return toRound(row);
+      return toRound(row, { allows_revision });
     }
     await saveCategory(context, known, input.categoryId);
     if (settings.due_after_ms !== known.due_after_ms) await recordAllFacts(tx, known.id);
@@ -91,6 +106,8 @@ export const setReviewRound = operation({
         "anonymous",
         "Students have started their reviews, so you can't change whether they're anonymous.",
       );
-    return toRound(await roundRows.update({ tx, actor, now }, known, { ...settings, deleted_at: null }));
+    return toRound(await roundRows.update({ tx, actor, now }, known, { ...settings, deleted_at: null }), {
+      allows_revision,
+    });
   },
 });

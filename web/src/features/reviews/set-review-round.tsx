@@ -20,7 +20,7 @@ const form = formFor("reviews.setReviewRound", [
   "days",
   "points",
   "categoryId",
-  "anonymous",
+  "anonymous", "allowsRevision",
   "enabled",
 ]);
 
@@ -72,7 +72,8 @@ export function RoundDialog({ assignment, round, onClose }: RoundDialogProps) {
         {text("peer.hideNames")}
       </Checkbox>
       <p className="faint">{text("peer.fileTypes")}</p>
-      {round !== null && (
+      <Checkbox {...form.field("allowsRevision")} defaultSelected={round?.allowsRevision ?? false}>{text("peer.allowsRevision")}</Checkbox>
+{round !== null && (
         <Checkbox {...form.field("enabled")} defaultSelected={round.enabled}>
           {text("peer.enabled")}
         </Checkbox>

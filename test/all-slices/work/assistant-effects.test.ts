@@ -144,7 +144,7 @@ test("they can't hold a shared roll call, or read or publish another section's c
   assert.equal(await tries("live-classes.startCheckIn", await meeting({ isInRoom: true })), limited);
   const other = await meeting(onlyFor(otherLab));
   await teach("live-classes.startClass", other);
-const { chatRoomId: roomId } = await teach("live-classes.getClass", other);
+  const { chatRoomId: roomId } = await teach("live-classes.getClass", other);
   await teach("live-classes.endClass", other);
   assert.equal(await tries("live-classes.addToMaterials", { ...other, published: true }), limited);
   assert.equal(await tries("chat.listMessages", { roomId }), "not_found");

@@ -1,11 +1,11 @@
 /** An exam closes the materials, and in a room everything else. `test/noninterference` tries every operation. */
 
-import type { CallOptions } from "#kernel/testing.ts";
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs, minuteMs } from "#base/time-units.ts";
+import type { CallOptions } from "#kernel/testing.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import { inExamBrowser } from "#slices/quizzes/exams/testing.ts";
