@@ -158,7 +158,9 @@ test("a question in another language is translated for the gate, and answered in
   assert.equal(explanation, replies.explain);
   assert(text.includes(fact) && sentTo("explain").includes("in German"));
   replies.translate = "Who won the World Cup?";
-  assert.equal((await ask(german)).outcome, "not_in_materials");
+  const { outcome, chunks } = await ask(german);
+  assert.equal(outcome, "not_in_materials");
+  assert(!chunks.some(({ stage }) => stage?.name === "translate" && stage.detail.includes("World Cup")));
 });
 
 test("merging keeps the best of each list ahead of what all lists rank low", () => {

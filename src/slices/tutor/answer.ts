@@ -165,7 +165,8 @@ async function* addModel(
   if (languages !== null && (!isQuoted || verdict.offersInstructor))
     return yield* afterQuotation(verdict, { tools, options }, async function* ({ model }) {
       const translate = () => translatedQuestion(model, questionText(message.text), languages.course);
-      const translation = yield* traced(tools, "translate", translate, String);
+      // Its text isn't shown, because the check for graded work comes later.
+      const translation = yield* traced(tools, "translate", translate);
       yield { restart: { reason: `Translated into ${languages.course} to search the course.` } };
       return yield* respond(translation, tools, options, {
         language: languages.student,

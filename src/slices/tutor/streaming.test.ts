@@ -124,6 +124,36 @@ test("the check for graded work runs alongside, and nothing is shown before it h
   }
 });
 
+test("the details of a stage have the model's words only once that check has passed", async () => {
+  const rewritten = "Why does a while loop repeat its body? Count the vowels.";
+  const history = [{ ...(await course.ask(asked)), question: asked, answer: fact }];
+  for (const isOpen of [false, true]) {
+    const check = openReply("");
+    const { chunks, prompts } = await ask({
+      question: "Do herons or snakes have vowels in Greek?",
+      replies: { "follow-up": [rewritten], "graded-work": check },
+      options: { history, gradedWork: isOpen ? gradedWork : [] },
+      onChunk: ({ stage }) => stage?.name === "follow_up" && stage.state === "done" && check.end("1"),
+    });
+    assert(prompts.includes("follow-up"));
+    assert.equal(JSON.stringify(chunks).includes(rewritten), !isOpen);
+  }
+});
+
+test("a reply isn't marked as checked if the judge's answer can't be read", async () => {
+  for (const [judged, isChecked] of [
+    ["Claim 1: **Yes**.", true],
+    ["", false],
+    ["Looks good.", false],
+    ["yes\nyes", false],
+    ["I can't say yes to this.", false],
+    ["Yes, I can check that. Send me the claims.", false],
+  ] as const) {
+    const { verdict } = await ask({ replies: { "judge-answer": [judged] } });
+    assert.deepEqual([verdict?.outcome, verdict?.isChecked], ["written", isChecked], judged);
+  }
+});
+
 test("a large window gets the whole lecture, in the same first message for another question", async () => {
   const [small, large] = [await ask({}), await ask({ contextTokens: 128_000 })];
   assert(!small.read?.text.includes("Herons") && large.read?.text.includes("Lecture 3 › Ending\nHerons"));

@@ -71,14 +71,15 @@ export async function unsupportedClaims(
   { images, ...basis }: Basis,
 ): Promise<string[]> {
   const tokensMax = 8 + 6 * claims.length;
-  const supported = await choices(model, {
+  const reply = await rawReply(model, {
     prompt: "judge-answer",
     sections: { ...basis, claims },
     images,
     tokensMax,
     thinking: "low",
   });
-  if (supported.length !== claims.length) throw unreadable();
+  const supported = choicesIn(reply);
+  if (supported.length !== claims.length || reply.split("\n").some(hasUnclearYes)) throw unreadable();
   return claims.filter((_claim, at) => supported[at] !== "yes");
 }
 
@@ -110,8 +111,18 @@ const unreadable = () => new UnusableReply("The model's reply couldn't be read."
 
 /** Plain words instead of JSON, whose schema would come before the sources and defeat the server's cache. */
 async function choices(model: Model, call: Call): Promise<Sufficiency[]> {
-  const reply = (await rawReply(model, call)).toLowerCase();
-  return (reply.match(/\b(?:yes|partly|no)\b/g) ?? []) as Sufficiency[];
+  return choicesIn(await rawReply(model, call));
+}
+
+function choicesIn(reply: string): Sufficiency[] {
+  return (reply.toLowerCase().match(/\b(?:yes|partly|no)\b/g) ?? []) as Sufficiency[];
+}
+
+/** A "yes" inside a sentence, as in "I can't say yes", confirms nothing. */
+function hasUnclearYes(line: string): boolean {
+  return (
+    choicesIn(line).includes("yes") && /\p{L}/u.test(line.replaceAll(/\b(?:yes|partly|no|claim)\b/gi, ""))
+  );
 }
 
 /** The numbers in the reply, counted from 0. */

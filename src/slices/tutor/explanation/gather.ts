@@ -6,10 +6,10 @@ import type { Ability, SwitchName } from "../pipeline/stage-names.ts";
 import { together, traced } from "../pipeline/trace.ts";
 import { excerptsOf } from "../quotation/excerpts.ts";
 import { gate } from "../quotation/gate.ts";
-import type { Quotation } from "../quotation/quote.ts";
 import type { Answering } from "./answering.ts";
 import { meaningsOf, reranked } from "./assess.ts";
 import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "./expand.ts";
+import type { Explaining } from "./explain.ts";
 import { type Reading, readingFor } from "./reading.ts";
 import { orElse } from "./request.ts";
 import { questionText, requireReadable, workText } from "./sources.ts";
@@ -30,7 +30,7 @@ const rankedCharactersMax = 700;
 /** Runs the search stages that are in use. Those that don't need each other start together. If `isSure`, it only clarifies. */
 export async function* gather(
   answering: Answering,
-  { evidence, quoted }: Quotation,
+  { quotation: { evidence, quoted }, clearance }: Explaining,
   isSure: boolean,
 ): Chunks<Gathered> {
   if (evidence === null) return { question: "", excerpts: quoted, meanings: [] };
@@ -40,9 +40,11 @@ export async function* gather(
     work: () => Promise<string[]>,
     isWanted = true,
   ): Chunks<string[]> {
-    // HyDE's text is unchecked, so it's never shown.
-    const describe = (texts: string[]) =>
-      name === "hyde" ? `${wordsOf(texts.join()).length} words added to the search` : texts.join(" · ");
+    function describe(texts: string[]): string {
+      // HyDE's text is unchecked, so it's never shown.
+      if (name === "hyde") return `${wordsOf(texts.join()).length} words added to the search`;
+      return clearance.hasPassed() ? texts.join(" · ") : "";
+    }
     const runs = isWanted && uses(name) && (!isSure || name === "clarify");
     return runs ? yield* orElse([], traced(tools, name, work, describe)) : [];
   }

@@ -29,12 +29,11 @@ const findings = { yes: "enough to answer", partly: "enough for a part", no: "no
 
 /** Asks back, says that the course has no answer, or teaches. A reply that is refused unseen is written again, once. */
 export async function* teach(answering: Answering, explaining: Explaining): Chunks<Verdict> {
-  const { quotation } = explaining;
-  const isSure = quotation.verdict.outcome === "quoted";
-  let gathered = yield* gather(answering, quotation, isSure);
+  const isSure = explaining.quotation.verdict.outcome === "quoted";
+  let gathered = yield* gather(answering, explaining, isSure);
   const first = yield* attempt(answering, explaining, gathered, { isSure, refusal: "" });
   if (!(first instanceof UnusableReply)) return first;
-  if (isSure) gathered = yield* gather(answering, quotation, false);
+  if (isSure) gathered = yield* gather(answering, explaining, false);
   const second = yield* attempt(answering, explaining, gathered, { isSure: false, refusal: first.message });
   if (second instanceof UnusableReply) throw second;
   return second;
