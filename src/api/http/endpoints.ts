@@ -68,7 +68,8 @@ function endpointRequest(
         if (error instanceof Refusal) return anonymous;
         throw error;
       });
-      return actor.kind === "person" && actor.view === undefined ? actor.personId : null;
+      // An access token in a cookie would escape its limits here.
+      return actor.kind === "person" && !actor.isProgram && actor.view === undefined ? actor.personId : null;
     },
     now: clock.now(),
     services: kernel.services,

@@ -112,6 +112,13 @@ eachStage("Lyceum as a platform", (stage) => {
     const address = await begin(as);
     assert.equal((await send(address)).status, 400);
     assert.equal((await send(address, { as: school.instructor })).status, 400);
+    const program = { name: "Script", readOnly: true };
+    const { secret: token } = await kernel.must<{ secret: string }>(
+      as.token,
+      "identity.createAccessToken",
+      program,
+    );
+    assert.equal((await send(address, { as: { ...as, token } })).status, 400, "a token is no session");
     const posted = await send(paths.authorize, form(Object.fromEntries(new URL(address).searchParams)));
     const { text } = await send(posted.headers.get("location") ?? "", { as });
     assert.equal(valueIn(text, "state"), '"><b>');
