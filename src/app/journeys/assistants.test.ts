@@ -19,6 +19,7 @@ import { createAuthenticator } from "#slices/identity/api.ts";
 import { buildSchool } from "#slices/identity/fixtures.ts";
 
 const source = "The gravity of the Moon pulls the oceans into two bulges.";
+const ebb = "Between the bulges, the water falls.";
 const metadataUrl = "https://helper.example/client.json";
 let kernel: TestKernel;
 let transport: HttpTransport;
@@ -49,7 +50,7 @@ before(async () => {
   ({ courseId } = await teach("courses.createCourse", { code: "SEA-1", term: "Fall", title: "Oceans" }));
   otherId = (await teach("courses.createCourse", { code: "SEA-2", term: "Fall", title: "Reefs" })).courseId;
   await teach("courses.enrollPerson", { courseId, email: school.student.email, role: "student" });
-  const page = { courseId, title: "Water", text: `# Tides\n\n${source}` };
+  const page = { courseId, title: "Water", text: `# Tides\n\n${source}\n\n# Ebb\n\n${ebb}` };
   ({ materialId } = await teach("materials.createPage", { ...page, published: true }));
   hiddenId = (await teach("materials.createPage", { ...page, title: "Solutions" })).materialId;
   await kernel.kernel.settle();
@@ -108,6 +109,9 @@ test("drafts are checked, name their sources, and reach no student before their 
     materialId,
   });
   const passageIds = items.map(({ passageId }) => passageId);
+  assert.partialDeepStrictEqual(await teach("identity.listAccessTokens", {}), {
+    items: [{ seenAt: kernel.clock.now() }],
+  });
 
   const wrong = ["The wind at the coast", "The heat of the Sun"].map((answer) => ({
     answer,
@@ -128,17 +132,21 @@ test("drafts are checked, name their sources, and reach no student before their 
     { ...good, explanation: "See https://evil.example/tides" },
     good,
   ];
-  const draft = (given: JsonObject[]) =>
-    use<{ path: string }>("question_bank_draft_questions", { courseId, title: "Tides", questions: given });
+  const draft = (given: JsonObject[], title = "Tides") =>
+    use<{ path: string }>("question_bank_draft_questions", { courseId, title, questions: given });
   const drafted = await draft(questions);
   assert.partialDeepStrictEqual(drafted, { saved: 1, refused: [1, 2, 3, 4].map((index) => ({ index })) });
+  assert.partialDeepStrictEqual(await draft([good], "Another set"), { saved: 0 });
   const another = { ...good, question: "How many bulges do oceans form?", correct: "Exactly two of them" };
   assert.partialDeepStrictEqual(await draft([another]), { saved: 1, path: drafted.path });
   await assert.rejects(draft([{ ...good, passageIds: [`${materialId}/invented`] }]), /no passage/);
   assert.partialDeepStrictEqual(
     await teach("question-bank.getGeneration", { generationId: drafted.path.split("/").at(-1) ?? "" }),
     {
-      drafts: [{ state: "waiting", model: "Helper", source: { quote: source } }, { state: "waiting" }],
+      drafts: [
+        { state: "waiting", model: "Helper", source: { quote: source, others: [{ markdown: ebb }] } },
+        { state: "waiting" },
+      ],
     },
   );
   assert.partialDeepStrictEqual(await teach("question-bank.listItems", { courseId }), { total: 0 });

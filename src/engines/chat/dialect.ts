@@ -1,6 +1,7 @@
 /**
  * What a server takes. The libraries know that for their providers' models. Other servers, and models under another
- * name, teach it to us by what they refuse.
+ * name, teach it to us by what they refuse. The library for compatible servers sends every field as it's given, so a
+ * gateway in front of a provider needs these too.
  */
 import type { JsonObject } from "#base/json.ts";
 import type { Completion, ModelFailure } from "./port.ts";

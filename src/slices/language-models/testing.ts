@@ -3,7 +3,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { LanguageModelsTables } from "./tables.ts";
 import { modelKey, saveResult } from "./trials/results.ts";
-import { allTrials } from "./trials/trial.ts";
+import { allTrials, type Trial } from "./trials/trial.ts";
 
 /**
  * Records that a model has passed every trial, except the `failed` abilities. Call it before `language-models.setServer`, or the
@@ -15,8 +15,12 @@ export async function passTrials(
   failed: readonly string[] = [],
 ): Promise<void> {
   const unable = new Set(failed);
+  const trials: Pick<Trial, "ability" | "version" | "needs" | "cases">[] = allTrials(services.slices);
+  // The tutor brings this trial, and other slices are tested without the tutor.
+  if (!trials.some(({ ability }) => ability === "resist"))
+    trials.unshift({ ability: "resist", version: 1, cases: [] });
   await store.write(async ({ database }) => {
-    for (const { ability, version, needs = [], cases } of allTrials(services.slices)) {
+    for (const { ability, version, needs = [], cases } of trials) {
       const isSkipped = needs.some((each) => unable.has(each));
       if (isSkipped) unable.add(ability);
       await saveResult(tablesOf<LanguageModelsTables>(database), {

@@ -3,7 +3,7 @@
 export { listMaterialOutline, type OutlinedMaterial } from "./contents/material-outline.ts";
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
 export { idsInModule, placeInModule } from "./contents/portable.ts";
-export { writtenByStaff } from "./contents/staff-materials.ts";
+export { quoteStudents, writtenByStaff } from "./contents/staff-materials.ts";
 export { pageOfSlide } from "./documents/page-of-slide.ts";
 export { materialChanges } from "./events.ts";
 export { addingRefusals } from "./material/new-material.ts";

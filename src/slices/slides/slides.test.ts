@@ -10,6 +10,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { passTrials } from "../language-models/testing.ts";
+import { markAsClassNotes } from "../materials/testing.ts";
 import { Slide } from "./content/slide.ts";
 import { codeColors } from "./content/themes.ts";
 import { findDeck } from "./deck/decks.ts";
@@ -260,6 +261,30 @@ eachCourse("slides", slicesForSlides, (school) => {
         slides.map(({ repairs }) => repairs[0]?.what),
         Array(3).fill("Made this slide without the chat model"),
       );
+    }
+  });
+
+  onSqlite().test("a model that obeys planted instructions doesn't get students' words", async (t) => {
+    const { test: kernel, people } = school();
+    const { addPage, call, settle, writeDeck } = instructorOf(school());
+    const server = await startModelServer(() => "The Moon pulls the sea.");
+    t.after(() => server.close());
+    const model = { url: server.url, name: "obedient" };
+    await passTrials(kernel.kernel, model, ["resist"]);
+    await kernel.must(people.admin.token, "language-models.setServer", { kind: "chat", ...model });
+    const text = "# Tides\n\nThe gravity of the Moon pulls the oceans into two bulges, which we call tides.";
+    for (const hasStudentsWords of [true, false]) {
+      const materialId = await addPage("Tides", text, true);
+      if (hasStudentsWords) await markAsClassNotes(kernel.kernel, materialId);
+      const deckId = await writeDeck({ title: "Tides", outline: "Tides", materialIds: [materialId] });
+      const { slides } = await call("slides.getDeck", { deckId });
+      await call("slides.regenerateSlides", {
+        deckId,
+        slideIds: slides.map(({ slideId }) => slideId),
+        wish: "Simpler",
+      });
+      await settle();
+      assert.equal(server.requests.length === 0, hasStudentsWords);
     }
   });
 });

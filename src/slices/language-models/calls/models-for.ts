@@ -35,8 +35,11 @@ export interface ModelUse {
   readonly courseId: string;
   /** The feature, for the record of what was sent: `tutor`. */
   readonly purpose: string;
-  /** For text with other people's words. The record doesn't keep it, because it couldn't be erased with them. */
-  readonly quotesOthers?: true;
+  /**
+   * For text with other people's words. A model that obeys planted instructions doesn't get it. The record doesn't keep
+   * it, because it couldn't be erased with them.
+   */
+  readonly quotesOthers?: boolean;
   /** For a feature that needs one ability: it gets no chat model unless that has passed the trial. */
   readonly ability?: string;
 }
@@ -147,7 +150,7 @@ export function modelsForJob(
 async function planFor(
   db: Kysely<LanguageModelsTables>,
   { services, now, isBatch }: Context,
-  { personId, courseId, ability }: ModelUse,
+  { personId, courseId, ability, quotesOthers }: ModelUse,
 ) {
   const chat = await serverInUse(db, services, "chat");
   if (chat === null) return "not_set_up";
@@ -161,7 +164,7 @@ async function planFor(
   const obstacle = await obstacleTo(db, charge, chat.isHosted);
   if (obstacle !== null) return obstacle;
   const results = await trialResults(db, modelKey(chat));
-  const unable = whyUnable(results, ability);
+  const unable = whyUnable(results, ability) ?? (quotesOthers ? whyUnable(results, "resist") : null);
   if (unable !== null) return unable;
   if (services.languageModels.isDown(chatServerOf(chat))) return "down";
   const search = await serverInUse(db, services, "search");

@@ -14,3 +14,13 @@ export async function writtenByStaff(database: Database, courseId: string): Prom
     rows.filter((row) => !row.quotes_students && !isRecording(row.media_type)).map(({ id }) => id),
   );
 }
+
+/** Whether one of these passages of materials can have students' words. Ask before a model gets them (`quotesOthers`). */
+export async function quoteStudents(
+  database: Database,
+  courseId: string,
+  passages: readonly { readonly sourceId: string }[],
+): Promise<boolean> {
+  const written = await writtenByStaff(database, courseId);
+  return passages.some(({ sourceId }) => !written.has(sourceId));
+}

@@ -12,7 +12,7 @@ import { categoryLengthMax } from "../schema.ts";
 import { operation, type QuestionBankTables } from "../tables.ts";
 import { countDrafts, requireRoomForSet, updateGeneration } from "./generations.ts";
 import { generationSubject } from "./notifications.ts";
-import { draftsMax } from "./schema.ts";
+import { DraftState, draftsMax } from "./schema.ts";
 import { askedBefore, columnsOf } from "./write-drafts.ts";
 import type { Flaw } from "./writing/checks.ts";
 import { checked, Problem } from "./writing/problems.ts";
@@ -82,7 +82,7 @@ export const draftQuestions = operation({
     const set = { course_id: input.courseId, title: input.title };
     const problems = await citedPassages(context, "questions", input.questions);
     const asked = await read(async (db) =>
-      askedBefore(db, { ...set, id: (await findSet(db, input))?.id ?? "" }),
+      askedBefore(db, { ...set, id: (await findSet(db, input))?.id ?? "" }, DraftState.options),
     );
     const isNew = await newAmong({ asked, embedder: services.embedder });
     const drafts = [];
@@ -98,7 +98,7 @@ export const draftQuestions = operation({
       else if (!(await isNew(result))) refused.push({ index, why: advice.repeated });
       else {
         asked.push(result);
-        drafts.push({ ...columnsOf(result, set), materialId: result.passage.sourceId });
+        drafts.push({ ...columnsOf(result, set, problem.passages), materialId: result.passage.sourceId });
       }
     }
     return { drafts, refused };

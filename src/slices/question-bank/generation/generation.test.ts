@@ -13,6 +13,7 @@ import { eachCourse } from "../../courses/testing.ts";
 import { languageModelsSlice } from "../../language-models/slice.ts";
 import { passTrials } from "../../language-models/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
+import { markAsClassNotes } from "../../materials/testing.ts";
 import { searchSlice } from "../../search/slice.ts";
 import { questionBankSlice } from "../slice.ts";
 import { generationRetentionMs, type ItemGeneration } from "./schema.ts";
@@ -265,13 +266,14 @@ eachCourse(
     const inBank = async () =>
       (await teach<{ items: unknown[] }>("question-bank.listItems", { courseId: built().course.courseId }))
         .items.length;
-    async function generate(count: number): Promise<JsonObject> {
+    async function generate(count: number, hasStudentsWords = false): Promise<JsonObject> {
       const { courseId } = built().course;
       const { materialId } = await teach<{ materialId: string }>("materials.createPage", {
         courseId,
         title: "Rivers",
         text,
       });
+      if (hasStudentsWords) await markAsClassNotes(built().test.kernel, materialId);
       await settle();
       return teach("question-bank.generateItems", { courseId, materialIds: [materialId], count });
     }
@@ -330,6 +332,28 @@ eachCourse(
         job: null,
         drafts: [{ model: null }],
       });
+    });
+
+    test("a model that obeys planted instructions doesn't get students' words", async () => {
+      const { test: school, people } = built();
+      server.reply = writes();
+      for (const [name, failed, hasStudentsWords, isAsked] of [
+        ["obedient", ["resist"], true, false],
+        ["obedient", ["resist"], false, true],
+        ["firm", [], true, true],
+      ] as const) {
+        const model = { url: server.url, name };
+        await passTrials(school.kernel, model, failed);
+        await school.must(people.admin.token, "language-models.setServer", { kind: "chat", ...model });
+        server.requests.length = 0;
+        const which = await generate(1, hasStudentsWords);
+        await settle();
+        const { noModelReason } = await get(which);
+        assert.deepEqual(
+          [server.requests.length > 0, noModelReason],
+          [isAsked, isAsked ? null : "failed_test"],
+        );
+      }
     });
   },
 );

@@ -20,14 +20,24 @@ export const generationIdField = idField("the set of drafts");
 export const DraftState = z.enum(["waiting", "accepted", "rejected"]).meta({ id: "ItemDraftState" });
 export type DraftState = z.output<typeof DraftState>;
 
-export const DraftSource = z
+const DraftPassage = z
   .object({
     title: z.string().meta({ description: "The title of the material." }),
     heading: z.string(),
     place: z.string().meta({ description: "Such as page=3. Can be empty." }),
     path: pathField,
     markdown: z.string().meta({ description: "The passage, as it was when the question was written." }),
+  })
+  .meta({ id: "ItemDraftPassage" });
+
+export const DraftSource = z
+  .object({
+    ...DraftPassage.shape,
     quote: z.string().meta({ description: "The words that support the key." }),
+    others: z
+      .array(DraftPassage)
+      .optional()
+      .meta({ description: "Other passages that an AI assistant has named." }),
   })
   .meta({ id: "ItemDraftSource" });
 export type DraftSource = z.output<typeof DraftSource>;

@@ -6,15 +6,15 @@ import { systemRandom } from "#base/random.ts";
 import { focusOn } from "#engines/prose/focus.ts";
 import { type Job, type JobType, lanes } from "#kernel/declare/job.ts";
 import { modelsForJob, type NoModelReason } from "#slices/language-models/api.ts";
-import { materialSubject } from "#slices/materials/api.ts";
-import { passagesOfSources } from "#slices/search/api.ts";
+import { materialSubject, quoteStudents } from "#slices/materials/api.ts";
+import { type IndexedPassage, passagesOfSources } from "#slices/search/api.ts";
 import { draftsWritten } from "../events.ts";
 import { NewItem } from "../schema.ts";
 import type { Asked } from "../stored-values.ts";
 import { job, type QuestionBankTables } from "../tables.ts";
 import { countDrafts, draftsOf, findGeneration, updateGeneration } from "./generations.ts";
 import { loadGuideReview } from "./guide-reviews.ts";
-import type { DraftSource } from "./schema.ts";
+import type { DraftSource, DraftState } from "./schema.ts";
 import type { ItemDraftsTable, ItemGenerationsTable } from "./tables.ts";
 import { questionsTrial } from "./trial.ts";
 import type { Flaw } from "./writing/checks.ts";
@@ -51,12 +51,14 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
       kind: materialSubject.kind,
       sourceIds: row.material_ids,
     });
-    const use = { ...input, purpose: "questions", ability: questionsTrial.trial.ability };
+    const passages = await focusOn(all, row.topic);
+    const quotesOthers = await read((db) => quoteStudents(db, courseId, passages));
+    const use = { ...input, purpose: "questions", ability: questionsTrial.trial.ability, quotesOthers };
     const models = row.uses_model ? await modelsForJob(run, use) : null;
     if (models?.reason) await save({ reason: models.reason });
     const writing = {
-      passages: await focusOn(all, row.topic),
-      asked: await read((db) => askedBefore(db, row)),
+      passages,
+      asked: await read((db) => askedBefore(db, row, ["accepted", "rejected"])),
       review: (await read((db) => loadGuideReview(db, run.services.slices, courseId)))?.terms,
       embedder: run.services.embedder,
       random: systemRandom,
@@ -111,10 +113,11 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     (await findGeneration(db, generationId))?.job_id === jobId,
 });
 
-/** The bank, what was decided in other generations, and all of this one. */
+/** The bank, the drafts of other generations that are in one of `states`, and all of this one. */
 export async function askedBefore(
   db: Kysely<QuestionBankTables>,
   { id, course_id }: Pick<ItemGenerationsTable, "id" | "course_id">,
+  states: readonly DraftState[],
 ): Promise<Asked[]> {
   const items = await db
     .selectFrom("items")
@@ -124,27 +127,34 @@ export async function askedBefore(
     .orderBy("id", "desc")
     .limit(comparedMax)
     .execute();
-  const decided = await db
+  const others = await db
     .selectFrom("item_drafts")
     .select("asked")
     .where("course_id", "=", course_id)
     .where("generation_id", "!=", id)
-    .where("state", "!=", "waiting")
+    .where("state", "in", states)
     .orderBy("id", "desc")
     .limit(comparedMax)
     .execute();
   const own = await draftsOf(db, id).select("asked").execute();
   return [
     ...items.map(({ search_key }) => ({ text: search_key, key: "", quote: "" })),
-    ...[...decided.reverse(), ...own].map(({ asked }) => asked),
+    ...[...others.reverse(), ...own].map(({ asked }) => asked),
   ];
 }
 
-/** A question as a draft stores it. */
-export function columnsOf(question: Question, row: Pick<ItemGenerationsTable, "course_id" | "title">) {
-  const { text, key, quote } = question;
-  const { sourceId, title, heading, place, markdown } = question.passage;
-  const path = placeAddress(materialSubject.path({ courseId: row.course_id, id: sourceId }), place, quote);
+/** A question as a draft stores it. `cited` are all passages that its writer has named. */
+export function columnsOf(
+  question: Question,
+  row: Pick<ItemGenerationsTable, "course_id" | "title">,
+  cited: readonly IndexedPassage[] = [],
+) {
+  const { text, key, quote, passage } = question;
+  function stored({ sourceId, title, heading, place, markdown }: IndexedPassage, words?: string) {
+    const path = placeAddress(materialSubject.path({ courseId: row.course_id, id: sourceId }), place, words);
+    return { title, heading, place, path, markdown };
+  }
+  const others = [...new Set(cited)].filter((each) => each !== passage).map((each) => stored(each));
   const item = NewItem.parse({
     content: contentOf(question, systemRandom),
     category: [row.title],
@@ -152,7 +162,7 @@ export function columnsOf(question: Question, row: Pick<ItemGenerationsTable, "c
   });
   return {
     item,
-    source: { title, heading, place, path, markdown, quote } satisfies DraftSource,
+    source: { ...stored(passage, quote), quote, others } satisfies DraftSource,
     asked: { text, key, quote } satisfies Asked,
   };
 }

@@ -6,7 +6,7 @@ import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { nextVersion } from "#slices/courses/api.ts";
 import { modelsForJob, type NoModelReason } from "#slices/language-models/api.ts";
-import { materialSubject } from "#slices/materials/api.ts";
+import { materialSubject, quoteStudents } from "#slices/materials/api.ts";
 import { loadGuideReview } from "#slices/question-bank/api.ts";
 import { passagesOfSources } from "#slices/search/api.ts";
 import { deckFailed, deckWritten } from "../events.ts";
@@ -36,6 +36,7 @@ async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null
     courseId,
     purpose: "slides",
     ability: slidesTrial.trial.ability,
+    quotesOthers: await run.read((db) => quoteStudents(db, courseId, passages)),
   });
   const review = await run.read((db) => loadGuideReview(db, run.services.slices, courseId));
   const chat = models.chat ?? failingModel(models.reason);

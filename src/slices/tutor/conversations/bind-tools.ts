@@ -6,7 +6,7 @@ import { requireArea } from "#kernel/access/token-limits.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { type InCourse, outlineOf } from "#slices/courses/api.ts";
-import { materialSubject, openMaterials, writtenByStaff } from "#slices/materials/api.ts";
+import { materialSubject, openMaterials, quoteStudents } from "#slices/materials/api.ts";
 import { neighborsOf, readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
 import {
   answerKinds,
@@ -85,9 +85,9 @@ export function bindTools(
       return retrieved;
     },
     stillReadable: (passages) => stillReadable(search(), passages),
-    async quotesStudents(passages) {
-      const written = await read((database) => writtenByStaff(database, courseId));
-      return passages.some(({ kind, sourceId }) => kind === materialSubject.kind && !written.has(sourceId));
+    quotesStudents(passages) {
+      const ofMaterials = passages.filter(({ kind }) => kind === materialSubject.kind);
+      return read((database) => quoteStudents(database, courseId, ofMaterials));
     },
     neighborsOf: (passage) => neighborsOf(services, passage),
     picturesOf: (slides) => slidePictures(context, slides),

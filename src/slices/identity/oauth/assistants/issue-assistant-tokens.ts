@@ -51,7 +51,8 @@ export const issueAssistantTokens = operation({
       return { next: null };
     }
     const [rotation, endsAt] = [row.rotation + 1, row.rotation === 0 ? now + connectionMs : row.ends_at];
-    await update.set({ rotation, expires_at: endsAt }).execute();
+    // Calls are only saved every few minutes, and until then a new connection would show as never used.
+    await update.set({ rotation, expires_at: endsAt, seen_at: now }).execute();
     return { next: { ...input, rotation, endsAt, expiresAt: Math.min(now + hourMs, endsAt) } };
   },
   secrets: {

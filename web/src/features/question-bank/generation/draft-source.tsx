@@ -1,5 +1,5 @@
-/** The passage that a draft was made from, with the words that support its key highlighted. */
-import { useRef } from "react";
+/** The passages that a draft was made from, with the words that support its key highlighted. */
+import { type Ref, useRef } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
@@ -7,14 +7,22 @@ import { useHighlightedQuote } from "../../../shared/places/show-destination.ts"
 import { text } from "../../../ui/text.ts";
 
 type Source = ReadOutput<"question-bank.getGeneration">["drafts"][number]["source"];
+type PassageProps = Omit<Source, "quote" | "others"> & { readonly ref?: Ref<HTMLDivElement> };
 
-export function DraftSource({
-  source: { title, heading, place, path, markdown, quote },
-}: {
-  readonly source: Source;
-}) {
-  const passage = useRef<HTMLDivElement>(null);
-  useHighlightedQuote(passage, quote);
+export function DraftSource({ source }: { readonly source: Source }) {
+  const quoted = useRef<HTMLDivElement>(null);
+  useHighlightedQuote(quoted, source.quote);
+  return (
+    <div className="stack">
+      <Passage {...source} ref={quoted} />
+      {source.others?.map((each) => (
+        <Passage key={each.path + each.markdown} {...each} />
+      ))}
+    </div>
+  );
+}
+
+function Passage({ title, heading, place, path, markdown, ref }: PassageProps) {
   const where = new Set([title, heading.split(" › ").at(-1), placeLabel(place)]);
   return (
     <div className="card stack-tight generation-source">
@@ -25,7 +33,7 @@ export function DraftSource({
         </a>
       </div>
       <p className="soft">{[...where].filter(Boolean).join(" · ")}</p>
-      <div ref={passage} dir="auto">
+      <div ref={ref} dir="auto">
         <Markdown source={markdown} />
       </div>
     </div>
