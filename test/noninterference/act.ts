@@ -1,10 +1,10 @@
 /** Sends every command with every id. The inputs start from those of the authorization matrix, so new commands are included. */
 
-import type { Result } from "#kernel/testing.ts";
-import { uploadMissing } from "#kernel/audit/final-refusal.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import { uploadMissing } from "#kernel/audit/final-refusal.ts";
 import { unwrapped } from "#kernel/declare/instant-field.ts";
+import type { Result } from "#kernel/testing.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { slices } from "../../src/app/slices.ts";
@@ -67,18 +67,28 @@ export async function commandsFor({ courseId, people }: School, rows: TableRows)
  * Sends one command with each input and, where they may, with each of its switches on and off. With `text`, that replaces all that
  * they write. Returns the answers.
  */
-export async function send(school: School, person: Person, [operation, inputs]: Commands[number], text?: string): Promise<Observations> {
+export async function send(
+  school: School,
+  person: Person,
+  [operation, inputs]: Commands[number],
+  text?: string,
+): Promise<Observations> {
   const { test } = school;
   const { shape } = present(test.kernel.registry.byName(operation), operation).input;
   const switches = Object.keys(shape).filter((field) => unwrapped(shape[field]).type === "boolean");
-  const variants: JsonObject[] = [{}, ...switches.flatMap((field) => [{ [field]: true }, { [field]: false }])];
+  const variants: JsonObject[] = [
+    {},
+    ...switches.flatMap((field) => [{ [field]: true }, { [field]: false }]),
+  ];
   const seen: Observations = new Map();
   for (const given of inputs)
     for (const variant of variants) {
       const input = { ...given, ...variant, ...(text !== undefined && withText(given, text)) };
-      const call = (more: JsonObject) => test.call(person.token, operation, { ...input, ...more }, person.options);
+      const call = (more: JsonObject) =>
+        test.call(person.token, operation, { ...input, ...more }, person.options);
       let result = await call({});
-      if (!isDenied(result) && "uploadId" in input) result = await call({ uploadId: await person.uploads(text ?? "My file") });
+      if (!isDenied(result) && "uploadId" in input)
+        result = await call({ uploadId: await person.uploads(text ?? "My file") });
       for (let version = 0; version <= versionMax && codeOf(result) === "stale_version"; version++)
         result = await call({ version });
       seen.set(`${operation} ${JSON.stringify({ ...given, ...variant })}`, result);
@@ -87,7 +97,10 @@ export async function send(school: School, person: Person, [operation, inputs]: 
   return seen;
 }
 
-const isDenied = (result: Result) => "failure" in result && ["forbidden", "not_found"].includes(result.failure.kind) && result.failure.code !== uploadMissing;
+const isDenied = (result: Result) =>
+  "failure" in result &&
+  ["forbidden", "not_found"].includes(result.failure.kind) &&
+  result.failure.code !== uploadMissing;
 
 function withText(input: JsonObject, text: string): JsonObject {
   const texts = textFields.filter((field) => typeof input[field] === "string").map((field) => [field, text]);

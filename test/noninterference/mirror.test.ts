@@ -1,11 +1,11 @@
 /** The mirror image of noninterference: whatever a limited assistant does, another section has the same as before. */
 
-import { commandsFor, send } from "./act.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Result } from "#kernel/testing.ts";
 import { slices } from "../../src/app/slices.ts";
 import { rowsOf } from "../../src/app/testing/known-ids.ts";
+import { commandsFor, send } from "./act.ts";
 import { differencesOf } from "./differences.ts";
 import { School } from "./school.ts";
 import { secret } from "./secret.ts";

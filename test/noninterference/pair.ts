@@ -1,8 +1,9 @@
 /** Builds two schools that differ in what some people must not know, and compares what those people get. */
-import { type Commands, commandsFor, send } from "./act.ts";
+
 import { rowsOf } from "#app/testing/known-ids.ts";
 import { commonWord } from "#app/testing/marked-course.ts";
 import { dayMs } from "#base/time-units.ts";
+import { type Commands, commandsFor, send } from "./act.ts";
 import { differencesOf, sharedIds, tablesThatDiffer } from "./differences.ts";
 import { type Observations, observe, subscribe } from "./observe.ts";
 import { School } from "./school.ts";

@@ -1,7 +1,7 @@
 /** Who tries to find out what. */
 import type { Pair } from "./pair.ts";
 import { assignedSecrets } from "./secrets/assigned.ts";
-import { roomSecrets, examSecrets } from "./secrets/exam.ts";
+import { examSecrets, roomSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
 import { participationSecrets } from "./secrets/participation.ts";
 import { personalSecrets } from "./secrets/personal.ts";

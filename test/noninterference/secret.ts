@@ -1,8 +1,8 @@
 /** What secrets are written with. */
-import type { CallOptions } from "#kernel/testing.ts";
+
 import type { Role as Reader } from "#app/testing/marked-course.ts";
 import type { JsonObject } from "#base/json.ts";
-import type { TestKernel } from "#kernel/testing.ts";
+import type { CallOptions, TestKernel } from "#kernel/testing.ts";
 import type { BuiltPerson } from "#slices/identity/fixtures.ts";
 
 /** `friend` is a third student, for secrets about which of two people did something. `exam browser` is another session of `student`. */

@@ -49,8 +49,12 @@ eachCourse("surveys", [surveysSlice], (built) => {
       update(surveyId, 4, { questions: [{ type: "text", text: "Who?" }] }),
       /can't change/,
     );
-    await assert.rejects(call("surveys.updateSurvey", { surveyId, version: 4, isEnded: true }, "assistant"), /only an instructor/);
-await update(surveyId, 4, { isEnded: true }); await assert.rejects(update(surveyId, 5, { isEnded: false }), /can't reopen/);
+    await assert.rejects(
+      call("surveys.updateSurvey", { surveyId, version: 4, isEnded: true }, "assistant"),
+      /only an instructor/,
+    );
+    await update(surveyId, 4, { isEnded: true });
+    await assert.rejects(update(surveyId, 5, { isEnded: false }), /can't reopen/);
     const counted = (value: string, count = 1) => ({ value, count, names: [] });
     const { questions } = await call<{ questions: JsonObject[] }>("surveys.getSurveyResults", { surveyId });
     assert.deepEqual(

@@ -79,8 +79,8 @@ async function workOfOthers(asking: Asking, found: InCourse) {
   const isVisible = await loadVisibility(database, work);
   const assigned = await loadAssigned(database, [courseId], []);
   const ids = work.map(({ id }) => id);
-// Hidden work gets a column for everyone once a student has started it.
-const columnIds = (await workInGradebook(asking, courseId)).map(({ id }) => id);
+  // Hidden work gets a column for everyone once a student has started it.
+  const columnIds = (await workInGradebook(asking, courseId)).map(({ id }) => id);
   return [
     work.map((each) => {
       const { declared, version, updated_at, updated_by, module_id, place, facts_cursor, ...settings } = each;

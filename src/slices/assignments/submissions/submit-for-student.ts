@@ -31,7 +31,7 @@ export const submitForStudent = operation({
   name: "assignments.submitForStudent",
   summary: "Submits a file for a student, and records who did it and why.",
   kind: "command",
-  
+
   accepts: "blob",
   input: z.strictObject({
     assignmentId: assignmentIdField,

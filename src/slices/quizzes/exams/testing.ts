@@ -1,8 +1,7 @@
 /** What Safe Exam Browser does with a settings file, for tests. */
 
-import type { CallOptions } from "#kernel/testing.ts";
 import { hash } from "node:crypto";
-import type { TestKernel } from "#kernel/testing.ts";
+import type { CallOptions, TestKernel } from "#kernel/testing.ts";
 import { getExamConfig } from "./endpoints.ts";
 import { configKeyOf } from "./exam-browser.ts";
 

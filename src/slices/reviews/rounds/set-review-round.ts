@@ -45,13 +45,10 @@ export const setReviewRound = operation({
       .max(daysMax)
       .meta({ description: "How long students have, from when they get their reviews." }),
     anonymous: z.boolean().meta({ description: "Whether reviewers and authors are hidden from each other." }),
-    allowsRevision: z
-      .boolean()
-      .optional()
-      .meta({
-        description:
-          "Whether students can still submit after reading classmates' work. Only instructors can change it.",
-      }),
+    allowsRevision: z.boolean().optional().meta({
+      description:
+        "Whether students can still submit after reading classmates' work. Only instructors can change it.",
+    }),
     points: pointsMaxField,
     categoryId: categoryIdField,
   }),

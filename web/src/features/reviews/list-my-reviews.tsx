@@ -35,8 +35,10 @@ export function MyReviews({ courseId, round, timeZone }: RoundProps) {
             {!mine.mayReview && round.anonymous && (
               <Notice title={text("peer.leaveNameOut")}>{text("peer.fileTypes")}</Notice>
             )}
-            {!round.allowsRevision && mine.toWrite.some(({ state }) => state === "to_do") && (<Notice title={text("peer.endsSubmitting")}>{text("peer.endsSubmittingHint")}</Notice>)}
-{mine.mayReview && mine.toWrite.length > 0 && (
+            {!round.allowsRevision && mine.toWrite.some(({ state }) => state === "to_do") && (
+              <Notice title={text("peer.endsSubmitting")}>{text("peer.endsSubmittingHint")}</Notice>
+            )}
+            {mine.mayReview && mine.toWrite.length > 0 && (
               <ToWrite courseId={courseId} reviews={mine.toWrite} />
             )}
           </section>
@@ -74,7 +76,7 @@ function ToWrite({ courseId, reviews }: { readonly courseId: string; readonly re
   return (
     <>
       <ErrorNotice error={start.error} />
-      
+
       <ul className="list">
         {reviews.map(({ reviewId, state, isExtra, isErased }, at) => {
           const title = text("peer.submissionNumber", { number: at + 1 });

@@ -20,7 +20,8 @@ const form = formFor("reviews.setReviewRound", [
   "days",
   "points",
   "categoryId",
-  "anonymous", "allowsRevision",
+  "anonymous",
+  "allowsRevision",
   "enabled",
 ]);
 
@@ -72,8 +73,10 @@ export function RoundDialog({ assignment, round, onClose }: RoundDialogProps) {
         {text("peer.hideNames")}
       </Checkbox>
       <p className="faint">{text("peer.fileTypes")}</p>
-      <Checkbox {...form.field("allowsRevision")} defaultSelected={round?.allowsRevision ?? false}>{text("peer.allowsRevision")}</Checkbox>
-{round !== null && (
+      <Checkbox {...form.field("allowsRevision")} defaultSelected={round?.allowsRevision ?? false}>
+        {text("peer.allowsRevision")}
+      </Checkbox>
+      {round !== null && (
         <Checkbox {...form.field("enabled")} defaultSelected={round.enabled}>
           {text("peer.enabled")}
         </Checkbox>
