@@ -112,7 +112,7 @@ export const quizzesTables = declareTables({
       quiz_attempts_by_submission: ["submitted_at"],
     },
     personal: ["student_id", "points_hundredths"],
-    person: { theirs: ["student_id"], shown: { by: "attempts" } },
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, inView: true },
   }),
 
   /** One item of an attempt. All are created when it starts. */
@@ -171,7 +171,7 @@ export const quizzesTables = declareTables({
       "key_scores",
       "points_hundredths",
     ],
-    person: { theirs: ["student_id"], shown: { by: "attempts" }, authored: ["graded_by"] },
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, authored: ["graded_by"], inView: true },
   }),
 
   /** A file that a student uploaded as an answer. */
@@ -188,7 +188,7 @@ export const quizzesTables = declareTables({
     key: ["id"],
     indexes: { quiz_answer_files_by_course: ["course_id"], quiz_answer_files_by_attempt: ["attempt_id"] },
     personal: ["student_id", "file_name"],
-    person: { theirs: ["student_id"], shown: { by: "attempts" } },
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, inView: true },
   }),
 
   /** An assistant who grades one question for the whole class, although they're limited to their sections. */
@@ -197,7 +197,7 @@ export const quizzesTables = declareTables({
     key: ["quiz_id", "item_id", "grader_id"],
     indexes: { quiz_graders_by_course: ["course_id"] },
     personal: ["grader_id"],
-    person: { theirs: ["grader_id"], shown: "Questions to grade" },
+    person: { theirs: ["grader_id"], shown: "Questions to grade", inView: true },
   }),
 
   /** A student's request to regrade one answer. */
@@ -225,6 +225,7 @@ export const quizzesTables = declareTables({
       shown: "Regrade requests for quizzes",
       // The points of an answer may be hidden again by then.
       leaveOut: ["points_hundredths", "answered_by", "updated_by"],
+      inView: true,
     },
   }),
 
@@ -244,6 +245,7 @@ export const quizzesTables = declareTables({
       theirs: ["student_id"],
       shown: { never: "Earlier grades are the graders' drafts." },
       authored: ["graded_by"],
+      inView: true,
     },
   }),
 });

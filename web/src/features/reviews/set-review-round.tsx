@@ -21,6 +21,7 @@ const form = formFor("reviews.setReviewRound", [
   "points",
   "categoryId",
   "anonymous",
+  "allowsRevision",
   "enabled",
 ]);
 
@@ -72,6 +73,9 @@ export function RoundDialog({ assignment, round, onClose }: RoundDialogProps) {
         {text("peer.hideNames")}
       </Checkbox>
       <p className="faint">{text("peer.fileTypes")}</p>
+      <Checkbox {...form.field("allowsRevision")} defaultSelected={round?.allowsRevision ?? false}>
+        {text("peer.allowsRevision")}
+      </Checkbox>
       {round !== null && (
         <Checkbox {...form.field("enabled")} defaultSelected={round.enabled}>
           {text("peer.enabled")}
