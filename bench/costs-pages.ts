@@ -21,10 +21,8 @@ const settleMs = 300;
 /** The system counts CPU time in steps of 10 ms, so returns are repeated. */
 const returns = 4;
 /** Rate limits apply to one address. */
-const agents = Array.from(
-  { length: 64 },
-  (_, at) => new Agent({ keepAlive: true, localAddress: `127.0.1.${at + 1}` }),
-);
+const addresses = Array.from({ length: 64 }, (_, at) => `127.0.1.${at + 1}`);
+const agents = addresses.map((localAddress) => new Agent({ keepAlive: true, localAddress }));
 let tabs = 0;
 
 export async function bench(options: BenchOptions): Promise<void> {
@@ -74,12 +72,12 @@ async function costOf(
   await untilIdle(node, settleMs);
   const before = cpuMsOfTree(node.pid);
   for (const { token, course } of people) {
-    const agent = agents[tabs++ % agents.length] as Agent;
+    const at = tabs++ % addresses.length;
     const tab = new Tab({
       url: node.url,
       token,
-      agent,
-      localAddress: agent.options.localAddress,
+      agent: agents[at] as Agent,
+      localAddress: addresses[at],
       hasBatches: true,
       onAnswer() {},
       onRefusal: () => errors.push(new Error("The node refused a request.")),

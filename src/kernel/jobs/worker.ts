@@ -2,6 +2,7 @@
  * The worker of a node. It looks for due jobs in the node's own copy of the store, so an idle cluster sends nothing.
  * Then it claims as many as its lanes have room for.
  */
+import { sql } from "kysely";
 import { assert, present } from "#base/assert.ts";
 import { uuidv7 } from "#base/ids.ts";
 import { Unavailable } from "#engines/errors.ts";
@@ -141,7 +142,7 @@ export function createWorker(options: WorkerOptions): Background {
       .map(([lane, inLane]) => ({
         lane: lane.name,
         names: inLane
-          .filter((job) => value.due[0]?.[job.name] !== null && mayRun(job) && !isPaused(job))
+          .filter((job) => value.due.some(({ name }) => name === job.name) && mayRun(job) && !isPaused(job))
           .map(({ name }) => name),
         free: freeIn(lane),
       }))
@@ -200,20 +201,27 @@ export function createWorker(options: WorkerOptions): Background {
   };
 }
 
-/** One row with a column for each kind of job, which is null if none is due. It runs every second. */
+/**
+ * The kinds of jobs of which one is due. It runs every second, so it looks at one row of each kind, however many wait. A
+ * subquery of its own for each kind would take PostgreSQL far longer to plan than to run.
+ */
 function dueQuery(jobs: readonly Job[]) {
+  const names = jobs.map(({ name }) => sql`(${sql.lit(name)})`);
   return prepared<EventLogTables>()((db, p: Parameter<{ now: number }>) =>
-    db.selectNoFrom((eb) =>
-      jobs.map(({ name }) =>
-        eb
-          .selectFrom("jobs")
-          .select("due_at")
-          .where("state", "=", "waiting")
-          .where("name", "=", name)
-          .where("due_at", "<=", p("now"))
-          .limit(1)
-          .as(name),
+    db
+      .selectFrom(sql<{ column1: string }>`(values ${sql.join(names)})`.as("kinds"))
+      .select("kinds.column1 as name")
+      .where(
+        (eb) =>
+          eb
+            .selectFrom("jobs")
+            .select("due_at")
+            .where("state", "=", "waiting")
+            .whereRef("jobs.name", "=", "kinds.column1")
+            .where("due_at", "<=", p("now"))
+            .limit(1),
+        "is not",
+        null,
       ),
-    ),
   );
 }

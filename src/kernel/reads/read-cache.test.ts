@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";
-import { hasCome, type Time } from "#base/time.ts";
+import { exactTime, hasCome, type Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { integer, text } from "../declare/column.ts";

@@ -25,10 +25,11 @@ const sampleEveryMs = 250;
 /** Enough for a replica that is as far behind as it may be. */
 const samplesMax = 24;
 
+/** The values are in subqueries, where the planner can't see them. Otherwise it would make a new plan for every read. */
 const selectNews = `select txid_current_snapshot()::text as snapshot, pg_postmaster_start_time()::text as server,
     current_setting('synchronous_commit') <> 'off' as is_durable, count(*) as count, count(keys) as known, max(trimmed_to) as trimmed_to, string_agg(keys, ',') as keys
-  from (select * from store_changes where xid >= $1 and xid < txid_snapshot_xmax(txid_current_snapshot())
-    union all select * from store_changes where xid = any($2) limit ${transactionsMax}) news`;
+  from (select * from store_changes where xid >= (select $1::bigint) and xid < txid_snapshot_xmax(txid_current_snapshot())
+    union all select * from store_changes where xid = any((select $2::bigint[])::bigint[]) limit ${transactionsMax}) news`;
 
 const trim = `with deleted as (delete from store_changes where xid < $1 returning xid),
   mark as (insert into store_changes select txid_current(), '[]', max(xid) from deleted having count(*) > 0)

@@ -1,5 +1,6 @@
 /** While an attempt in a room runs, the student is locked out of everything else. `courses/work/exam-room.ts` applies that. */
 
+import { hasCome, type Time } from "#base/time.ts";
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";
 import type { Viewing } from "#contributions/subject.ts";
@@ -25,9 +26,9 @@ const lockMsMax = 8 * hourMs;
 export function isLocking(
   attempt: Pick<QuizAttemptsTable, "is_unlocked" | "started_at">,
   quiz: QuizzesTable,
-  now: number,
+  now: Time,
 ): boolean {
-  return isInRoom(quiz) && !attempt.is_unlocked && now < attempt.started_at + lockMsMax;
+  return isInRoom(quiz) && !attempt.is_unlocked && !hasCome(attempt.started_at + lockMsMax, now);
 }
 
 const openAttemptsOf = prepared<QuizzesTables>()((db, p: Parameter<{ readonly studentId: string }>) =>

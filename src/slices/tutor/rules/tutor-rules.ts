@@ -1,5 +1,6 @@
 /** Decides what the tutor and search may do for one person in one course, right now. */
 
+import { exactTime } from "#base/time.ts";
 import type { Asking } from "#contributions/subject.ts";
 import type { ClosedBook } from "#contributions/work-limits.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
@@ -49,7 +50,7 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
   const modeOf = await modesIn(database, courseId);
   const work = await workOpenTo(asking, courseId);
   const closedBook = work.filter((each) => modeOf(each) === "closed_book");
-  const exam = (await examLockOf(asking)) ?? (await closedBy(asking, courseId, closedBook))[0];
+  const exam = (await examLockOf({ ...asking, now: exactTime(asking.now) })) ?? (await closedBy(asking, courseId, closedBook))[0];
   let closed: Refusal | null = null;
   if (exam !== undefined) closed = refusal("closed_book", exam.message);
   else if (!school.enabled) closed = refusal("tutor_off", "Your school has turned the tutor off.");
