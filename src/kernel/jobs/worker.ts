@@ -202,8 +202,8 @@ export function createWorker(options: WorkerOptions): Background {
 }
 
 /**
- * The kinds of jobs of which one is due. It runs every second, so it looks at one row of each kind, however many wait. A
- * subquery of its own for each kind would take PostgreSQL far longer to plan than to run.
+ * The kinds of jobs of which one is due. It runs every second, and stops at the first of each kind. A subquery
+ * of its own for each kind would take PostgreSQL far longer to plan than to run.
  */
 function dueQuery(jobs: readonly Job[]) {
   const names = jobs.map(({ name }) => sql`(${sql.lit(name)})`);
@@ -218,7 +218,8 @@ function dueQuery(jobs: readonly Job[]) {
             .select("due_at")
             .where("state", "=", "waiting")
             .whereRef("jobs.name", "=", "kinds.column1")
-            .where("due_at", "<=", p("now"))
+            // With `+ 0`, the database uses the index that has the name.
+            .where(sql<number>`due_at + 0`, "<=", p("now"))
             .limit(1),
         "is not",
         null,

@@ -5,8 +5,8 @@ import type { Dependency, SnapshotStamp, Stamp } from "#engines/store/change-his
 
 /** Limits how long a change goes unnoticed that someone made with SQL, past Lyceum. */
 const keptMsMax = 10 * minuteMs;
-/** One value can take this share of the room. */
-const shareMax = 1 / 64;
+/** One value can take this share of the room. A page of a gradebook has several hundred kilobytes. */
+const shareMax = 1 / 8;
 
 export interface Kept<Value> {
   readonly value: Value;
