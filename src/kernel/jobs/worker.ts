@@ -218,8 +218,9 @@ function dueQuery(jobs: readonly Job[]) {
             .select("due_at")
             .where("state", "=", "waiting")
             .whereRef("jobs.name", "=", "kinds.column1")
-            // With `+ 0`, the database uses the index that has the name.
-            .where(sql<number>`due_at + 0`, "<=", p("now"))
+            .where("due_at", "<=", p("now"))
+            // Makes the database use the index that has the name.
+            .orderBy("queue")
             .limit(1),
         "is not",
         null,
