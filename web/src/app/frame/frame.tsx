@@ -2,7 +2,7 @@
 
 import { Link, Outlet, useParams } from "@tanstack/react-router";
 import { Fragment, useEffect, useState, useSyncExternalStore } from "react";
-import { command } from "../../client/client.ts";
+import { CallError, command } from "../../client/client.ts";
 import { connection, onConnection } from "../../client/connection.ts";
 import { usePages, useRead } from "../../client/data.ts";
 import { openDraftsOf } from "../../client/drafts.ts";
@@ -17,6 +17,7 @@ import { usePush } from "../../features/notifications/use-push.ts";
 import { countMax, useReadNotifications } from "../../features/notifications/use-read-notifications.ts";
 import { TutorDock } from "../../features/tutor/chat/dock.tsx";
 import { ArchivedBanner } from "../../shared/course/if-open.tsx";
+import { lazyPart } from "../../shared/lazy-part.ts";
 import { Avatar, Skeleton } from "../../ui/elements.tsx";
 import { Icon, type IconName } from "../../ui/icon.tsx";
 import { SchoolMark } from "../../ui/mark.tsx";
