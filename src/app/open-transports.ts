@@ -7,7 +7,7 @@ import {
   type HttpTransportOptions,
   type TlsPair,
 } from "#api/http/server.ts";
-import { isLoopback } from "#base/loopback.ts";
+import { isLoopback } from "#base/net/loopback.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { sessionOperations } from "./session-operations.ts";
 import type { Config } from "./settings/config.ts";

@@ -4,7 +4,7 @@
  */
 import { constants, type ServerHttp2Stream } from "node:http2";
 import type { Clock } from "#base/clock.ts";
-import { hangUp } from "#base/hang-up.ts";
+import { hangUp } from "#base/net/hang-up.ts";
 
 /** How often a call is looked at. Nearly all are over before the first look. */
 export const lookEveryMs = 1_000;

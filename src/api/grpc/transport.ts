@@ -16,8 +16,8 @@ import {
 import type { AddressInfo, Server } from "node:net";
 import { Server as TlsServer } from "node:tls";
 import { present } from "#base/assert.ts";
-import { hangUp, rememberSocket } from "#base/hang-up.ts";
-import { isLoopback } from "#base/loopback.ts";
+import { hangUp, rememberSocket } from "#base/net/hang-up.ts";
+import { isLoopback } from "#base/net/loopback.ts";
 import { silenceMsMax, silentConnections } from "../silent-connections.ts";
 import type { GrpcCalls, GrpcCallsOptions } from "./calls.ts";
 

@@ -2,7 +2,7 @@
 
 import rateLimit, { type FastifyRateLimitStore } from "@fastify/rate-limit";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { networkOf } from "#base/network.ts";
+import { networkOf } from "#base/net/network.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CallRequest } from "#kernel/run/call.ts";
 import { type RequestCounts, windowMs } from "./request-counts.ts";

@@ -1,6 +1,6 @@
 /** What a node tells the others about itself: its name and addresses. */
 import { hostname } from "node:os";
-import { isLoopback } from "#base/loopback.ts";
+import { isLoopback } from "#base/net/loopback.ts";
 import type { MemberAbout } from "#raft/configuration.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 

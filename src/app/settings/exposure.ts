@@ -1,5 +1,5 @@
 /** Who can reach a node: only this machine, or others, which needs encryption. */
-import { isLoopback } from "#base/loopback.ts";
+import { isLoopback } from "#base/net/loopback.ts";
 import { type Config, ConfigError } from "./config.ts";
 
 /** Refuses to start a server that would accept unencrypted passwords from the network. */

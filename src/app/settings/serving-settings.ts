@@ -1,7 +1,7 @@
 /** The settings for a node's folder, how people reach the node, and which networks it may call. */
 
 import { isIP } from "node:net";
-import { isNetwork } from "#base/network.ts";
+import { isNetwork } from "#base/net/network.ts";
 import { nonEmpty, port, setting, webOrigin } from "./setting.ts";
 
 export const servingSettings = {

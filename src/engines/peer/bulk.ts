@@ -4,7 +4,7 @@
  */
 import type { ClientHttp2Session } from "node:http2";
 import type { Clock } from "#base/clock.ts";
-import { hangUp } from "#base/hang-up.ts";
+import { hangUp } from "#base/net/hang-up.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type KeepAliveTiming, keepAlive } from "./keep-alive.ts";
 

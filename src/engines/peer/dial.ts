@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { type ClientHttp2Session, connect as connectHttp2 } from "node:http2";
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from "node:tls";
 import type { Clock } from "#base/clock.ts";
-import { rememberSocket } from "#base/hang-up.ts";
+import { rememberSocket } from "#base/net/hang-up.ts";
 import type { NodeId } from "#raft/configuration.ts";
 import { identityOf, type NodeCredentials } from "./trust/certificates.ts";
 import { distrustSentence } from "./trust/handshake.ts";

@@ -2,7 +2,7 @@
 import type { Http2Session, ServerHttp2Stream } from "node:http2";
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { Clock } from "#base/clock.ts";
-import { hangUp } from "#base/hang-up.ts";
+import { hangUp } from "#base/net/hang-up.ts";
 import type { NodeId } from "#raft/configuration.ts";
 import { decodeFrame, encodeHello, type StreamMessage } from "./codec.ts";
 import { createFrameStream, type FrameStream } from "./framing.ts";

@@ -4,7 +4,7 @@
  */
 import type { Http2Session } from "node:http2";
 import type { Clock } from "#base/clock.ts";
-import { hangUp } from "#base/hang-up.ts";
+import { hangUp } from "#base/net/hang-up.ts";
 
 export interface KeepAliveTiming {
   readonly pingEveryMs: number;

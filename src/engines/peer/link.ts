@@ -1,7 +1,7 @@
 /** This node's connection to one peer. It reconnects whenever it breaks, as long as the peer is a member. */
 import type { ClientHttp2Session } from "node:http2";
 import type { Clock } from "#base/clock.ts";
-import { hangUp } from "#base/hang-up.ts";
+import { hangUp } from "#base/net/hang-up.ts";
 import type { Random } from "#base/random.ts";
 import type { NodeId } from "#raft/configuration.ts";
 import { decodeFrame, encodeHello, type StreamMessage } from "./codec.ts";

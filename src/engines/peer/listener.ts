@@ -11,7 +11,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { TLSSocket } from "node:tls";
 import { Code } from "@connectrpc/connect";
 import type { Clock } from "#base/clock.ts";
-import { hangUp, rememberSocket } from "#base/hang-up.ts";
+import { hangUp, rememberSocket } from "#base/net/hang-up.ts";
 import { sessionMemoryMax, sessionWindowBytes, streamWindowBytes } from "./dial.ts";
 import { refuseStream } from "./grpc-call.ts";
 import { type KeepAliveTiming, keepAlive } from "./keep-alive.ts";

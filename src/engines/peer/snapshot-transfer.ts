@@ -7,7 +7,7 @@ import { crc32 } from "node:zlib";
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { Code } from "@connectrpc/connect";
 import type { Clock } from "#base/clock.ts";
-import { hangUp } from "#base/hang-up.ts";
+import { hangUp } from "#base/net/hang-up.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { SnapshotFile, TransportHandler } from "#engines/store/replica/transport.ts";
 import type { NodeId } from "#raft/configuration.ts";

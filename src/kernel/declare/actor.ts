@@ -1,6 +1,6 @@
 /** Who makes a request. Every policy starts from one of these three. */
 import { z } from "zod";
-import { networkOf } from "#base/network.ts";
+import { networkOf } from "#base/net/network.ts";
 
 export const schoolRoles = ["admin", "instructor", "student"] as const;
 export type SchoolRole = (typeof schoolRoles)[number];

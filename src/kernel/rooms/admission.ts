@@ -1,7 +1,7 @@
 /** Decides who is connecting, and to which room: a person by the room's policy, or a guest by a code or a token. */
 
 import { uuidv4 } from "#base/ids.ts";
-import { networkOf } from "#base/network.ts";
+import { networkOf } from "#base/net/network.ts";
 import type { Random } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { Bus } from "#engines/bus/port.ts";

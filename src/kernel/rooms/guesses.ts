@@ -7,7 +7,7 @@
 
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
-import { networkOf } from "#base/network.ts";
+import { networkOf } from "#base/net/network.ts";
 import { type Rate, takeToken } from "#base/token-bucket.ts";
 import { type Bus, everyNode } from "#engines/bus/port.ts";
 import { Refusal } from "../declare/errors.ts";

@@ -222,9 +222,9 @@ export const storeMutants: readonly Mutant[] = [
   },
   {
     name: "session-without-its-socket",
-    file: "src/base/hang-up.ts",
+    file: "src/base/net/hang-up.ts",
     right: "setImmediate(() => sockets.get(session)?.destroy(error));",
     wrong: "",
-    outcome: { caughtBy: "src/base/hang-up.test.ts" },
+    outcome: { caughtBy: "src/base/net/hang-up.test.ts" },
   },
 ];

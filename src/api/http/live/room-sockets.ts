@@ -7,7 +7,7 @@ import { type IncomingMessage, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import proxyAddress from "@fastify/proxy-addr";
 import type { Clock } from "#base/clock.ts";
-import { networkOf } from "#base/network.ts";
+import { networkOf } from "#base/net/network.ts";
 import { failureTable, Refusal, toFailure } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { Client } from "#kernel/rooms/connection.ts";

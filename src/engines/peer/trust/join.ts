@@ -5,7 +5,7 @@ import { X509Certificate } from "node:crypto";
 import type { ClientHttp2Session } from "node:http2";
 import { create } from "@bufbuild/protobuf";
 import type { Clock } from "#base/clock.ts";
-import { hangUp } from "#base/hang-up.ts";
+import { hangUp } from "#base/net/hang-up.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { messageVersion } from "#raft/message.ts";
 import { clientOn, sentenceOf, wasNotTaken } from "../client.ts";

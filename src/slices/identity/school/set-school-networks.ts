@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { isNetwork } from "#base/network.ts";
+import { isNetwork } from "#base/net/network.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { operation } from "../tables.ts";

@@ -19,7 +19,7 @@
  * Successful attempts don't count, so a class can sign in at 9:00 from one address.
  */
 
-import { networkOf } from "#base/network.ts";
+import { networkOf } from "#base/net/network.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { AttemptLimiter } from "#kernel/declare/services.ts";
