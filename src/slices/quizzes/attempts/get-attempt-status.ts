@@ -1,5 +1,5 @@
-import { exactTime } from "#base/time.ts";
 import { z } from "zod";
+import { exactTime } from "#base/time.ts";
 import { staffMessages } from "#contributions/work-limits.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";

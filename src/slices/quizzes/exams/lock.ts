@@ -1,5 +1,5 @@
-/** While an attempt in a room runs, the student is locked out of everything else. `courses/work/exam-room.ts` applies that. */
 
+/** While an attempt in a room runs, the student is locked out of everything else. `courses/work/exam-room.ts` applies that. */
 import { hasCome, type Time } from "#base/time.ts";
 import { z } from "zod";
 import { hourMs } from "#base/time-units.ts";

@@ -50,7 +50,9 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
   const modeOf = await modesIn(database, courseId);
   const work = await workOpenTo(asking, courseId);
   const closedBook = work.filter((each) => modeOf(each) === "closed_book");
-  const exam = (await examLockOf({ ...asking, now: exactTime(asking.now) })) ?? (await closedBy(asking, courseId, closedBook))[0];
+  const exam =
+    (await examLockOf({ ...asking, now: exactTime(asking.now) })) ??
+    (await closedBy(asking, courseId, closedBook))[0];
   let closed: Refusal | null = null;
   if (exam !== undefined) closed = refusal("closed_book", exam.message);
   else if (!school.enabled) closed = refusal("tutor_off", "Your school has turned the tutor off.");
