@@ -1,7 +1,6 @@
-
 /** While an attempt in a room runs, the student is locked out of everything else. `courses/work/exam-room.ts` applies that. */
-import { hasCome, type Time } from "#base/time.ts";
 import { z } from "zod";
+import { hasCome, type Time } from "#base/time.ts";
 import { hourMs } from "#base/time-units.ts";
 import type { Viewing } from "#contributions/subject.ts";
 import { examLocks } from "#contributions/work-limits.ts";
