@@ -41,7 +41,7 @@ export const staffMessages =
       reader: Pick<Asking, "database" | "actor">,
       courseId: string,
       since: number,
-    ) => Promise<readonly { readonly at: number; readonly text: string }[]>
+    ) => Promise<readonly { readonly at: number; readonly text: string; readonly isReply?: boolean }[]>
   >();
 
 /** What the courses slice has to know about activities, which come after it. */

@@ -35,7 +35,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   lti: ["activities", "identity"],
   practice: ["question-bank", "skills", "tutor"],
   surveys: ["activities", "question-bank"],
-  quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor"],
+  quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials"],
 };
 
 /** These files put the app together, so they know every feature. */

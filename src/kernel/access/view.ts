@@ -3,9 +3,17 @@
  * view of one course, only that course is visible: a read must say that it limits itself, or its policy must have
  * checked this course.
  */
+
 import type { Actor } from "../declare/actor.ts";
 import type { Operation } from "../declare/operation.ts";
-import { type Decision, type Denial, denyForbidden, type Question, staysWithin } from "../declare/policy.ts";
+import {
+  anyone,
+  type Decision,
+  type Denial,
+  denyForbidden,
+  type Question,
+  staysWithin,
+} from "../declare/policy.ts";
 import { accessGuards, type GuardedQuestion } from "./guards.ts";
 import { type Action, decideWithinLimits } from "./token-limits.ts";
 
@@ -102,3 +110,13 @@ export const privateDataLocked: Denial = {
 export function isLocked(actor: Actor): boolean {
   return actor.kind === "person" && actor.isLocked === true;
 }
+
+/** Sending a file is no operation, so the guards are asked about this. An upload could carry answers into an exam. */
+export const uploading: Action = {
+  name: "identity.upload",
+  kind: "command",
+  writes: true,
+  policy: anyone,
+  underView: null,
+  forAssistants: false,
+};

@@ -13,7 +13,7 @@ import type { Database, ReadOptions } from "#engines/store/port.ts";
 import { startSpan } from "#engines/telemetry/spans.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { notForAssistants, tokenLimited } from "../access/token-limits.ts";
-import { isView, readOnly } from "../access/view.ts";
+import { decideOperation, isView, readOnly, uploading } from "../access/view.ts";
 import { asFinal, throughFailover } from "../cluster/failover.ts";
 import type { ForwardedCall } from "../cluster/forwarded-call.ts";
 import type { Leadership } from "../cluster/leadership.ts";
@@ -284,6 +284,14 @@ export async function whoUploads(dependencies: CallDependencies, token: string |
   if (assistantOf(actor) !== undefined) throw refusalOfDecision(notForAssistants);
   if (actor.kind === "person" && actor.limits?.readOnly === true)
     throw new Refusal(tokenLimited, "This access token can only read.", { kind: "forbidden" });
+  if (actor.kind !== "person") return actor;
+  // A token that is limited to some areas or courses can upload for those.
+  const { limits: _, ...person } = actor;
+  const { slices, clock, store } = dependencies;
+  const { value: decision } = await store.read((database) =>
+    decideOperation(uploading, { actor: person, input: {}, database, now: clock.now(), slices }),
+  );
+  if (!decision.allowed) throw refusalOfDecision(decision);
   return actor;
 }
 

@@ -149,6 +149,18 @@ eachCourse("a course with work and grades, deleted for good", [materialsSlice, a
     await submitted();
     await inGroups();
     await merged();
+    await built().test.kernel.store.write(async ({ database }) => {
+      const db = tablesOf<AssignmentsTables>(database);
+      const { id } = await db
+        .selectFrom("assignments")
+        .select("id")
+        .where("course_id", "=", built().course.courseId)
+        .executeTakeFirstOrThrow();
+      await db
+        .insertInto("seen_work")
+        .values({ assignment_id: id, student_id: built().people.student.id, seen_at: 0 })
+        .execute();
+    });
     const before = await counted();
     for (const table of tables) assert(before[table] !== 0, `the school has something in ${table}`);
     assert((await held()).length >= 6, "files are held");

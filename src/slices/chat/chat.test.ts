@@ -258,7 +258,7 @@ eachCourse("chat", [moderationSlice, notificationsSlice, consentSlice, chatSlice
     const roomId = await createRoom();
     const { messageId } = await post("student", roomId, "Soon gone");
     await call("student", "chat.setReaction", { roomId, messageId, reaction: "love", isSet: true });
-    await call("assistant", "chat.deleteRoom", { roomId });
+    await call("instructor", "chat.deleteRoom", { roomId });
     assert.equal(await outcome("instructor", "chat.listMessages", { roomId }), "not_found");
     const { kernel } = built().test;
     await kernel.settle();

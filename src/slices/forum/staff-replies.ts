@@ -16,9 +16,9 @@ export const staffReplies = staffMessages(async ({ database, actor }, courseId, 
     .where("created_at", ">=", since)
     .execute();
   if (asked.length === 0) return [];
-  return db
+  const replies = await db
     .selectFrom("replies")
-    .select(["created_at as at", "body as text"])
+    .select(["created_at", "body"])
     .where(
       "thread_id",
       "in",
@@ -27,4 +27,5 @@ export const staffReplies = staffMessages(async ({ database, actor }, courseId, 
     .where("author_role", "=", "staff")
     .where("hidden_at", "is", null)
     .execute();
+  return replies.map((row) => ({ at: row.created_at, text: row.body, isReply: true }));
 });

@@ -1,5 +1,6 @@
 /** Everything that belongs to the identity slice. */
 
+import { uploading } from "#kernel/access/view.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { createAccessToken } from "./access-tokens/create-access-token.ts";
 import { listAccessTokens } from "./access-tokens/list-access-tokens.ts";
@@ -223,6 +224,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
         ],
         alsoFor: "other_sign_ins",
       },
+      { reason: "Uploading a file as an answer.", only: [uploading] },
     ],
     tables: identityTables,
     things: identityThings,

@@ -9,7 +9,12 @@ import type { ActivityRow } from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { addCaptions, getCaptions, removeCaptions } from "./captions/material-captions.ts";
 import { materialParts } from "./contents/course-parts.ts";
-import { areOpenDuring, getOpenMaterials, setOpenMaterials } from "./contents/exam-materials.ts";
+import {
+  areOpenDuring,
+  getOpenMaterials,
+  materialsOfOtherSections,
+  setOpenMaterials,
+} from "./contents/exam-materials.ts";
 import { getCourseContents } from "./contents/get-course-contents.ts";
 import { listActivities } from "./contents/list-activities.ts";
 import { listPlacedAssignments } from "./contents/list-placed-assignments.ts";
@@ -209,6 +214,7 @@ export const materialsSlice = {
   course: materialsLife,
   person: materialsPerson,
   contributes: [
+    materialsOfOtherSections,
     materialsWebhooks,
     materialParts,
     ...portableMaterials,

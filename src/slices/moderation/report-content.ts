@@ -2,6 +2,7 @@ import { z } from "zod";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { examLockOf } from "#slices/courses/api.ts";
 import { findCase, openCase, updateCase } from "./cases.ts";
 import { findContent } from "./content.ts";
 import { reportsInCourse } from "./policy.ts";
@@ -39,7 +40,11 @@ export const reportContent = operation({
     const { personId } = personOf(actor);
     const found = await findContent(context.tx, slices, input);
     const seen = await found?.source.seenBy({ database: context.tx, actor, now }, courseId, [contentId]);
-    if (found === null || !seen?.has(contentId)) throw refusalOfDecision(denyNotFound("post"));
+    if (found === null || !seen?.has(contentId)) {
+      // A friend could signal answers into an exam by deleting a post.
+      if (await examLockOf({ database: context.tx, actor, now, origin: context.origin, slices })) return {};
+      throw refusalOfDecision(denyNotFound("post"));
+    }
     const { content } = found;
     if (content.authorId === personId) throw new Refusal("own_content", "You can't report your own post.");
 

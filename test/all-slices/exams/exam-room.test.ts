@@ -104,6 +104,17 @@ test("in a room, neither search nor a draft carries answers, and help stays open
       [here, elsewhere],
       name,
     );
+  const elsewhere = JSON.stringify({ ...JSON.parse(built.people.student.token), sessionId: "home" });
+  await assert.rejects(built.test.kernel.identify(elsewhere), /in another browser/, "uploads");
+  assert.equal(
+    await browser.tries("moderation.reportContent", {
+      courseId,
+      kind: "thread",
+      contentId: quizId,
+      reason: "spam",
+    }),
+    "done",
+  );
   const asFriend = await built.test.call(
     built.people.classmate.token,
     "tutor.askLlm",
@@ -136,6 +147,15 @@ test("corrections, announcements and replies reach the attempt", async () => {
     ["Skip 2", "Fire drill\n\nStay", "It is"],
   );
   await browser.must("quizzes.submitAttempt", { attemptId });
+});
+
+test("an older attempt that is locked again doesn't take over a later exam", async () => {
+  const first = await sit({});
+  await teach("quizzes.setExamLock", { ...first.student, isLocked: false });
+  const second = await sit();
+  await teach("quizzes.setExamLock", { ...first.student, isLocked: true });
+  for (const { browser, attemptId } of [second, first])
+    await browser.must("quizzes.submitAttempt", { attemptId });
 });
 
 test("a replaced laptop takes a proctor's code, which works once", async () => {

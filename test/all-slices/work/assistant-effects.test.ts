@@ -13,7 +13,7 @@ import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fix
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 type Ids = Record<
-  `${"section" | "enrollment" | "assignment" | "module" | "groupSet" | "group" | "class" | "material" | "answer" | "submission" | "room" | "chatRoom"}Id`,
+  `${"section" | "enrollment" | "assignment" | "module" | "groupSet" | "group" | "class" | "material" | "answer" | "submission" | "room" | "chatRoom" | "thread"}Id`,
   string
 >;
 
@@ -89,6 +89,28 @@ test("a question can be changed or added, unless other sections' work asks it or
     [await edit(own), await edit(other), await add("Lab"), await add("Final")],
     ["done", limited, "done", limited],
   );
+});
+
+test("the formula sheet of other sections' exam can't be removed, nor their graded discussion closed", async () => {
+  const { materialId } = await teach("materials.createPage", {
+    courseId,
+    title: "Formulas",
+    published: true,
+  });
+  const activityId = await buildQuiz(
+    built,
+    [{ itemId: (await buildItem(built, xylem)).itemId }],
+    onlyFor(otherLab),
+  );
+  await teach("materials.setOpenMaterials", { activityId, materialIds: [materialId] });
+  assert.equal(await tries("materials.removeMaterial", { materialId }), limited);
+  const { threadId } = await teach("forum.startDiscussion", {
+    courseId,
+    title: "Why?",
+    body: "Say.",
+    grading: { pointsMax: 5 },
+  });
+  assert.equal(await tries("forum.closeThread", { threadId }), limited);
 });
 
 test("only an instructor forms a mixed team, and the assistant then grades it for all members", async () => {

@@ -3,7 +3,7 @@
 import { present } from "#base/assert.ts";
 import { denyForbidden, type Policy } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { changedBy, manages, teaches } from "#slices/courses/api.ts";
+import { changedBy, denyWholeCourse, isLimited, manages, teaches } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
 import { keysReserved, loadKeys } from "#slices/question-bank/api.ts";
 import { courseTimeFactor } from "#slices/quizzes/api.ts";
@@ -26,6 +26,8 @@ const entersGame: Policy<{ readonly id: string }, Profile> = {
     const { database, actor, now } = question;
     const slices = present(question.slices, "the kernel asks with its slices");
     const { courseId, access, row } = decision.found;
+    // What a host sends changes every player's grade.
+    if (row.graded && isLimited(access)) return denyWholeCourse;
     const isInLobby = row.phase === "lobby";
     const game = { id: row.id, courseId, questions: row.questions, confirmed: confirmationOf(row) };
     // A game can wait in its lobby for days, so the check at its creation isn't enough.

@@ -93,7 +93,7 @@ export async function followKey(tx: Db, personId: string, credential: Credential
 /** Whether email to this person may mention private data. */
 export async function hasTrustedAddress(database: Database, personId: string): Promise<boolean> {
   const { row, trusted } = await loadTrust(tablesOf<IdentityTables>(database), personId);
-  return includes(trusted, credentialOf.address(row.email));
+  return !row.requires_own_sign_in && includes(trusted, credentialOf.address(row.email));
 }
 
 /** Whether the list has this credential, in this version or with this key. */

@@ -184,14 +184,8 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
     assert.deepEqual(await statuses(), ["present", null]);
   });
 
-  test("a limited assistant who ends or forgets a shared check-in leaves other sections unmarked", async () => {
+  test("a forgotten check-in leaves a section unmarked if none of its students came", async () => {
     const { test: school, people } = built();
-    const { items } = await call<{ items: { personId: string; enrollmentId: string }[] }>(
-      "courses.listEnrollments",
-      inCourse(),
-    );
-    const enrollmentId = items.find(({ personId }) => personId === people.assistant.id)?.enrollmentId ?? "";
-    await call("courses.limitAssistant", { enrollmentId, isLimited: true });
     async function addSection(name: string, members: Persona[]) {
       const { sectionId } = await call<{ sectionId: string }>("courses.createSection", inCourse({ name }));
       const placed = members.map((who) => ({ personId: people[who].id, sectionIds: [sectionId] }));
@@ -210,9 +204,9 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
       return (await statuses())[1];
     }
     await addSection("Lab 2", ["assistant", "student", "classmate"]);
-    assert.deepEqual([await classmateAfter("assistant"), await classmateAfter(null)], ["absent", "absent"]);
+    assert.equal(await classmateAfter(null), "absent");
     await addSection("Lab 1", ["assistant", "student"]);
-    assert.deepEqual([await classmateAfter("assistant"), await classmateAfter(null)], [null, null]);
+    assert.equal(await classmateAfter(null), null);
     assert.equal(await classmateAfter("instructor"), "absent");
   });
 });

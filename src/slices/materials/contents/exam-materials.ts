@@ -1,13 +1,24 @@
 /** The materials that an instructor has opened for closed-book work, or for an exam in a room. */
 
 import { z } from "zod";
+import type { Asking } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Question } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { activitiesByIds, managesActivity, seesActivity, setActivity } from "#slices/activities/api.ts";
-import { idField } from "#slices/courses/api.ts";
-import { materialIdField } from "../schema.ts";
+import {
+  activitiesByIds,
+  managesActivity,
+  otherStudentsHave,
+  seesActivity,
+  setActivity,
+} from "#slices/activities/api.ts";
+import { closedAmong, idField } from "#slices/courses/api.ts";
+import { isInSeenModule } from "../policy.ts";
+import { type Material, materialIdField } from "../schema.ts";
+import type { MaterialsTables } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { listMaterialOutline } from "./material-outline.ts";
 import { openMaterials } from "./open-materials.ts";
@@ -62,7 +73,13 @@ export const getOpenMaterials = operation({
   output: z.object({
     allMaterials: z.boolean(),
     materials: z
-      .array(z.object({ materialId: z.string(), title: z.string() }))
+      .array(
+        z.object({
+          materialId: z.string(),
+          title: z.string(),
+          state: z.string().meta({ description: "Students can only open what is `published`." }),
+        }),
+      )
       .meta({ description: "For students, only those that they can open." }),
     alsoInClosedBook: z.array(serverText).meta({ description: "What else stays open in the course." }),
     alsoInExamRoom: z
@@ -89,3 +106,31 @@ export const getOpenMaterials = operation({
     };
   },
 });
+
+/** A formula sheet that was chosen for other sections' exam is part of that exam. */
+export const materialsOfOtherSections = otherStudentsHave(async ({ database }, _courseId, workIds) => {
+  const ids = (await activitiesByIds(database, workIds)).flatMap((work) => work.open_materials?.ids ?? []);
+  if (ids.length === 0) return [];
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("materials")
+    .selectAll()
+    .where("id", "in", ids)
+    .orderBy("id")
+    .execute();
+  return gather(rows, async ({ place: _, ...row }) => [[row, await isInSeenModule(database, row)]]);
+});
+
+/** During closed-book work, the contents only have titles, because a description or a link could be the material itself. */
+export async function withoutClosed(
+  asking: Asking,
+  courseId: string,
+  materials: readonly Material[],
+): Promise<Material[]> {
+  const [closed] = await closedAmong(asking, [{ courseId }]);
+  const work = closed === undefined ? [] : await activitiesByIds(asking.database, closed.activityIds);
+  return materials.map((material) =>
+    work.every((each) => isOpenDuring(each, material.materialId))
+      ? material
+      : { ...material, description: "", url: null },
+  );
+}

@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, stableLimit } from "#kernel/declare/paging.ts";
-import { courseIdField, courseName } from "#slices/courses/api.ts";
+import { courseIdField, courseName, studies } from "#slices/courses/api.ts";
 import { msUntilOpenedOrClosed } from "../material/materials.ts";
 import { seesAsStudent, seesContents } from "../policy.ts";
 import { materialsAsSeen, seenModuleIds, studentViewer, viewerOf } from "../reading/viewing.ts";
 import { asPersonField, CourseContents } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { withoutClosed } from "./exam-materials.ts";
 
 const courseNamed = "Name the course either by courseId, or by code and term.";
 
@@ -56,7 +57,7 @@ export const getCourseContents = operation({
   recheckMs: ({ items }, now) => msUntilOpenedOrClosed(items, now),
   policy: seesAsStudent(seesContents),
   examples: [{ summary: "By code and term", input: { code: "ASTRO-101", term: "Autumn 2026" } }],
-  async handle({ input, found: { courseId, access }, actor, db, now }) {
+  async handle({ input, found: { courseId, access }, actor, db, now, slices }) {
     const viewer = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);
     let select = db
       .selectFrom("materials")
@@ -88,9 +89,12 @@ export const getCourseContents = operation({
       (row) => [row.module_id, row.place, row.id],
       (row) => row,
     );
+    const items = await materialsAsSeen(db, viewer, page.items, now);
     return {
       course: await courseName(db, courseId),
-      items: await materialsAsSeen(db, viewer, page.items, now),
+      items: studies(access)
+        ? await withoutClosed({ database: db, actor, now, slices }, courseId, items)
+        : items,
       nextCursor: page.nextCursor,
     };
   },

@@ -42,7 +42,7 @@ export function requirePassword(quiz: Guarded, typed: string): void {
 /** Refuses unless this is the code that a proctor has created. */
 export function requireMoveCode({ id, move_code }: QuizAttemptsTable, typed: string): void {
   if (move_code === null || !opens({ id, password: move_code }, typed))
-    throw invalidField("password", "Ask a proctor for a code to continue on this device.");
+    throw invalidField("password", "That code doesn't work. Ask a proctor for a new one.");
 }
 
 function opens({ password }: Guarded, typed: string): boolean {

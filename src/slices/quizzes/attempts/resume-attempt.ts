@@ -21,9 +21,12 @@ export const resumeAttempt = operation({
     const { state } = await context.read((db) => loadAttemptState(db, context));
     if (state === "time_up" || state === "submitted") throw refusalIn(state);
     const { row, parent } = context.found;
+    // Each new code has its own guesses, so that a friend at home can't use them up.
     limitGuesses(
       context,
-      isLocking(row, parent, context.now) ? { id: row.id, password: row.move_code } : parent,
+      isLocking(row, parent, context.now)
+        ? { id: `${row.id} ${row.move_code}`, password: row.move_code }
+        : parent,
     );
   },
   async handle(context) {

@@ -111,5 +111,6 @@ export const ExamMessage = z
   .object({
     at: z.int().meta({ description: "Milliseconds UTC." }),
     text: z.string().meta({ description: "In Markdown." }),
+    isReply: z.boolean().default(false).meta({ description: "Whether it answers your own question." }),
   })
   .meta({ id: "ExamMessage" });

@@ -35,10 +35,14 @@ const openAttemptsOf = prepared<QuizzesTables>()((db, p: Parameter<{ readonly st
     .selectFrom("quiz_attempts")
     .selectAll()
     .where("student_id", "=", p("studentId"))
-    .where("submitted_at", "is", null),
+    .where("submitted_at", "is", null)
+    .orderBy("id", "desc"),
 );
 
-/** The attempt that locks the person who is signed in. Viewing the school as someone else is no way out. */
+/**
+ * The attempt that locks the person who is signed in. Viewing the school as someone else is no way out.
+ * The newest counts, or staff who lock an older one again could take over another course's exam.
+ */
 async function lockingAttempt({ database, actor, now }: Viewing) {
   if (actor.kind !== "person") return null;
   const db = tablesOf<QuizzesTables>(database);

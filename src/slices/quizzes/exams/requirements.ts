@@ -26,7 +26,10 @@ export async function unmetRequirement(
 }
 
 /** The same as a decision. */
-export async function meetsRequirements(quiz: QuizzesTable, request: Request): Promise<Decision> {
+export async function meetsRequirements(quiz: QuizzesTable, request: Question<unknown>): Promise<Decision> {
+  const { actor } = request;
+  if (isInRoom(quiz) && actor.kind === "person" && actor.isProgram)
+    return denyForbidden("You can't do this with an access token. Sign in to do this yourself.");
   const unmet = await unmetRequirement(quiz, request);
   return unmet === null ? allow : { ...denyForbidden(messages[unmet]), code: `attempt_needs_${unmet}` };
 }

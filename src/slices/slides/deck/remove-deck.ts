@@ -18,7 +18,7 @@ export const removeDeck = operation({
   policy: teachesDeck,
   async handle(context) {
     const { row, courseId } = context.found;
-    requireInstructor(context, row.updated_by);
+    requireInstructor(context, row.version === 1 ? row.updated_by : null);
     await replaceJob(context, row, null);
     await deckRows.update(context, row, { removed_at: context.now });
     await context.enqueue(purgeJob, { deckId: row.id }, { courseId });

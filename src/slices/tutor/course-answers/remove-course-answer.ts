@@ -14,7 +14,7 @@ export const removeCourseAnswer = operation({
   policy: editsCourseAnswer,
   async handle({ found, actor, tx, emit }) {
     const { row } = found;
-    requireInstructor({ actor, found }, row.updated_by);
+    requireInstructor({ actor, found }, row.version === 1 ? row.updated_by : null);
     await tx.deleteFrom("course_answers").where("id", "=", row.id).execute();
     emit(courseAnswerChanged, { courseAnswerId: row.id, courseId: row.course_id });
     return {};

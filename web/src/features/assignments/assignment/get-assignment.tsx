@@ -11,6 +11,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { text } from "../../../ui/text.ts";
 import { ActivityHead } from "../../activities/activity/activity-head.tsx";
 import { PreviewCourse } from "../../courses/course/preview-course.tsx";
+import { WhatStaysOpen } from "../../materials/contents/what-stays-open.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
@@ -87,6 +88,7 @@ export function AssignmentPage() {
               isDone(found),
             )}
             <WorkMode courseId={courseId} workId={assignmentId} />
+            <WhatStaysOpen courseId={courseId} activityId={assignmentId} />
           </div>
         </>
       )}

@@ -5,6 +5,7 @@ import { useRead } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
@@ -42,7 +43,7 @@ export function OpenMaterials({ courseId, activityId, isInRoom, mayTeach, mayCha
         {mayTeach && (
           <details>
             <summary>{text("openMaterials.rest")}</summary>
-            <ul>
+            <ul className="list">
               {(isInRoom ? open.alsoInExamRoom : open.alsoInClosedBook).map((each) => (
                 <li key={each}>{each}</li>
               ))}
@@ -61,9 +62,12 @@ export function MaterialLinks({ courseId, open }: { readonly courseId: string; r
   if (open.materials.length === 0) return null;
   return (
     <ul>
-      {open.materials.map(({ materialId, title }) => (
+      {open.materials.map(({ materialId, title, state }) => (
         <li key={materialId}>
-          <PlaceLink href={places.material(courseId, materialId)}>{title}</PlaceLink>
+          <PlaceLink href={places.material(courseId, materialId)}>{title}</PlaceLink>{" "}
+          {state !== "published" && (
+            <Badge tone="warm">{text(state === "draft" ? "materials.draft" : "materials.scheduled")}</Badge>
+          )}
         </li>
       ))}
     </ul>

@@ -24,7 +24,11 @@ type Messages = ReadOutput<"quizzes.getAttemptStatus">["messages"];
 
 export function MessageList({ messages }: { readonly messages: Messages }) {
   return messages.map((message) => (
-    <Notice key={`${message.at} ${message.text}`} tone="warm" title={text("take.message")}>
+    <Notice
+      key={`${message.at} ${message.text}`}
+      tone="warm"
+      title={text(message.isReply ? "take.reply" : "take.message")}
+    >
       <Markdown source={message.text} />
       <p className="faint">
         <DateTime at={message.at} />
@@ -33,14 +37,23 @@ export function MessageList({ messages }: { readonly messages: Messages }) {
   ));
 }
 
-/** A student at question 20 doesn't see the top of the page, so a new message also appears where they are. */
 export function StaffMessages({ messages }: { readonly messages: Messages }) {
+  return (
+    <>
+      <NewMessages messages={messages} />
+      <MessageList messages={messages} />
+    </>
+  );
+}
+
+/** A student at question 20, or in a material, doesn't see the list. So a new message also appears where they are. */
+export function NewMessages({ messages }: { readonly messages: Messages }) {
   const shown = useRef(messages.length);
   useEffect(() => {
     for (const message of messages.slice(shown.current))
       toast(
         <>
-          <strong>{text("take.message")}</strong>
+          <strong>{text(message.isReply ? "take.reply" : "take.message")}</strong>
           <Markdown source={message.text} />
         </>,
         undefined,
@@ -48,7 +61,7 @@ export function StaffMessages({ messages }: { readonly messages: Messages }) {
       );
     shown.current = messages.length;
   }, [messages]);
-  return <MessageList messages={messages} />;
+  return null;
 }
 
 interface Props {

@@ -1,19 +1,37 @@
-/** Leads back to an exam in a room from the pages that it pauses. */
+/** Leads back to an exam in a room from other pages, and brings its messages there. */
 import { Link, useParams } from "@tanstack/react-router";
+import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
+import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
+import { tab } from "../attempts/this-tab.ts";
+import { NewMessages } from "./during-exam.tsx";
 import "../attempts/messages.ts";
 
 export function ExamBanner() {
   const exam = useRead("quizzes.getExamLock", {}).data?.exam;
   const openId = useParams({ strict: false, select: ({ attemptId }) => attemptId });
-  if (!exam || exam.attemptId === openId) return null;
+  return exam && exam.attemptId !== openId && <Banner exam={exam} />;
+}
+
+function Banner({ exam }: { readonly exam: NonNullable<ReadOutput<"quizzes.getExamLock">["exam"]> }) {
+  const status = useRead("quizzes.getAttemptStatus", { attemptId: exam.attemptId, tab }).data;
+  // Without a status, this isn't a place where it can be taken. The quiz's page says what is missing.
+  const to = status
+    ? "/courses/$courseId/quizzes/$quizId/take/$attemptId"
+    : "/courses/$courseId/quizzes/$quizId";
   return (
     <section className="connection" aria-label={exam.title}>
       {text("take.locked", { title: exam.title })}{" "}
-      <Link to="/courses/$courseId/quizzes/$quizId/take/$attemptId" params={exam}>
+      {status?.endsAt != null && (
+        <>
+          {text("take.endsAt")} <DateTime at={status.endsAt} />{" "}
+        </>
+      )}
+      <Link to={to} params={exam}>
         {text("take.backToExam")}
       </Link>
+      {status && <NewMessages messages={status.messages} />}
     </section>
   );
 }

@@ -9,6 +9,7 @@ import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { text } from "../../../ui/text.ts";
+import { WhatStaysOpen } from "../../materials/contents/what-stays-open.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { MyAttempts } from "../attempts/my-attempts.tsx";
 import { type Quiz, QuizContext } from "./quiz-context.ts";
@@ -92,9 +93,10 @@ function ForStudent({ quiz }: { readonly quiz: Quiz }) {
         {rules.hasOwnDates && <p className="faint">{text("quiz.ownDates")}</p>}
       </div>
       {quiz.isPublished && <MyAttempts courseId={courseId} quizId={quizId} />}
-      <WorkMode
+      <WorkMode courseId={courseId} workId={quizId} />
+      <WhatStaysOpen
         courseId={courseId}
-        workId={quizId}
+        activityId={quizId}
         isInRoom={settings.requiresExamBrowser || settings.requiresSchoolNetwork}
       />
     </>

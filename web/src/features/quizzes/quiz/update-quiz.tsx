@@ -11,6 +11,7 @@ import { Form, notSent } from "../../../ui/forms/form.tsx";
 import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { WhatStaysOpen } from "../../materials/contents/what-stays-open.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
 import { form, type Settings, SettingsFields } from "./settings-fields.tsx";
@@ -79,9 +80,10 @@ export function SettingsPage() {
           </fieldset>
         )}
       </Form>
-      <WorkMode
+      <WorkMode courseId={courseId} workId={quizId} />
+      <WhatStaysOpen
         courseId={courseId}
-        workId={quizId}
+        activityId={quizId}
         isInRoom={quiz.settings.requiresExamBrowser || quiz.settings.requiresSchoolNetwork}
       />
     </div>
