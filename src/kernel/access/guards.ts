@@ -4,6 +4,7 @@ import { contributionPoint } from "../contributions/point.ts";
 import type { Operation } from "../declare/operation.ts";
 import type { Decision, Permission, Question } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
+import type { Action } from "./token-limits.ts";
 
 /** A question about an operation or room. Without the slices, their rules would seem not to exist. */
 export interface GuardedQuestion extends Question<unknown> {
@@ -76,3 +77,6 @@ export interface WithinSections {
 /** The slice of an operation or room. */
 export const sliceOf = ({ slices }: GuardedQuestion, name: string) =>
   slices.find((slice) => name.startsWith(`${slice.name}.`));
+
+/** Sending a file is no operation, but could carry answers into an exam. A slice gives it a name that guards can list. */
+export const uploadAction = contributionPoint<Action>();

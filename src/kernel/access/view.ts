@@ -6,14 +6,7 @@
 
 import type { Actor } from "../declare/actor.ts";
 import type { Operation } from "../declare/operation.ts";
-import {
-  anyone,
-  type Decision,
-  type Denial,
-  denyForbidden,
-  type Question,
-  staysWithin,
-} from "../declare/policy.ts";
+import { type Decision, type Denial, denyForbidden, type Question, staysWithin } from "../declare/policy.ts";
 import { accessGuards, type GuardedQuestion } from "./guards.ts";
 import { type Action, decideWithinLimits } from "./token-limits.ts";
 
@@ -110,13 +103,3 @@ export const privateDataLocked: Denial = {
 export function isLocked(actor: Actor): boolean {
   return actor.kind === "person" && actor.isLocked === true;
 }
-
-/** Sending a file is no operation, so the guards are asked about this. An upload could carry answers into an exam. */
-export const uploading: Action = {
-  name: "identity.upload",
-  kind: "command",
-  writes: true,
-  policy: anyone,
-  underView: null,
-  forAssistants: false,
-};

@@ -11,9 +11,10 @@ import { asCaller } from "#engines/caller.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import type { Database, ReadOptions } from "#engines/store/port.ts";
 import { startSpan } from "#engines/telemetry/spans.ts";
+import { uploadAction } from "../access/guards.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
 import { notForAssistants, tokenLimited } from "../access/token-limits.ts";
-import { decideOperation, isView, readOnly, uploading } from "../access/view.ts";
+import { decideOperation, isView, readOnly } from "../access/view.ts";
 import { asFinal, throughFailover } from "../cluster/failover.ts";
 import type { ForwardedCall } from "../cluster/forwarded-call.ts";
 import type { Leadership } from "../cluster/leadership.ts";
@@ -286,7 +287,8 @@ export async function whoUploads(dependencies: CallDependencies, token: string |
   if (assistantOf(actor) !== undefined) throw refusalOfDecision(notForAssistants);
   if (actor.kind === "person" && actor.limits?.readOnly === true)
     throw new Refusal(tokenLimited, "This access token can only read.", { kind: "forbidden" });
-  if (actor.kind !== "person") return actor;
+  const [uploading] = uploadAction.of(dependencies.slices);
+  if (actor.kind !== "person" || uploading === undefined) return actor;
   // A token that is limited to some areas or courses can upload for those.
   const { limits: _, ...person } = actor;
   const { slices, clock, store } = dependencies;

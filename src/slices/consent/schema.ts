@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { dayMs } from "#base/time-units.ts";
-import { personField } from "#kernel/declare/person-field.ts";
+import { personField } from "#kernel/access/person-field.ts";
 
 /** Guardians per minor. */
 export const guardiansMax = 4;

@@ -2,8 +2,8 @@
 
 import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const categoriesMax = 20;

@@ -1,6 +1,6 @@
 /** Everything that belongs to the identity slice. */
 
-import { uploading } from "#kernel/access/view.ts";
+import { uploadAction } from "#kernel/access/guards.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { createAccessToken } from "./access-tokens/create-access-token.ts";
 import { listAccessTokens } from "./access-tokens/list-access-tokens.ts";
@@ -85,6 +85,7 @@ import { renewSessionWith } from "./sessions/renew-session.ts";
 import { revokeSession } from "./sessions/revoke-session.ts";
 import { signInWith } from "./sessions/sign-in.ts";
 import { studentLoginWith } from "./sessions/student-login.ts";
+import { uploading } from "./sessions/uploading.ts";
 import { viewAs } from "./sessions/view-as.ts";
 import { whoAmIWith } from "./sessions/who-am-i.ts";
 import { identityTables } from "./tables.ts";
@@ -239,6 +240,6 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
     schedules: [forgetMails, peopleImporter.forget, noteLastUse, forgetErasures],
     nodeSchedules: [leaveNoTrace],
     person: identityPerson,
-    contributes: [...identityActs, ...identityWebhooks],
+    contributes: [uploadAction(uploading), ...identityActs, ...identityWebhooks],
   } as const satisfies Slice;
 }

@@ -3,8 +3,8 @@
 import { z } from "zod";
 import { MaterialLock } from "#contributions/reading.ts";
 import { documentFormats } from "#engines/documents/port.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobField } from "#kernel/jobs/progress.ts";

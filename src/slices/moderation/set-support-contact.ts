@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { courseIdField, courseStaff, managesCourse } from "#slices/courses/api.ts";
 import { operation } from "./tables.ts";
 

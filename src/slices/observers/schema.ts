@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { dayMs, minuteMs } from "#base/time-units.ts";
-import { personField } from "#kernel/declare/person-field.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 
 /** Observers per student. */

@@ -4,8 +4,8 @@ import { z } from "zod";
 import { news } from "#contributions/news.ts";
 import { courseReading, MaterialLock, readingStates } from "#contributions/reading.ts";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { activityKind, WorkState } from "#slices/activities/api.ts";
 import { CourseName, PersonName } from "#slices/courses/api.ts";
 

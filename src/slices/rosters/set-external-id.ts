@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { dropOtherIds, loadRecords, recordIdOf, saveExternalId, selectExternalIds } from "./external-ids.ts";
 import { externalIdField, Kind } from "./schema.ts";

@@ -2,8 +2,8 @@
 
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { idField } from "#slices/courses/api.ts";
 import { answersToTell, masteryLevels } from "./mastery/fold.ts";
 

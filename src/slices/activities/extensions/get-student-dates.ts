@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { personField } from "#kernel/declare/person-field.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { idField, loadAssigned } from "#slices/courses/api.ts";
 import { kindOf } from "../kind.ts";
 import { teachesActivity } from "../policy.ts";

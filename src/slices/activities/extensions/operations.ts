@@ -1,11 +1,11 @@
 /** More time for a student, in one place for every kind. */
 
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import {
   courseIdField,

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
 import { requireOwner, saveExtension } from "#slices/activities/api.ts";
 import { idField } from "#slices/courses/api.ts";

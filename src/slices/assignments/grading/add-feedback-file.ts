@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { changedBy, requireStorage } from "#slices/courses/api.ts";
 import { gradesSubmission } from "../policy.ts";

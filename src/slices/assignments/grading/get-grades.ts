@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { gradeKey } from "#contributions/grades.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { activitiesIn, loadStandings, ownReader } from "#slices/activities/api.ts";
 import { courseIdField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";

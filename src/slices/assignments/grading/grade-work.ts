@@ -3,7 +3,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { personField } from "#kernel/declare/person-field.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { deductionIdsField } from "../deductions/deductions.ts";

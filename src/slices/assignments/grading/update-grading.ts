@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { changedBy, courseStaff, nextVersion, requireVersion } from "#slices/courses/api.ts";
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import {
   activitiesIn,

@@ -1,9 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { assignedStudents, changedBy, manages } from "#slices/courses/api.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { idField } from "#slices/courses/api.ts";

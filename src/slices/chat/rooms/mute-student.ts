@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
 import { mutedStudentsMax } from "../schema.ts";
 import { operation } from "../tables.ts";

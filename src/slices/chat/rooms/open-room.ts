@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { courseIdField, groupNamesOf, groupsOfPerson, idField, teaches } from "#slices/courses/api.ts";

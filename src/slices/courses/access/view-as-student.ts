@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { personField } from "#kernel/declare/person-field.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { denyNotFound, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { BegunView, beginCourseView, viewRefusals } from "#slices/identity/api.ts";
 import { instructsCourse } from "../policy.ts";

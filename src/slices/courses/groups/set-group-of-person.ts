@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { findEnrollment } from "../members/enrollments.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";

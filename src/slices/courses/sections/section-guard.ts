@@ -1,6 +1,6 @@
 /** A teaching assistant who is limited to their sections is refused everything that isn't listed in `withinSections`. */
 import { accessGuards, sliceOf } from "#kernel/access/guards.ts";
-import { peopleIn } from "#kernel/declare/person-field.ts";
+import { peopleIn } from "#kernel/access/person-field.ts";
 import { both, denyForbidden, denyNotFound, isAdministration } from "#kernel/declare/policy.ts";
 import { isLimited } from "../access/course-access.ts";
 import { type InCourse, permittedCourses } from "../access/decide-in-course.ts";

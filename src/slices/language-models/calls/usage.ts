@@ -2,7 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { personField } from "#kernel/declare/person-field.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { idField } from "#slices/courses/api.ts";
 import { consentOf } from "../rules/purposes.ts";
 import { covers, rulesOf } from "../rules/rules.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { personField } from "#kernel/declare/person-field.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { hostsClass } from "../policy.ts";
 import { classIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

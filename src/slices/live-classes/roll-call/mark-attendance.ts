@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { hostsClass } from "../policy.ts";
 import { AttendanceStatus, classIdField, marksMax } from "../schema.ts";

@@ -1,8 +1,8 @@
 /** The API's types and limits for accommodations. */
 
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { minutesMax, timeFactorMax } from "#slices/activities/api.ts";
 import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { selectExtensions } from "#slices/activities/api.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";

@@ -1,9 +1,9 @@
 /** What staff do during an exam: move a student to another device, end their lock, and write to everyone. */
 
 import { z } from "zod";
+import { personField } from "#kernel/access/person-field.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { teachesQuiz } from "../policy.ts";

@@ -3,8 +3,8 @@
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { personField } from "#kernel/declare/person-field.ts";
 import type { Question } from "#kernel/declare/policy.ts";
 import type { FoundRow, InCourse } from "#slices/courses/api.ts";
 import { courseStaff, isLimited } from "#slices/courses/api.ts";

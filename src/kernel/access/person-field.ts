@@ -1,6 +1,6 @@
 /** People's ids in inputs are marked, so that guards know who a request is about, whatever the field is called. */
 import { z } from "zod";
-import { unwrapped } from "./instant-field.ts";
+import { unwrapped } from "../declare/instant-field.ts";
 
 const people = z.registry<{ readonly who: string }>();
 
