@@ -1,17 +1,20 @@
 /**
  * How many signed-in users one machine holds. Each keeps a page open and acts about once a minute. Their number rises
  * until the node can't keep up, and then falls, to see it recover. `--players N` is the most to try (Linux).
- * With `--against`, each version only rises to its first failure.
+ * With `--against`, each version only rises to its first failure. With `--url`, it tests a running school from
+ * `npm run seed` (`docs/operate/load-test.md`).
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { ChildNode } from "#app/cluster/local/child-node.ts";
 import { openChannel } from "#app/processes/channel.ts";
 import { cpuMsOfTree, memoryOf, quantile } from "./cluster/figures.ts";
 import type { User } from "./crowd/actions.ts";
-import { type Side, withSides } from "./crowd/nodes.ts";
-import type { Tally, Users } from "./crowd/users.ts";
+import { withSides } from "./crowd/nodes.ts";
+import { openSeededSchool, SchoolRefused } from "./crowd/seeded.ts";
+import { loopbackAddresses, type Tally, type Users } from "./crowd/users.ts";
 import { processIds } from "./game/school.ts";
 import type { BenchOptions } from "./run.ts";
 
@@ -34,31 +37,68 @@ interface Step {
 const holds = ({ errorShare, p99Ms }: Step) => errorShare < limits.errorShare && p99Ms < limits.p99Ms;
 const mostHeld = (steps: readonly Step[]) => steps.findLast(holds)?.users ?? 0;
 
+/** A school under test. */
+interface Target {
+  readonly url: string;
+  readonly usersMax: number;
+  readonly stepMs: number;
+  /** This machine's addresses to send from. */
+  readonly addresses: readonly string[];
+  /** Null if we didn't start it. */
+  readonly node: ChildNode | null;
+  users(from: number, to: number): Promise<readonly User[]>;
+}
+
 export async function bench(options: BenchOptions): Promise<void> {
+  if (options.url !== null)
+    return testRunningSchool(options.url, options).catch((error: unknown) => {
+      if (!(error instanceof SchoolRefused)) throw error;
+      console.error(error.message);
+      process.exitCode = 1;
+    });
   const usersMax = options.players ?? (options.sample ? 160 : 10_000);
   const processes = Math.max(Math.ceil(usersMax / socketsPerProcessMax), Math.min(availableParallelism(), 8));
   await withSides({ ...options, users: usersMax, processes, serverUrl: null }, async (sides) => {
-    for (const side of sides.toReversed()) {
-      const held = await raise(side, options);
+    for (const { name, node, users } of sides.toReversed()) {
+      const stepMs = options.sample ? 1_000 : 12_000;
+      const target = { url: node.url, usersMax, stepMs, addresses: loopbackAddresses, node };
+      const held = await raise({ ...target, users: async (from, to) => users.slice(from, to) }, options);
       options.print(
-        `${side.name}: ${held} users held on ${processes} processes, with the load generator on the same cores`,
+        `${name}: ${held} users held on ${processes} processes, with the load generator on the same cores`,
       );
-      await side.node.stop();
+      await node.stop();
     }
   });
 }
 
-/** Returns the most users that the node held. */
-async function raise({ node, users }: Side, { sample, against, print }: BenchOptions): Promise<number> {
-  const stepMs = sample ? 1_000 : 12_000;
-  using crowd = await startCrowd(node.url, users);
+async function testRunningSchool(url: string, options: BenchOptions): Promise<void> {
+  const { players, sample, from, print } = options;
+  const school = await openSeededSchool(url);
+  const usersMax = players ?? school.studentCount;
+  if (usersMax > school.studentCount)
+    throw new SchoolRefused(`The school has only ${school.studentCount} students. Seed a larger one.`);
+  async function users(first: number, end: number) {
+    const { users, signInTimes } = await school.signIn(first, end);
+    print(`${users.length} more signed in, p99 ${quantile(signInTimes, 0.99).toFixed(0)} ms`);
+    return users;
+  }
+  const addresses = from.length === 0 && new URL(url).hostname === "127.0.0.1" ? loopbackAddresses : from;
+  const stepMs = sample ? 1_000 : 60_000;
+  const held = await raise({ url, usersMax, stepMs, addresses, node: null, users }, options);
+  print(`The most users within a second at p99: ${held}${held === usersMax ? ", all that were tried" : ""}`);
+}
+
+/** Returns the most users that the school held. */
+async function raise(target: Target, { sample, against, print }: BenchOptions): Promise<number> {
+  const { node, usersMax, stepMs } = target;
+  using crowd = await startCrowd(target);
   const steps: Step[] = [];
 
   async function measure(count: number, durationMs: number): Promise<Step> {
     // The arrivals leave a backlog.
     await sleep(durationMs / 6);
     await crowd.take();
-    const cpuMs = cpuMsOfTree(node.pid);
+    const usage = node === null ? null : usageOf(node, durationMs);
     await sleep(durationMs);
     const { durations, refused, failures, finished } = await crowd.take();
     if (!sample && durations.length + refused.length + failures.length === 0)
@@ -66,8 +106,6 @@ async function raise({ node, users }: Side, { sample, against, print }: BenchOpt
     const errors = refused.length + failures.filter((failure) => !failure.includes("503")).length;
     const times = durations.map(({ ms }) => ms);
     const answerTimes = durations.filter(({ action }) => action === "answer").map(({ ms }) => ms);
-    // The embedding model has a process only while it is used.
-    const memory = memoryOf(await processIds(node));
     const step = {
       users: count,
       errorShare: errors / (errors + times.length || 1),
@@ -77,8 +115,7 @@ async function raise({ node, users }: Side, { sample, against, print }: BenchOpt
     print(
       `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
         `p50 ${quantile(times, 0.5).toFixed(0)} ms, p99 ${step.p99Ms.toFixed(0)} ms ` +
-        `(quiz answers ${quantile(answerTimes, 0.99).toFixed(0)} ms), ` +
-        `${((cpuMsOfTree(node.pid) - cpuMs) / durationMs).toFixed(2)} cores, ${Math.round(memory / 1e6)} MB`,
+        `(quiz answers ${quantile(answerTimes, 0.99).toFixed(0)} ms)${(await usage?.()) ?? ""}`,
     );
     if (refused.length > 0) print(`  refused: ${counted(refused)}`);
     if (failures.length > 0) print(`  gave up: ${counted(failures)}`);
@@ -88,9 +125,16 @@ async function raise({ node, users }: Side, { sample, against, print }: BenchOpt
 
   // It goes on until two steps in a row fail, to show how the node breaks.
   const failuresMax = against === null ? 2 : 1;
-  for (const share of stepShares) {
-    const count = Math.round(users.length * share);
-    if (await Promise.race([crowd.resize(count), sleep(arrivalMsMax, true, { ref: false })])) {
+  let present = 0;
+  for (const count of new Set(stepShares.map((share) => Math.ceil(usersMax * share)))) {
+    const newcomers = await target.users(present, count).catch((error: unknown) => {
+      if (steps.length === 0 || !(error instanceof Error)) throw error;
+      print(`${count} users: they couldn't all sign in. ${error.message}`);
+      return null;
+    });
+    if (newcomers === null) return mostHeld(steps);
+    present = count;
+    if (await Promise.race([crowd.add(newcomers), sleep(arrivalMsMax, true, { ref: false })])) {
       print(`${count} users: they didn't all get in within ${arrivalMsMax / 1_000} seconds`);
       return mostHeld(steps);
     }
@@ -99,7 +143,7 @@ async function raise({ node, users }: Side, { sample, against, print }: BenchOpt
   }
   const held = mostHeld(steps);
   if (against !== null) return held;
-  await crowd.resize(Math.ceil(held / 2));
+  await crowd.keep(Math.ceil(held / 2));
   const hasRecovered = () => steps.slice(-2).every(holds);
   for (let at = 0; at < recoveryStepsMax && !hasRecovered(); at++)
     await measure(Math.ceil(held / 2), stepMs / 4);
@@ -107,30 +151,34 @@ async function raise({ node, users }: Side, { sample, against, print }: BenchOpt
   return held;
 }
 
-/** Starts the processes of the users. No one is connected until `resize`. */
-async function startCrowd(url: string, users: readonly User[]) {
-  const children = Array.from({ length: Math.ceil(users.length / socketsPerProcessMax) }, () =>
-    fork(new URL("./crowd/users-process.ts", import.meta.url), { serialization: "advanced" }),
+/** Returns a function that describes what the node has used from now on. */
+function usageOf(node: ChildNode, durationMs: number): () => Promise<string> {
+  const cpuMs = cpuMsOfTree(node.pid);
+  return async () => {
+    const cores = (cpuMsOfTree(node.pid) - cpuMs) / durationMs;
+    // The embedding model has a process only while it is used.
+    return `, ${cores.toFixed(2)} cores, ${Math.round(memoryOf(await processIds(node)) / 1e6)} MB`;
+  };
+}
+
+/** Starts the processes of the users. No one is connected until `add`. */
+async function startCrowd({ url, usersMax, addresses }: Target) {
+  const children = Array.from({ length: Math.ceil(usersMax / socketsPerProcessMax) }, () =>
+    fork(new URL("./crowd/users-process.ts", import.meta.url), addresses, { serialization: "advanced" }),
   );
   await Promise.all(children.map((child) => once(child, "message")));
-  const groups = children.map((child, index) => ({
-    remote: openChannel<{ users: Users }>(child, () => ({})).remote("users"),
-    own: users.filter((_, at) => at % children.length === index),
-  }));
-  await Promise.all(groups.map(({ remote }) => remote.setActive(true)));
-  let each = 0;
+  const groups = children.map((child) => openChannel<{ users: Users }>(child, () => ({})).remote("users"));
+  await Promise.all(groups.map((group) => group.setActive(true)));
   return {
-    async resize(count: number) {
-      const [from, to] = [each, Math.ceil(count / groups.length)];
-      each = to;
-      await Promise.all(
-        groups.map(({ remote, own }) =>
-          to > from ? remote.arrive(url, own.slice(from, to)) : remote.keep(to),
-        ),
-      );
+    async add(users: readonly User[]) {
+      const shareOf = (index: number) => users.filter((_, at) => at % groups.length === index);
+      await Promise.all(groups.map((group, index) => group.arrive(url, shareOf(index))));
+    },
+    async keep(count: number) {
+      await Promise.all(groups.map((group) => group.keep(Math.ceil(count / groups.length))));
     },
     async take(): Promise<Tally> {
-      const tallies = await Promise.all(groups.map(({ remote }) => remote.take()));
+      const tallies = await Promise.all(groups.map((group) => group.take()));
       return {
         durations: tallies.flatMap(({ durations }) => durations),
         refused: tallies.flatMap(({ refused }) => refused),

@@ -7,9 +7,11 @@
  *   npm run bench -- store        only the benchmarks whose names begin like this
  *   npm run bench -- pages --against DIR    compares with another checkout, installed and built
  *   npm run bench -- costs --keep DIR       keeps the generated schools there, for the next run
+ *   npm run bench -- crowd --url URL        a load test of a running school (docs/operate/load-test.md)
  *   npm run -s bench -- game --players 5000 --json    one line of JSON, and nothing else
  */
 import { readdirSync } from "node:fs";
+import { isIP } from "node:net";
 import { cpus, loadavg } from "node:os";
 import { parseArgs } from "node:util";
 
@@ -21,6 +23,9 @@ export interface BenchOptions {
   readonly keep: string | null;
   /** For games. Null for the benchmark's own size. */
   readonly players: number | null;
+  /** For the crowd: a running school, and the addresses of this machine to send from. */
+  readonly url: string | null;
+  readonly from: readonly string[];
   readonly isJson: boolean;
   readonly print: (line: string) => void;
 }
@@ -37,6 +42,8 @@ const { values, positionals } = parseArgs({
     against: { type: "string" },
     keep: { type: "string" },
     players: { type: "string" },
+    url: { type: "string" },
+    from: { type: "string", multiple: true },
     json: { type: "boolean" },
   },
 });
@@ -51,6 +58,12 @@ const players = values.players === undefined ? null : Number(values.players);
 if (players !== null && !(Number.isInteger(players) && players > 0))
   throw new RangeError("--players takes a whole number from 1.");
 if (isJson && names.join() !== "game") throw new RangeError("--json only works with the benchmark game.");
+if (values.url !== undefined && (names.join() !== "crowd" || values.against !== undefined))
+  throw new RangeError("--url only works with the benchmark crowd, and without --against.");
+if (values.url !== undefined && !/^https?:$/.test(URL.parse(values.url)?.protocol ?? ""))
+  throw new RangeError("--url takes an address such as https://test.school.example.");
+if (values.from?.some((address) => values.url === undefined || isIP(address) === 0))
+  throw new RangeError("--from takes an IP address of this machine, and needs --url.");
 
 if (!isJson)
   console.log(
@@ -68,6 +81,8 @@ for (const name of names) {
     against: values.against ?? null,
     keep: values.keep ?? null,
     players,
+    url: values.url === undefined ? null : new URL(values.url).origin,
+    from: values.from ?? [],
     isJson,
     print: (line) => console.log(isJson ? line : `  ${line}`),
   });

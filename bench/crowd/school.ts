@@ -85,10 +85,11 @@ async function signInPeople(
       courses.set(courseId, {
         courseId,
         materialIds: (materials.get(courseId) ?? []).map(({ id }) => id),
-        ...(await addWork(kernel, present(teacherTokens.get(teacherId), "a session"), {
+        ...(await addWork(
+          callerOf(kernel, present(teacherTokens.get(teacherId), "a session")),
           courseId,
-          dueAt: clock.now() + (courses.size % (2 * coursesPerStudent) === 0 ? 1 : 6) * dayMs,
-        })),
+          courses.size,
+        )),
       });
     const enrolled = rows.enrollments.filter(({ role }) => role === "student");
     const students = [...new Map(enrolled.map((row) => [row.person_id, row.course_id]))].slice(0, count);
@@ -136,23 +137,18 @@ export async function openSessions(
   return tokens;
 }
 
-async function addWork(
-  kernel: Kernel,
-  token: string,
-  { courseId, dueAt }: { courseId: string; dueAt: number },
-) {
-  async function call(operation: string, input: JsonObject) {
-    const request = {
-      operation,
-      input,
-      token,
-      origin,
-      idempotencyKey: null,
-      atLeast: null,
-      requestId: "crowd",
-    };
-    return (await kernel.call(request)).output as Record<"itemId" | "quizId" | "assignmentId", string>;
-  }
+type Caller = (operation: string, input: JsonObject) => Promise<unknown>;
+
+function callerOf(kernel: Kernel, token: string): Caller {
+  const request = { token, origin, idempotencyKey: null, atLeast: null, requestId: "crowd" };
+  return async (operation, input) => (await kernel.call({ ...request, operation, input })).output;
+}
+
+/** Gives the school's `nth` course an open quiz and an open assignment. */
+export async function addWork(asTeacher: Caller, courseId: string, nth: number) {
+  const call = (operation: string, input: JsonObject) =>
+    asTeacher(operation, input) as Promise<Record<"itemId" | "quizId" | "assignmentId", string>>;
+  const dueAt = clock.now() + (nth % (2 * coursesPerStudent) === 0 ? 1 : 6) * dayMs;
   const options = ["Mercury", "Venus", "Mars"].map((text, at) => ({
     id: `o${at}`,
     text,

@@ -5,6 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { type Agent, type IncomingMessage, request } from "node:http";
+import { request as requestTls } from "node:https";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { brotliDecompressSync } from "node:zlib";
@@ -36,6 +37,14 @@ export interface TabOptions {
 interface Answer {
   readonly body: unknown;
   readonly digest: string;
+}
+
+/** A bucket's signed link takes no token, and its time isn't the school's. */
+async function fromBucket(address: string): Promise<Answer> {
+  const response = await fetch(address);
+  await response.arrayBuffer();
+  if (!response.ok) throw new Error(`${response.status} from the bucket`);
+  return { body: null, digest: "" };
 }
 
 export class Tab {
@@ -185,7 +194,7 @@ export class Tab {
     };
     for (let tries = 1; ; tries++) {
       const began = performance.now();
-      const sent = request(new URL(address, url), {
+      const sent = (url.startsWith("https:") ? requestTls : request)(new URL(address, url), {
         method: input ? "POST" : "GET",
         headers,
         agent,
@@ -197,7 +206,9 @@ export class Tab {
       const received = await buffer(response);
       const bytes = response.headers["content-encoding"] === "br" ? brotliDecompressSync(received) : received;
       // A file has an address of its own.
-      if (response.headers.location !== undefined) return this.#request(response.headers.location);
+      const { location } = response.headers;
+      if (location !== undefined)
+        return new URL(location, url).origin === url ? this.#request(location) : fromBucket(location);
       const {
         "content-type": type = "",
         "lyceum-digest": digest,

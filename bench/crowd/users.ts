@@ -3,6 +3,7 @@
  * answered the others, so a slow server doesn't slow the load down.
  */
 import { Agent } from "node:http";
+import { Agent as TlsAgent } from "node:https";
 import { batchesOf, batchPath } from "#base/batches.ts";
 import { type ActionName, actions, type Progress, randomAction, takesQuiz, type User } from "./actions.ts";
 import { Tab } from "./tab.ts";
@@ -30,32 +31,40 @@ interface Member extends User {
 const meanPauseMs = 60_000;
 const tickMs = 5;
 const usersAtOnce = 16;
+const agentCount = 64;
 /** Rate limits and the number of ports both apply to one address. */
-const addresses = Array.from({ length: 64 }, (_, at) => `127.0.1.${at + 1}`);
+export const loopbackAddresses = Array.from({ length: 64 }, (_, at) => `127.0.1.${at + 1}`);
 
 const emptyTally = (): Tally => ({ durations: [], refused: [], failures: [], finished: 0 });
 
 export class Users {
   /** Requests share connections, as they do behind a load balancer. */
-  readonly #agents = addresses.map(
-    (localAddress) => new Agent({ keepAlive: true, maxSockets: 32, localAddress }),
-  );
+  readonly #agents: Agent[] = [];
+  readonly #addresses: readonly string[];
   readonly #members: Member[] = [];
   #hasBatches: boolean | undefined;
   #tally = emptyTally();
   #timer: NodeJS.Timeout | undefined;
+
+  /** `addresses` are this machine's, and users take turns with them. Without any, the system chooses one. */
+  constructor(addresses: readonly string[] = loopbackAddresses) {
+    this.#addresses = addresses;
+  }
 
   /** Adds users who have no page open yet. */
   async add(url: string, users: readonly User[]): Promise<void> {
     this.#hasBatches ??= (await fetch(url + batchPath)).status !== 404;
     for (const user of users) {
       const place = this.#members.length;
+      const localAddress = this.#addresses[(place % agentCount) % this.#addresses.length];
+      const Kind = url.startsWith("https:") ? TlsAgent : Agent;
+      this.#agents[place % agentCount] ??= new Kind({ keepAlive: true, maxSockets: 32, localAddress });
       const tab = new Tab({
         url,
         hasBatches: this.#hasBatches,
         token: user.token,
-        agent: this.#agents[place % addresses.length] as Agent,
-        localAddress: addresses[place % addresses.length],
+        agent: this.#agents[place % agentCount] as Agent,
+        localAddress,
         onAnswer: (ms) => this.#tally.durations.push({ action: member.action, ms }),
         onRefusal: () => this.#tally.refused.push(member.action),
         onError: (error) => this.#failed(member, error),

@@ -2,7 +2,8 @@
  * A minimal WebSocket client (RFC 6455). The players share the machine with the servers, so `ws` would take too much of
  * it. Every server is measured with this one.
  */
-import { connect, type Socket } from "node:net";
+import { connect, isIP, type Socket } from "node:net";
+import { connect as connectTls } from "node:tls";
 
 const chunk = Buffer.alloc(256 * 1_024);
 const mask = [0x1f, 0x8b, 0x42, 0xd7];
@@ -24,19 +25,24 @@ export class ClientSocket {
   #isOpen = false;
 
   constructor(options: SocketOptions) {
-    const { hostname, port, pathname, search } = new URL(options.url);
+    const { protocol, host, hostname, port, pathname, search } = new URL(options.url);
     const { localAddress } = options;
     this.#options = options;
-    this.#socket = connect({
-      host: hostname,
-      port: Number(port),
+    const isTls = protocol === "https:";
+    const address = hostname.replace(/^\[|\]$/g, "");
+    const target = {
+      host: address,
+      port: Number(port || (isTls ? 443 : 80)),
       noDelay: true,
       ...(localAddress === undefined ? {} : { localAddress }),
-      onread: { buffer: chunk, callback: (length) => this.#read(chunk.subarray(0, length)) },
-    });
+      onread: { buffer: chunk, callback: (length: number) => this.#read(chunk.subarray(0, length)) },
+    };
+    this.#socket = isTls
+      ? connectTls({ ...target, ...(isIP(address) === 0 && { servername: address }) })
+      : connect(target);
     this.#socket.on("error", () => this.close()).on("close", options.onClose);
     this.#socket.write(
-      `GET ${pathname}${search} HTTP/1.1\r\nHost: ${hostname}:${port}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
+      `GET ${pathname}${search} HTTP/1.1\r\nHost: ${host}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
         `Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Version: 13\r\n${options.headers}\r\n`,
     );
   }

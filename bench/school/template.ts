@@ -15,6 +15,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 
 export const password = "seven quiet otters";
+export const schoolName = "The generated school";
 
 const content = join(import.meta.dirname, "../../src/app/demo/content");
 const files = readdirSync(join(content, "sky"))
@@ -228,7 +229,7 @@ class Acting {
   async open(): Promise<void> {
     await this.#call(null, "identity.setUpSchool", {
       setUpToken: await setUpToken(this.#kernel.services.tokens, this.now),
-      schoolName: "The generated school",
+      schoolName,
       name: "Ada Admin",
       email: emailOf("admin"),
       password,

@@ -2,7 +2,7 @@
  * The browser of the tests: the one among the packages on Linux and x64, the only machines that it is built for, and
  * elsewhere the Chrome, Edge or Chromium that is installed.
  */
-import type { Browser, LaunchOptions } from "playwright-core";
+import type { Browser, BrowserContext, LaunchOptions } from "playwright-core";
 import { packagedChromium } from "./packaged-chromium.ts";
 
 export interface Machine {
@@ -52,6 +52,18 @@ export async function launchBrowser(machine: Machine = process): Promise<Browser
   const browser = await findBrowser(machine);
   if (browser === null) throw new Error(noBrowser);
   return browser;
+}
+
+/** Starts the first choice of browsers with a profile in `folder`, where it keeps its cache as people's browsers do. */
+export async function launchProfile(folder: string, baseURL: string): Promise<BrowserContext> {
+  const { chromium } = await import("playwright-core");
+  const options = await candidates(process, process.env[chosenName])[0]?.options();
+  return chromium.launchPersistentContext(folder, {
+    ...commonOptions,
+    ...options,
+    baseURL,
+    serviceWorkers: "block",
+  });
 }
 
 /** The first browser that starts here; null where none does. */

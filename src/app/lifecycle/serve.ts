@@ -7,6 +7,7 @@ import type { Log } from "#kernel/declare/log.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
 import { createLog } from "../log.ts";
+import { applyMemoryLimit } from "../processes/memory-limit.ts";
 import { defaultProcessCount } from "../processes/process-count.ts";
 import type { Config } from "../settings/config.ts";
 import { contentHostFindings } from "../settings/content-host.ts";
@@ -35,6 +36,7 @@ export async function serve(config: Config): Promise<number> {
   if (config.peers.length > 0)
     await (await import("../cluster/find-cluster.ts")).findCluster(config, { log });
   const processes = config.processes ?? defaultProcessCount();
+  applyMemoryLimit({ ...config, processes }, log);
   const node = await openNode({ config: { ...config, processes }, log, webRoot });
   const { stopped } = await goLive(node, log).catch(async (error: unknown) => {
     await node.close();

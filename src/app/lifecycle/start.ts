@@ -4,6 +4,7 @@ import { openNode } from "../compose.ts";
 import { beginDemo } from "../demo/first-start.ts";
 import { people, shownAccounts } from "../demo/school.ts";
 import { createLog } from "../log.ts";
+import { applyMemoryLimit } from "../processes/memory-limit.ts";
 import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { refuseLonelyRoles, refuseOpenDemo, refusePlainAddress } from "../settings/exposure.ts";
@@ -25,6 +26,7 @@ export async function start(config: Config): Promise<number> {
   const webRoot = config.webRoot ?? (await builtWeb(say));
   // Browsers don't create passkeys for an IP address.
   const hostName = config.host === "127.0.0.1" ? "localhost" : undefined;
+  applyMemoryLimit(config, log);
   const node = await openNode({ config, log, webRoot, hostName });
   const closing = async (error: unknown) => {
     await node.close();

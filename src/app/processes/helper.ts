@@ -30,6 +30,7 @@ import { helperBlobs } from "./helper-blobs.ts";
 import { helperBus } from "./helper-bus.ts";
 import { helperModels } from "./helper-models.ts";
 import { helperStore } from "./helper-store.ts";
+import { applyMemoryLimit } from "./memory-limit.ts";
 import type { HelperServices, MainServices, PortMessage } from "./protocol.ts";
 
 /** PostgreSQL allows few connections, and one process can't keep many busy. */
@@ -47,6 +48,7 @@ const main = openChannel<MainServices>(process, (): HelperServices => services);
 const node = main.remote("node");
 const { config, masterKey, webRoot, limits, busNode, storage, state: first } = await node.setup();
 const log = createLog(config.logLevel);
+applyMemoryLimit(config, log);
 const measurements: Measurement[] = [];
 onMeasurement((measurement) => measurements.push(measurement));
 const tracing = await openTracing(config, log);

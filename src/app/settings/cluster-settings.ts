@@ -105,6 +105,14 @@ export const processSettings = {
     fallback: null,
     parse: wholeNumber(1, 64),
   }),
+  memory: setting<number | null>({
+    name: "memory",
+    summary:
+      "How many MiB each process that answers requests can use, with its caches. Default: a quarter of the machine's memory, divided among the processes, but from 512 to 2048.",
+    takes: "a whole number from 384 to 4096",
+    fallback: null,
+    parse: wholeNumber(384, 4_096),
+  }),
 } as const;
 
 function rolesOf(text: string): readonly Role[] | null {

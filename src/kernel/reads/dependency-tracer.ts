@@ -16,7 +16,7 @@ import { type IdColumns, readIdColumns } from "./id-columns.ts";
 import { KeptValues } from "./kept-values.ts";
 import { onSameSnapshot } from "./same-snapshot.ts";
 
-const rowBytesMax = 96 << 20;
+const rowsMemoryShare = 3 / 32;
 /** The length of all SQL whose analysis is kept. */
 const sqlLengthMax = 2 << 20;
 /** The store writes these outside of commands, so its history doesn't have their changes. */
@@ -37,7 +37,7 @@ export function isInHistory({ table }: Pick<Dependency, "table">): boolean {
 
 /** Traces the reads of one store. Rows are only kept and used on snapshots with a stamp. */
 export class Tracer {
-  readonly rows = new KeptValues<readonly Row[]>(rowBytesMax);
+  readonly rows = new KeptValues<readonly Row[]>(rowsMemoryShare);
   readonly #statements = new LRUCache<string, Statement>({
     maxSize: sqlLengthMax,
     sizeCalculation: (_, sql) => sql.length,

@@ -1,5 +1,6 @@
 /** A cache of what was read from the store. It only returns what a snapshot would still find there. */
 import { LRUCache } from "lru-cache";
+import { cacheWithShare } from "#base/memory.ts";
 import { minuteMs } from "#base/time-units.ts";
 import type { Dependency, SnapshotStamp, Stamp } from "#engines/store/change-history.ts";
 
@@ -20,8 +21,12 @@ export class KeptValues<Value> {
   hits = 0;
   misses = 0;
 
-  constructor(bytesMax: number) {
-    this.#entries = new LRUCache({ maxSize: bytesMax, ttl: keptMsMax, ttlResolution: 0 });
+  /** `memoryShare` is of the process's memory. */
+  constructor(memoryShare: number) {
+    this.#entries = cacheWithShare(
+      memoryShare,
+      (maxSize) => new LRUCache<string, Kept<Value>>({ maxSize, ttl: keptMsMax, ttlResolution: 0 }),
+    );
   }
 
   get bytes(): number {

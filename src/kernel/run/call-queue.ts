@@ -8,6 +8,7 @@
  */
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
+import { isMemoryShort } from "#base/memory.ts";
 import type { Random } from "#base/random.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { FairQueue } from "#engines/fair-queue.ts";
@@ -83,7 +84,7 @@ export class CallQueue {
   async enter(call: QueuedCall): Promise<void> {
     const isOverloaded = this.isOverloaded();
     const limitMs = waitMsMax[isOverloaded ? "overload" : "burst"][call.priority];
-    if (limitMs === 0) throw this.#refusal();
+    if ((isMemoryShort() && call.priority === "low") || limitMs === 0) throw this.#refusal();
     if (this.#waiting === 0 && this.#hasRoom(call.access) && this.#hasTime()) return;
 
     const line = this.#lines.find(

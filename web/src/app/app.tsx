@@ -19,6 +19,7 @@ import app from "./en/app.json";
 import { frame } from "./frame/layouts.tsx";
 import { recallNodes } from "./frame/other-nodes.ts";
 import { router } from "./frame/routes.tsx";
+import { loadAheadOfLinks } from "./head-start/links.ts";
 import { handOver, loadFrame } from "./head-start/run.ts";
 
 /** Drawing a page once is faster than drawing it for each answer. After this time, people see placeholders. */
@@ -33,6 +34,7 @@ addMessages(app);
 for (const catalog of labels) addMessages(catalog);
 recallNodes();
 openPagesWhereTheyAre();
+loadAheadOfLinks();
 const root = document.getElementById("root");
 if (root === null) throw new Error("index.html has no element with the id root");
 const isInFrame = router.matchRoutes(router.latestLocation).some(({ routeId }) => routeId === frame.id);

@@ -147,6 +147,17 @@ export const cacheReader: Reader = {
   pages: (name, input) => queryClient.fetchInfiniteQuery(pagesQuery(name, input)),
 };
 
+/** The same for a page that may be opened next. What the current page shows stays as it is, because a form may hold it. */
+export const readerAhead: Reader = {
+  read: (name, input) => shownOr([name, input], () => cacheReader.read(name, input)),
+  pages: (name, input) => shownOr([name, input, "pages"], () => cacheReader.pages(name, input)),
+};
+
+function shownOr<Output>(queryKey: QueryKey, read: () => Promise<Output>): Promise<Output> {
+  const shown = queryClient.getQueryCache().find<Output>({ queryKey, type: "active" })?.state.data;
+  return shown === undefined ? read() : Promise.resolve(shown);
+}
+
 interface CommandOptions {
   /** For a page that is too large to check after each command. It must show the output itself, and the rest follows live. */
   readonly showsOutput?: boolean;

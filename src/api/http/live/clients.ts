@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import type { Writable } from "node:stream";
 import type { Clock } from "#base/clock.ts";
 import type { JsonValue } from "#base/json.ts";
+import { isMemoryShort } from "#base/memory.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { RoomWire } from "#kernel/rooms/outbox.ts";
@@ -91,7 +92,8 @@ export class Clients {
     // Admins still work in a restored school that is closed.
     if (reason !== null && this.#kernel.services.restoredCopy.closedSince() === null)
       throw new Unavailable(reason);
-    if (this.#count >= this.countMax) throw new Unavailable("This node has too many live connections.");
+    if (this.#count >= this.countMax || isMemoryShort())
+      throw new Unavailable("This node has too many live connections.");
   }
 
   add(transport: Transport, connect: (wire: RoomWire) => Connection): Connection {

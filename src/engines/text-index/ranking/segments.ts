@@ -3,10 +3,10 @@
  * own. A search combines only those that the asker may read, so nothing else has any effect on a score.
  */
 
-import { totalmem } from "node:os";
 import type { DatabaseSync } from "node:sqlite";
 import { LRUCache } from "lru-cache";
 import { isLanguage, type Language } from "#base/languages.ts";
+import { cacheWithShare } from "#base/memory.ts";
 import type { AllowedSource } from "../port.ts";
 import { type Analysis, countMax } from "./analysis.ts";
 import { joinVectors } from "./vectors.ts";
@@ -55,13 +55,17 @@ export function createSegments(database: DatabaseSync) {
     `select e.id, sha256 as version, length, english, weight, terms, vector
      from entries e left join vectors using (text_key) where kind = ? and source_id = ?`,
   );
-  const cache = new LRUCache<string, Loaded>({
-    maxSize: Math.floor(Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY) / 8),
-    sizeCalculation: ({ segments }) =>
-      segments.reduce((sum, each) => sum + each.vectors.length + each.postings.byteLength, overheadBytes),
-    ttl: keepMs,
-    updateAgeOnGet: true,
-  });
+  const cache = cacheWithShare(
+    1 / 4,
+    (maxSize) =>
+      new LRUCache<string, Loaded>({
+        maxSize,
+        sizeCalculation: ({ segments }) =>
+          segments.reduce((sum, each) => sum + each.vectors.length + each.postings.byteLength, overheadBytes),
+        ttl: keepMs,
+        updateAgeOnGet: true,
+      }),
+  );
   setInterval(() => cache.purgeStale(), keepMs).unref();
 
   function loaded({ kind, sourceId }: AllowedSource, checkedAt: number): Loaded {

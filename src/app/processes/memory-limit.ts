@@ -1,0 +1,20 @@
+/** Applies the setting `memory` to a process of a node. */
+import { limitMemory } from "#base/memory.ts";
+import { machineMemoryBytes } from "#engines/model-files/memory.ts";
+import type { Log } from "#kernel/declare/log.ts";
+import type { Config } from "../settings/config.ts";
+
+/** In MiB. All processes together get a quarter. The rest is for models, documents and the system's cache of files. */
+export function defaultMemory(processes: number, machineBytes = machineMemoryBytes()): number {
+  return Math.min(2_048, Math.max(512, Math.floor(machineBytes / 1024 ** 2 / 4 / processes)));
+}
+
+/** Call it before the node or the helper is opened. */
+export function applyMemoryLimit({ memory, processes }: Config, log: Log): void {
+  const mebibytes = memory ?? defaultMemory(processes ?? 1);
+  limitMemory(mebibytes, () =>
+    log("warn", "memory is short, so new live connections and reports are refused. Raise LYCEUM_MEMORY", {
+      mebibytes,
+    }),
+  );
+}
