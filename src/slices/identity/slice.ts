@@ -88,6 +88,7 @@ import { viewAs } from "./sessions/view-as.ts";
 import { whoAmIWith } from "./sessions/who-am-i.ts";
 import { identityTables } from "./tables.ts";
 import { identityActs, identityThings } from "./things.ts";
+import { requireOwnSignIn } from "./trust/require-own-sign-in.ts";
 import { unlockPrivateData } from "./trust/unlock-private-data.ts";
 import { beginRequiredTotp } from "./two-step/begin-required-totp.ts";
 import { beginTotp } from "./two-step/begin-totp.ts";
@@ -101,6 +102,12 @@ import { identityWebhooks } from "./webhooks.ts";
 
 /** The slice, with what it needs to know about courses. */
 export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: CoursesTaughtBy }) {
+  const signIn = signInWith(coursesTaughtBy);
+  const studentLogin = studentLoginWith(coursesTaughtBy);
+  const facultyLogin = facultyLoginWith(coursesTaughtBy);
+  const whoAmI = whoAmIWith(coursesTaughtBy);
+  const renewSession = renewSessionWith(coursesTaughtBy);
+  const completeSignIn = completeSignInWith(coursesTaughtBy);
   return {
     name: "identity",
     grpcService: "AuthService",
@@ -111,12 +118,12 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       updateSchool,
       getSchoolNetworks,
       setSchoolNetworks,
-      signInWith(coursesTaughtBy),
-      studentLoginWith(coursesTaughtBy),
-      facultyLoginWith(coursesTaughtBy),
+      signIn,
+      studentLogin,
+      facultyLogin,
       logout,
-      whoAmIWith(coursesTaughtBy),
-      renewSessionWith(coursesTaughtBy),
+      whoAmI,
+      renewSession,
       listSessions,
       revokeSession,
       endOtherSessions,
@@ -158,7 +165,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       setPreferredName,
       rotateKeys,
       erasePrivateData,
-      completeSignInWith(coursesTaughtBy),
+      completeSignIn,
       beginPasskeySignIn,
       beginRequiredTotp,
       getSignInMethodsWith(coursesTaughtBy),
@@ -187,6 +194,7 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
       authorizeAssistantWith(coursesTaughtBy),
       issueAssistantTokens,
       unlockPrivateData,
+      requireOwnSignIn,
     ],
     endpoints: [...oauthEndpoints, demoReady],
     staysOpen: [
@@ -198,6 +206,24 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
     ],
     migrations,
     withinSections: [{ reason: "Their own account." }],
+    openInExamRoom: [
+      {
+        reason: "Signing in and out.",
+        only: [
+          getSchool,
+          signIn,
+          studentLogin,
+          facultyLogin,
+          completeSignIn,
+          beginPasskeySignIn,
+          beginRequiredTotp,
+          whoAmI,
+          renewSession,
+          logout,
+        ],
+        alsoFor: "other_sign_ins",
+      },
+    ],
     tables: identityTables,
     things: identityThings,
     jobs: [
