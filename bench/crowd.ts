@@ -79,7 +79,7 @@ async function testRunningSchool(url: string, options: BenchOptions): Promise<vo
     throw new SchoolRefused(`The school has only ${school.studentCount} students. Seed a larger one.`);
   async function users(first: number, end: number) {
     const { users, signInTimes } = await school.signIn(first, end);
-    print(`${users.length} more signed in, p99 ${quantile(signInTimes, 0.99).toFixed(0)} ms`);
+    print(`${users.length} more signed in, p99 ${timeAt(signInTimes, 0.99)}`);
     return users;
   }
   const addresses = from.length === 0 && new URL(url).hostname === "127.0.0.1" ? loopbackAddresses : from;
@@ -114,8 +114,8 @@ async function raise(target: Target, { sample, against, print }: BenchOptions): 
     };
     print(
       `${count} users: ${Math.round(finished / (durationMs / 1_000))} actions a second, ` +
-        `p50 ${quantile(times, 0.5).toFixed(0)} ms, p99 ${step.p99Ms.toFixed(0)} ms ` +
-        `(quiz answers ${quantile(answerTimes, 0.99).toFixed(0)} ms)${(await usage?.()) ?? ""}`,
+        `p50 ${timeAt(times, 0.5)}, p99 ${timeAt(times, 0.99)} ` +
+        `(quiz answers ${timeAt(answerTimes, 0.99)})${(await usage?.()) ?? ""}`,
     );
     if (refused.length > 0) print(`  refused: ${counted(refused)}`);
     if (failures.length > 0) print(`  gave up: ${counted(failures)}`);
@@ -190,6 +190,10 @@ async function startCrowd({ url, usersMax, addresses }: Target) {
       for (const child of children) child.kill("SIGKILL");
     },
   };
+}
+
+function timeAt(times: readonly number[], share: number): string {
+  return times.length === 0 ? "none" : `${quantile(times, share).toFixed(0)} ms`;
 }
 
 function counted(names: readonly string[]): string {
