@@ -11,7 +11,7 @@ const fixedBytes = 160 * mebibyte;
 /** Objects that still take this share of their room after a collection leave too little for garbage. */
 const fullShare = 0.8;
 /** Collecting stops the process, so it rests this many times as long as it took. */
-const restFactor = 20;
+const restFactor = 10;
 
 export interface Heap {
   /** Of all objects and buffers, with garbage. */
