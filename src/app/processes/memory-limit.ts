@@ -1,5 +1,5 @@
 /** Applies the setting `memory` to a process of a node. */
-import { limitMemory } from "#base/memory.ts";
+import { limitMemory } from "#base/workers/memory.ts";
 import { machineMemoryBytes } from "#engines/model-files/memory.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Config } from "../settings/config.ts";

@@ -1,7 +1,7 @@
 /** A cache of what was read from the store. It only returns what a snapshot would still find there. */
 import { LRUCache } from "lru-cache";
-import { cacheWithShare } from "#base/memory.ts";
 import { minuteMs } from "#base/time-units.ts";
+import { cacheWithShare } from "#base/workers/memory.ts";
 import type { Dependency, SnapshotStamp, Stamp } from "#engines/store/change-history.ts";
 
 /** Limits how long a change goes unnoticed that someone made with SQL, past Lyceum. */

@@ -8,8 +8,8 @@
  */
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
-import { isMemoryShort } from "#base/memory.ts";
 import type { Random } from "#base/random.ts";
+import { isMemoryShort } from "#base/workers/memory.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { FairQueue } from "#engines/fair-queue.ts";
 import type { Store } from "#engines/store/port.ts";

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import type { Writable } from "node:stream";
 import type { Clock } from "#base/clock.ts";
 import type { JsonValue } from "#base/json.ts";
-import { isMemoryShort } from "#base/memory.ts";
+import { isMemoryShort } from "#base/workers/memory.ts";
 import { Unavailable } from "#kernel/declare/errors.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { RoomWire } from "#kernel/rooms/outbox.ts";
