@@ -19,7 +19,7 @@ for (const way of ["hover", "focus"] as const)
     const page = await context.newPage();
     await openSettled(page, `${path}/home`);
     const link = page.locator(`a[href="${path}"]`).first();
-    const [response] = await Promise.all([page.waitForResponse(/get-course-contents/), link[way]()]);
+    const [response] = await Promise.all([page.waitForResponse(/api.*get-course-contents/), link[way]()]);
     assert.match(response.url(), /list-placed-assignments/);
     await response.finished();
 
