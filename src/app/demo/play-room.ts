@@ -6,7 +6,7 @@ import type { Member, Room } from "#kernel/declare/room.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 
-/** Sends a message, `connected` or `disconnected` at `at` (milliseconds UTC). Returns the id that it created, if any. */
+/** Sends a message, `connected` or `disconnected` at `at` (milliseconds UTC). Returns the id of the row that it saved, if any. */
 export type Play = (at: number, member: Member, type: string, data?: object) => string;
 
 /** `script` runs inside one transaction. It skips the room's policy, so it gives each member their profile itself. */
@@ -24,7 +24,7 @@ export async function playRoom(
     const state = present(await room.load(step.tx, id, step.now), "the room is open");
     const changes: unknown[] = [];
     script((now, member, type, data = {}) => {
-      let createdId = "";
+      let savedId = "";
       const input = {
         type,
         member,
@@ -34,16 +34,16 @@ export async function playRoom(
       };
       room.step(state, input as Parameters<Room["step"]>[1], {
         now,
-        newId() {
-          createdId = newId(now);
-          return createdId;
+        newId: () => newId(now),
+        save(change) {
+          changes.push(change);
+          savedId ||= (change as { row?: { id?: string } }).row?.id ?? "";
         },
-        save: (change) => changes.push(change),
         broadcast() {},
         kick() {},
         flush() {},
       });
-      return createdId;
+      return savedId;
     });
     await room.save(step, id, changes);
     await room.reload(step.tx, id);

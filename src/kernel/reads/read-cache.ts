@@ -21,7 +21,7 @@ import type { RegisteredOperation } from "../run/registry.ts";
 import { isInHistory, Tracer } from "./dependency-tracer.ts";
 import { KeptValues } from "./kept-values.ts";
 
-const answersMemoryShare = 1 / 64;
+const answersMemoryShare = 1 / 16;
 /** A page begins to watch right after it has loaded. A later watch reads for itself. */
 const handOverMsMax = 10_000;
 /** The parts of a handler's context that can change without a commit, and don't say when. */
@@ -67,7 +67,7 @@ function serialize(
 export class ReadCache {
   readonly tracer = new Tracer();
   readonly answers = new KeptValues<KeptAnswer>(answersMemoryShare);
-  readonly #forWatches = new KeptValues<Watched & { readonly readAt: number }>(answersMemoryShare);
+  readonly #forWatches = new KeptValues<Watched & { readonly readAt: number }>(answersMemoryShare / 4);
   /** The changes that watches have been told, by their number. A new watch will hear the later ones itself. */
   readonly #told = new ChangeHistory(20_000);
   #toldCount = 0;

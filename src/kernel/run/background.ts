@@ -84,7 +84,6 @@ export async function clusterWork({
             .flatMap((slice) => scheduled(slice, { store, clock, random }, services))
             .map((schedule) => (schedule.everyMs < cleanUpEveryMsMin ? schedule : oncePerInstant(schedule))),
         ],
-        store,
         clock,
         log,
       });
@@ -144,7 +143,6 @@ export function nodeWork({
       ...(dependencies.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
       ...slices.flatMap((slice) => nodeSchedulesOf(slice, { store, services, signal: closing.signal })),
     ],
-    store,
     clock,
     log,
   });
