@@ -23,6 +23,8 @@ async function exchange({ teacher, test }: Scene, authors: readonly Person[], te
   return async (reviewer: Person) => {
     const { reviewId } = await reviewer.does("reviews.listMyReviews", { roundId });
     await reviewer.does("reviews.startReview", { reviewId });
+    // A job makes the anonymous copy.
+    await test.kernel.settle();
     return reviewId;
   };
 }
