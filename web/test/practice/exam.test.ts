@@ -61,7 +61,7 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
   await row.getByText(say("monitor.started")).waitFor();
   await proctor.getByRole("row").nth(1).getByText(people.mira.name).waitFor();
   await proctor.getByLabel(say("quiz.findStudent")).fill(people.mira.name.split(" ").reverse().join(", "));
-  await row.getByRole("button").click();
+  await row.getByRole("button", { name: say("monitor.add", { name: people.mira.name }) }).click();
   await proctor
     .getByRole("dialog")
     .getByRole("button", { name: say("addTime.go") })
@@ -80,6 +80,12 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
   const resume = locked.getByRole("link", { name: say("take.continue") });
   await resume.waitFor();
   assert.equal(await quit.count(), 0);
+  await proctor.getByRole("button", { name: say("monitor.message") }).click();
+  await proctor.getByRole("dialog").getByRole("textbox").fill("Question 1 means our own solar system.");
+  await proctor.getByRole("button", { name: say("monitor.send"), exact: true }).click();
+  await locked.getByText("our own solar system").waitFor();
+  await usual.goto(`${demo.url}/`);
+  await usual.getByRole("link", { name: say("take.backToExam") }).waitFor();
   await resume.click();
   await locked.getByRole("button", { name: say("take.submit") }).click();
   await locked
