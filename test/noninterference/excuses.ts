@@ -3,6 +3,9 @@ export type Excuses = Readonly<Record<string, readonly string[]>>;
 
 /** Tables that no secret changes. */
 export const uncoveredTables: Excuses = {
+  "Only staff read it. `test/all-slices/work/assistant-effects.test.ts` checks what it opens.": [
+    "quiz_graders",
+  ],
   "Rules for the whole school, which everyone is meant to notice.": [
     "terms",
     "course_defaults",
@@ -132,6 +135,7 @@ export const unansweredReads: Excuses = {
 
 /** Reads that a view can't make because they use a private table. Any other page must go on working in a view. */
 export const refusedInViews: Excuses = {
+  "Calendar apps call it without a session, so no page does.": ["calendar.readFeed"],
   "A case says who reported a post, which may be the viewer's.": [
     "moderation.getCase",
     "moderation.listCases",
