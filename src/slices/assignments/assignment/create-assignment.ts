@@ -101,7 +101,7 @@ export async function insertAssignment(
       published,
       created_by: by,
       created_at: now,
-    allows_revision: null,
+      allows_revision: null,
     },
   );
   await assignmentRows.insert(tx, row);
