@@ -1,5 +1,5 @@
 /**
- * An assistant who is limited to their sections is judged by what a command does: afterwards, other students must have the same
+ * An assistant who is limited to their sections must leave the others alone. After each command, other students have the same
  * work, keys, groups and grades. So it doesn't matter whether the command names them, or gets there through a module or a pool.
  */
 
