@@ -24,10 +24,11 @@ import {
   studentIdsOf,
   visibleStudents,
 } from "#slices/courses/api.ts";
-import { workInCourse, workInGradebook } from "../activity/course-work.ts";
+import { workInCourse } from "../activity/course-work.ts";
 import { loadVisibility, topIdOf } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
 import { isDue } from "../kind.ts";
+import { isStarted } from "../standing/facts.ts";
 import type { ActivitiesTables } from "../tables.ts";
 
 /** More that other students have, given their work. It returns plain values, in a fixed order or as a set. */
@@ -79,13 +80,13 @@ async function workOfOthers(asking: Asking, found: InCourse) {
   const isVisible = await loadVisibility(database, work);
   const assigned = await loadAssigned(database, [courseId], []);
   const ids = work.map(({ id }) => id);
-  // Hidden work gets a column for everyone once a student has started it.
-  const columnIds = (await workInGradebook(asking, courseId)).map(({ id }) => id);
   return [
-    work.map((each) => {
+    await gather(work, async (each) => {
       const { declared, version, updated_at, updated_by, module_id, place, facts_cursor, ...settings } = each;
       const dates = assigned.all(each.id, (assignee) => !isOwn(assignee)).map((own) => JSON.stringify(own));
-      return [settings, isVisible(each), columnIds.includes(each.id), dates.sort()];
+      // Hidden work gets a column for everyone once a student has started it.
+      const isHiddenAndStarted = each.graded && !isVisible(each) && (await isStarted(asking, each));
+      return [[settings, isVisible(each), isHiddenAndStarted, dates.sort()]];
     }),
     await gather(otherStudentsHave.of(slices), async (load) => [await load(asking, courseId, ids)]),
   ];

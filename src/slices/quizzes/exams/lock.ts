@@ -98,8 +98,6 @@ export const getExamLock = operation({
       .nullable()
       .meta({ description: "Null if you aren't taking one." }),
   }),
-  // The lock can end by the clock.
-  recheckMs: ({ exam }) => (exam === null ? null : 30_000),
   policy: signedIn,
   async handle({ actor, db, now }) {
     const { attempt, quiz } = (await lockingAttempt({ database: db, actor, now })) ?? {};
