@@ -11,8 +11,6 @@ import type { HttpAddress, HttpTransport } from "#api/http/server.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { type Random, systemRandom } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
-import { createDocumentReader } from "#engines/documents/document-reader.ts";
-import { libreOffice } from "#engines/documents/slide-converter.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
@@ -41,7 +39,7 @@ import { masterKeyAt, masterKeysAt, requireSchoolKey } from "./master-key.ts";
 import { answerMove, untilSchoolIsHere, watchForDeparture } from "./move/node-side.ts";
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
-import { openDestinations, openMediaServer } from "./open-destinations.ts";
+import { openDestinations, openDocumentReader, openMediaServer } from "./open-destinations.ts";
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
 import { modelFilesIn, modelsOn, openModelHost } from "./open-models.ts";
@@ -214,13 +212,12 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
     const peers = group?.peers ?? null;
     const bus = sharedBus ?? openOwnBus(cluster, peers);
     if (sharedBus === null) opened.push(() => bus.close());
+    let helpers: Helpers | null = null;
     const kernel = await openKernel({
       store,
       bus,
       blobs,
-      documents: createDocumentReader({
-        convertSlides: config.libreoffice === null ? null : libreOffice(config.libreoffice),
-      }),
+      documents: openDocumentReader(config),
       mailer,
       ...destinations,
       mediaServer: openMediaServer(config),
@@ -240,6 +237,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       log,
       languageModels: modelsOn(modelHost, { config, clock, log, nodeFiles: modelFiles }),
       heavyReader: heavyReaders.read,
+      jobHost: (...job) => helpers?.runJob(...job) ?? null,
       group,
       diskSpace,
       certificateExpiresAt: () => certificate?.expiresAt() ?? null,
@@ -292,7 +290,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       (await (
         await import("./fleet/join-fleet.ts")
       ).joinFleet({ config, kernel, bus: sharedBus, clock, log, diskSpace }));
-    let helpers: Helpers | null = null;
+
     let httpPort: number | null = null;
     const load = (): Load => loadOf(kernel, helpers);
     if (fleet !== null) opened.push(() => fleet.close());

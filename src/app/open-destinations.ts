@@ -1,4 +1,6 @@
 /** Opens the ways to outside servers, from the settings. */
+import { createDocumentReader } from "#engines/documents/document-reader.ts";
+import { libreOffice } from "#engines/documents/slide-converter.ts";
 import { parseKafkaUrl } from "#engines/kafka/address.ts";
 import { createKafkaProducer } from "#engines/kafka/producer.ts";
 import { createLiveKit } from "#engines/media-server/livekit.ts";
@@ -28,4 +30,9 @@ export function openDestinations({
 /** The server for the audio and video of live classes, or null. */
 export function openMediaServer({ livekitUrl }: Config): Services["mediaServer"] {
   return livekitUrl === null ? null : createLiveKit(livekitUrl);
+}
+
+/** The reader of documents, with LibreOffice if the settings name it. */
+export function openDocumentReader({ libreoffice }: Config): Services["documents"] {
+  return createDocumentReader({ convertSlides: libreoffice === null ? null : libreOffice(libreoffice) });
 }

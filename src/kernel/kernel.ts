@@ -3,11 +3,12 @@
  * schedules.
  */
 
+import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { createIdSource } from "#base/ids.ts";
-import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { JsonObject, JsonValue, Serializable } from "#base/json.ts";
 import type { Random } from "#base/random.ts";
-import type { BlobStore } from "#engines/blobs/port.ts";
+import type { BlobStat, BlobStore } from "#engines/blobs/port.ts";
 import { createMemoryBus } from "#engines/bus/memory.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { asCaller, background as lyceumItself } from "#engines/caller.ts";
@@ -37,6 +38,8 @@ import { storeWithTextKeys } from "./encryption/encrypted-texts.ts";
 import { createPeerKeys } from "./encryption/peer-keys.ts";
 import { hasOnlyCopies } from "./files/only-copies.ts";
 import { type CountDownload, createOpenDownloads } from "./files/open-downloads.ts";
+import type { JobHost, JobReports, PlannedJob } from "./jobs/run-job.ts";
+import { runJob } from "./jobs/run-job.ts";
 import { createLive, type Live } from "./live/live.ts";
 import { ReadCache } from "./reads/read-cache.ts";
 import { createRooms, type Rooms } from "./rooms/rooms.ts";
@@ -116,13 +119,16 @@ export interface KernelDependencies {
   readonly hasSearchAndModels?: boolean;
   /** Whether the node is about to stop, and waits for the load balancer to notice. */
   readonly isDraining?: () => boolean;
-  /** Only in a helper process, which runs no commands and no background work. */
+  /** Takes the work of jobs out of the main process. */
+  readonly jobHost?: JobHost;
+  /** Only in a helper process, which runs no commands and claims no jobs. */
   readonly mainProcess?: MainProcess;
 }
 
 /** What the kernel of a node's main process does for the kernels of its helper processes. */
 export interface MainProcess {
   command(call: ForwardedCall): Promise<CallAnswer>;
+  replicateFile(file: BlobStat): Promise<void>;
   readonly nodeReports: () => ReadonlyMap<string, NodeReport>;
 }
 
@@ -172,6 +178,8 @@ export interface Kernel {
   /** Runs an operation for an endpoint. */
   callForEndpoint(asked: EndpointCall): Promise<CallAnswer>;
   readonly forHelpers: MainProcess;
+  /** In a helper: does the work of a job whose lease the main process holds. */
+  runJob(planned: PlannedJob, reports: JobReports, signal: AbortSignal): Promise<Serializable>;
   /** Why requests should go to another node right now, or null. */
   unready(): string | null;
   /** Whether this node has been told to stop, and is only waiting for the load balancer to notice. */
@@ -227,7 +235,8 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
     publicUrl,
     cluster,
     admission: group?.admission ?? null,
-    replicateFile: group === null ? null : (file) => group.blobs.ensure(file),
+    replicateFile:
+      dependencies.mainProcess?.replicateFile ?? (group === null ? null : (file) => group.blobs.ensure(file)),
     hasOnlyCopies:
       group === null ? null : (nodeId) => hasOnlyCopies({ store, replicas: group.blobs }, nodeId),
     lastUse,
@@ -319,7 +328,22 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
         }),
       ),
     callForEndpoint: (asked) => callForEndpoint(kernel, callDependencies, asked),
-    forHelpers: { command: (asked) => command(kernel, callDependencies, asked), nodeReports },
+    forHelpers: {
+      command: (asked) => command(kernel, callDependencies, asked),
+      replicateFile: async (file) => services.replicateFile?.(file),
+      nodeReports,
+    },
+    runJob(planned, reports, signal) {
+      const job = dependencies.slices
+        .flatMap(({ jobs = [] }) => jobs)
+        .find(({ name }) => name === planned.name);
+      return runJob(present(job, "both processes have the same jobs"), planned, reports, {
+        store,
+        clock,
+        services,
+        signal,
+      });
+    },
     isDraining: () => dependencies.isDraining?.() === true,
     unready() {
       if (kernel.isDraining()) return "This node is stopping. Use another one.";

@@ -3,9 +3,10 @@
 import type { EventEmitter } from "node:events";
 import { BlobError, StorageUnavailable } from "#engines/blobs/port.ts";
 import { asCaller, currentCaller } from "#engines/caller.ts";
-import { NotLeader, Unavailable } from "#engines/errors.ts";
+import { NoDiskSpace, NotLeader, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import { continueTrace, currentTraceparent } from "#engines/telemetry/spans.ts";
 import { type Failure, refusalOf, toFailure } from "#kernel/declare/errors.ts";
+import { FinalFailure, NotYet } from "#kernel/declare/job.ts";
 import { inSpan } from "#kernel/run/traced.ts";
 
 /** A child process, or `process` in the child. Needs `serialization: "advanced"`. */
@@ -38,7 +39,11 @@ type SentError =
   | { readonly blob: BlobError["code"]; readonly message: string }
   | { readonly storage: string; readonly message: string }
   | { readonly leaderId: string | null }
-  | { readonly failure: Failure; readonly stack: string };
+  | { readonly plain: keyof typeof plainErrors; readonly message: string }
+  | { readonly failure: Failure; readonly message: string; readonly stack: string };
+
+/** Errors that decide what becomes of a job, and have nothing but a message. */
+const plainErrors = { FinalFailure, NotYet, NoDiskSpace, OutcomeUnknown };
 
 type Services = Record<string, Record<string, (...args: unknown[]) => unknown>>;
 
@@ -139,15 +144,20 @@ function encodeError(error: unknown): SentError {
   if (error instanceof BlobError) return { blob: error.code, message: error.message };
   if (error instanceof StorageUnavailable) return { storage: error.problem, message: error.message };
   if (error instanceof NotLeader) return { leaderId: error.leaderId };
-  return { failure: toFailure(error), stack: String(error instanceof Error ? error.stack : error) };
+  const { message, stack = message } = error instanceof Error ? error : new Error(String(error));
+  for (const plain of Object.keys(plainErrors) as (keyof typeof plainErrors)[])
+    if (error instanceof plainErrors[plain]) return { plain, message };
+  return { failure: toFailure(error), message, stack };
 }
 
 function decodeError(sent: SentError): Error {
   if ("blob" in sent) return new BlobError(sent.blob, sent.message);
   if ("storage" in sent) return new StorageUnavailable(sent.storage, { message: sent.message });
   if ("leaderId" in sent) return new NotLeader(sent.leaderId);
+  if ("plain" in sent) return new plainErrors[sent.plain](sent.message);
   const { kind, message, retryAfterMs } = sent.failure;
-  if (kind === "bug") return new Error(`in another process of this node: ${sent.stack}`);
+  if (kind === "bug")
+    return new Error(sent.message, { cause: `in another process of this node: ${sent.stack}` });
   if (kind !== "unavailable") return refusalOf(sent.failure);
   return new Unavailable(message, retryAfterMs === null ? {} : { retryAfterMs });
 }

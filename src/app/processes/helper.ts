@@ -1,22 +1,22 @@
 /** The program of a helper process: the same transports and kernel as in the main process, on ports that lead there. */
 
 import { flushCompileCache } from "node:module";
-import type { Server } from "node:net";
+import { type Server, Socket } from "node:net";
 import { backlog } from "#api/http/server.ts";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
 import { endWithParent } from "#base/workers/process.ts";
-import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { type Measurement, onMeasurement } from "#engines/telemetry/measurements.ts";
 import { createKeyring } from "#kernel/access/keyring.ts";
 import { createTokenSealer } from "#kernel/access/tokens.ts";
+import type { JobReports } from "#kernel/jobs/run-job.ts";
 import { openKernel } from "#kernel/kernel.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { openStoreToRead } from "../heavy-reads/read-store.ts";
 import { createLog } from "../log.ts";
 import { masterKeysAt } from "../master-key.ts";
 import { openLimiter } from "../open-bus.ts";
-import { openMediaServer } from "../open-destinations.ts";
+import { openDestinations, openDocumentReader, openMediaServer } from "../open-destinations.ts";
 import { openMailer } from "../open-mailer.ts";
 import { modelFilesIn, modelsOn } from "../open-models.ts";
 import { openTransports } from "../open-transports.ts";
@@ -72,7 +72,8 @@ const kernel = await openKernel({
   store,
   bus,
   blobs,
-  documents: createDocumentReader(),
+  documents: openDocumentReader(config),
+  ...openDestinations(config),
   mailer: openMailer(config),
   mediaServer: openMediaServer(config),
   textIndex: main.remote("textIndex", {
@@ -96,6 +97,7 @@ const kernel = await openKernel({
   heavyReader: node.heavyRead,
   mainProcess: {
     command: ({ request: { signal, ...request }, ...call }) => node.command({ ...call, request }, signal),
+    replicateFile: node.replicateFile,
     nodeReports: () => state().reports,
   },
 });
@@ -112,6 +114,9 @@ const transports = await openTransports({
   isGrpcLazy: true,
   metricsText: node.metricsText,
 });
+
+/** The ends of the connections that came from the main process. */
+const handedOver = new Set<Promise<void>>();
 
 const services: HelperServices = {
   commits,
@@ -136,8 +141,19 @@ const services: HelperServices = {
         },
       };
     },
+    runJob(run, planned, signal) {
+      const { progress, alive } = main.oneWay("jobs");
+      const reports: JobReports = {
+        save: (chunk) => main.remote("jobs").save(run, chunk),
+        progress: (...told) => progress(run, ...told),
+        alive: () => alive(run),
+      };
+      return kernel.runJob(planned, reports, signal);
+    },
     async close() {
       await transports.close();
+      // A server only waits for the connections that it has accepted itself.
+      await Promise.all(handedOver);
       await kernel.close();
       await store.close();
       await tracing.close();
@@ -145,9 +161,16 @@ const services: HelperServices = {
   },
 };
 
-process.on("message", (message: PortMessage, port) => {
+process.on("message", (message: PortMessage, handle) => {
   // Right now, because the socket is already accepting connections. Each `listen` sets its backlog again.
-  if (message.type === "port") transports[message.transport].server.listen(port as Server, backlog);
+  if (message.type === "port") transports[message.transport].server.listen(handle as Server, backlog);
+  // There is no socket if the client has left already.
+  if (message.type === "connection" && handle instanceof Socket) {
+    const ended = new Promise<void>((resolve) => handle.once("close", () => resolve()));
+    handedOver.add(ended);
+    void ended.then(() => handedOver.delete(ended));
+    transports[message.transport].server.emit("connection", handle);
+  }
 });
 flushCompileCache();
 await node.ready();

@@ -1,9 +1,11 @@
 /** What the main process does for a helper. */
 
 import { buffer } from "node:stream/consumers";
+import { present } from "#base/assert.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { relayed } from "#engines/chat/relay.ts";
 import { checkBlob } from "#kernel/files/scrub.ts";
+import type { JobReports } from "#kernel/jobs/run-job.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { HeavyReader } from "#kernel/run/read.ts";
 import type { Transports } from "../open-transports.ts";
@@ -40,12 +42,14 @@ interface HelperEnd
   extends Pick<HelperServices, "uploads" | "answers" | "inbox">,
     Pick<MainServices["node"], "ready"> {
   readonly ended: Promise<unknown>;
+  /** The jobs that it runs now. */
+  readonly running: ReadonlyMap<number, JobReports>;
 }
 
 /** The objects that one helper can call. */
 export function mainServices(
   options: MainOptions,
-  { uploads, answers, inbox, ready, ended }: HelperEnd,
+  { uploads, answers, inbox, ready, ended, running }: HelperEnd,
 ): MainServices {
   const { kernel, bus, transports, heavyRead } = options;
   const { store } = kernel;
@@ -91,7 +95,13 @@ export function mainServices(
       findModelServers: kernel.services.languageModels.find,
       modelFingerprint: kernel.services.languageModels.host.fingerprint,
       modelWindow: kernel.services.languageModels.host.window,
+      replicateFile: kernel.forHelpers.replicateFile,
       metricsText: transports.http.metricsText,
+    },
+    jobs: {
+      save: async (run, chunk) => present(running.get(run), "a job only saves while it runs").save(chunk),
+      progress: (run, ...progress) => running.get(run)?.progress(...progress),
+      alive: (run) => running.get(run)?.alive(),
     },
   };
 }

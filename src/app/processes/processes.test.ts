@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect as connectHttp2 } from "node:http2";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { defaultRateLimits } from "#api/http/rate-limits.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
 import { joinCluster } from "../cluster/join.ts";
@@ -21,8 +22,8 @@ const bytesFrom = (offset: number) => ({
   "upload-offset": offset,
 });
 
-async function beginUpload(client: Client, bytes: number): Promise<string> {
-  const about = { ...tus, "upload-length": bytes, "upload-metadata": `filename ${btoa("notes.txt")}` };
+async function beginUpload(client: Client, bytes: number, name = "notes.txt"): Promise<string> {
+  const about = { ...tus, "upload-length": bytes, "upload-metadata": `filename ${btoa(name)}` };
   return String((await client.send("POST", "uploads", about)).headers.location);
 }
 
@@ -189,6 +190,49 @@ test("a single node", async (t) => {
     assert.equal((await response).resume().statusCode, 204);
     assert.deepEqual(await node.ended, [0, null]);
   });
+});
+
+test("with two helpers, the main process passes its connections on, and jobs still finish", async (t) => {
+  const { pid, helper, helperPid, connect, ended } = await serveTwo(t, { processes: "3" });
+  const helpers = [await helperPid(0), await helperPid(1)];
+  // Only the main process can accept this one, and it gives it away.
+  const client = await without(helpers[0] ?? 0, () =>
+    without(helpers[1] ?? 0, async () => {
+      const connecting = connect();
+      await sleep(200);
+      return { connecting };
+    }),
+  ).then(({ connecting }) => connecting);
+  assert.equal((await without(pid, () => client.get("identity/who-am-i"))).status, 200);
+
+  const { courseId } = (await helper.post("courses/create-course", course("A"))).json;
+  const notebook = JSON.stringify({
+    nbformat: 4,
+    metadata: {},
+    cells: [{ cell_type: "markdown", source: "Gnomons" }],
+  });
+  const upload = await beginUpload(helper, notebook.length, "notes.ipynb");
+  await helper.send("PATCH", upload, bytesFrom(0), notebook);
+  const uploadId = upload.split("/").at(-1);
+  const { materialId } = (
+    await helper.post("materials/course-material-upload", { courseId, title: "Notes", uploadId })
+  ).json;
+  await eventually(async () =>
+    (await helper.get(`materials/get-material-document?materialId=${materialId}`)).text.includes("Gnomons"),
+  );
+
+  const unfinished = await beginUpload(client, 2);
+  const { sending, response } = client.begin("PATCH", unfinished, {
+    ...bytesFrom(0),
+    "content-length": 2,
+    expect: "100-continue",
+  });
+  await once(sending, "continue");
+  process.kill(pid, "SIGTERM");
+  await sleep(500);
+  sending.end("ab");
+  assert.equal((await response).resume().statusCode, 204, "a connection that was passed on is finished too");
+  assert.deepEqual(await ended, [0, null]);
 });
 
 test("with PostgreSQL; and no helper outlives a killed node", async (t) => {

@@ -2,6 +2,7 @@
 
 import type { RateLimits } from "#api/http/rate-limits.ts";
 import type { Counted } from "#api/http/request-counts.ts";
+import type { JsonObject, Serializable } from "#base/json.ts";
 import type { BlobStat, BlobStore, Upload } from "#engines/blobs/port.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import type { ChatTarget, ModelHost } from "#engines/chat/host.ts";
@@ -15,6 +16,7 @@ import type { Measurement } from "#engines/telemetry/measurements.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { ForwardedCall } from "#kernel/cluster/forwarded-call.ts";
 import type { NodeReport } from "#kernel/cluster/node-reports.ts";
+import type { PlannedJob } from "#kernel/jobs/run-job.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
 import type { HeavyReader } from "#kernel/run/read.ts";
 import type { TlsPair } from "../served-certificate.ts";
@@ -76,7 +78,14 @@ export interface MainServices {
     readonly findModelServers: ModelHost["find"];
     readonly modelFingerprint: ModelHost["fingerprint"];
     readonly modelWindow: ModelHost["window"];
+    replicateFile(file: BlobStat): Promise<void>;
     metricsText(): Promise<string>;
+  };
+  /** The reports of the jobs that this helper runs, by the number that `helper.runJob` was given. */
+  readonly jobs: {
+    save(run: number, chunk: JsonObject): Promise<number>;
+    progress(run: number, fraction: number, sentence: string): void;
+    alive(run: number): void;
   };
   readonly bus: Pick<Bus, "send"> & {
     /** Messages to this address arrive with `inbox.deliver`, as long as the helper runs. */
@@ -94,6 +103,7 @@ export interface HelperServices {
   readonly helper: {
     /** `requests` is what the other processes have counted. */
     sync(state: NodeState, requests: readonly Counted[]): Promise<Usage>;
+    runJob(run: number, planned: PlannedJob, signal: AbortSignal): Promise<Serializable>;
     /** Finishes its requests and closes its transports. */
     close(): Promise<void>;
   };
@@ -110,8 +120,8 @@ export interface HelperServices {
   };
 }
 
-/** Comes with a listening socket. */
+/** Comes with a listening socket, or with a connection that the main process has accepted. */
 export interface PortMessage {
-  readonly type: "port";
+  readonly type: "port" | "connection";
   readonly transport: "http" | "grpc";
 }

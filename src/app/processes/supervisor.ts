@@ -1,12 +1,16 @@
 /** Starts a node's helper processes, keeps them informed, and replaces those that die or hang. */
+
 import type { ChildProcess } from "node:child_process";
+import { once } from "node:events";
 import type { Counted } from "#api/http/request-counts.ts";
 import type { Clock } from "#base/clock.ts";
 import { startProcess } from "#base/workers/process.ts";
 import { record } from "#engines/telemetry/measurements.ts";
 import type { Log } from "#kernel/declare/log.ts";
+import type { JobHost, JobReports } from "#kernel/jobs/run-job.ts";
 import { buildVersion } from "../version.ts";
 import { type Channel, openChannel } from "./channel.ts";
+import { handOverConnections } from "./hand-over.ts";
 import { type MainOptions, mainServices, stateOf } from "./main-services.ts";
 import {
   type HelperServices,
@@ -24,9 +28,15 @@ const restartMsMax = 60_000;
 /** Less than the node has for stopping, so that it can still close its store. */
 const closeMsMax = 12_000;
 
+/** With this many helpers, the main process answers no requests. One helper alone would be busier than the writer. */
+const helpersForAllRequests = 2;
+/** A helper that has missed more syncs than this gets no new connections or jobs. */
+const silentRoundsMax = 4;
+
 export interface Helpers {
   /** Sums over all helpers, for the metrics page. */
   figures(): Readonly<Record<string, number>>;
+  readonly runJob: JobHost;
   /** Lets the helpers finish their requests, and ends them. */
   close(): Promise<void>;
 }
@@ -43,6 +53,7 @@ interface Helper {
   readonly ended: Promise<unknown>;
   /** What other processes have counted since its last sync. */
   readonly requests: Counted[];
+  readonly running: Map<number, JobReports>;
   isReady: boolean;
   /** Counted in rounds, so that a pause of the whole machine doesn't look like a hang. */
   silentRounds: number;
@@ -55,6 +66,32 @@ export function startHelpers(options: HelpersOptions): Helpers {
   const helpers = new Set<Helper>();
   const ready = () => [...helpers].filter(({ isReady }) => isReady);
   let isClosing = false;
+  let turn = 0;
+  const responding = () =>
+    isClosing ? [] : ready().filter(({ silentRounds }) => silentRounds <= silentRoundsMax);
+
+  if (options.count >= helpersForAllRequests)
+    for (const transport of ["http", "grpc"] as const)
+      handOverConnections(transports[transport].server, transport, () => {
+        const choices = responding();
+        return choices[turn++ % choices.length]?.child;
+      });
+
+  const runJob: JobHost = (planned, reports, signal) => {
+    const [helper] = responding().toSorted((one, other) => one.running.size - other.running.size);
+    if (helper === undefined) return null;
+    const run = turn++;
+    helper.running.set(run, reports);
+    return helper.channel
+      .remote("helper")
+      .runJob(run, planned, signal)
+      .catch(async (error: unknown) => {
+        // The node is about to give its jobs back, and then this attempt doesn't count.
+        if (isClosing && !signal.aborted) await once(signal, "abort");
+        throw error;
+      })
+      .finally(() => helper.running.delete(run));
+  };
 
   /** Runs one helper after the other. The pauses grow while they end early. */
   async function keepOne(): Promise<void> {
@@ -83,6 +120,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
       channel,
       ended,
       requests: [],
+      running: new Map(),
       isReady: false,
       silentRounds: 0,
       figures: {},
@@ -93,6 +131,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
       inbox: channel.oneWay("inbox"),
       ready: () => sharePorts(helper),
       ended,
+      running: helper.running,
     });
     helpers.add(helper);
     const how = await ended;
@@ -174,6 +213,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
   }
 
   return {
+    runJob,
     figures() {
       const sums: Record<string, number> = { helper_processes: 0 };
       for (const { figures } of helpers)

@@ -111,7 +111,10 @@ export async function serveTwo(
     };
   }
 
-  const main = await without(await helperPid(), connect);
+  // With more helpers, the main process keeps no connection.
+  const isPair = flags.processes === "2";
+  const lastPid = await helperPid(Number(flags.processes) - 2);
+  const main = await (isPair ? without(lastPid, connect) : connect());
   const helper = await without(pid, connect);
   if (token === "") {
     const setUpToken = (await lineWith("/set-up#")).split("#")[1];

@@ -25,9 +25,13 @@ export interface ContributionPoint<Value> {
 /** Declares a contribution point: `export const searchable = contributionPoint<IndexedKind>()`. */
 export function contributionPoint<Value>(): ContributionPoint<Value> {
   const point = Symbol();
-  const isOwn = (each: Contribution) => each.point === point;
-  const of = (slices: Contributors) =>
-    slices.flatMap(({ contributes = [] }) => contributes.filter(isOwn)).map(({ value }) => value as Value);
+  // Plain loops, because every request asks several points.
+  function of(slices: Contributors): Value[] {
+    const values: Value[] = [];
+    for (const { contributes = [] } of slices)
+      for (const each of contributes) if (each.point === point) values.push(each.value as Value);
+    return values;
+  }
   return Object.assign((value: Value) => ({ point, value }), { of });
 }
 

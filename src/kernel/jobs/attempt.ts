@@ -1,17 +1,18 @@
 /** One attempt at a job: runs it, renews its lease while it's alive, and reports how it ended. */
-import { setImmediate as nextTurn } from "node:timers/promises";
+
 import type { JsonObject, Serializable } from "#base/json.ts";
 import { NoDiskSpace, Unavailable } from "#engines/errors.ts";
-import { tablesOf } from "#engines/store/port.ts";
 import { bucketsFor, histogram } from "#engines/telemetry/measurements.ts";
 import { startTrace } from "#engines/telemetry/spans.ts";
 import { passes } from "../cluster/failover.ts";
-import { type AnyNodeRun, FinalFailure, type Job, type JobRun, NotYet } from "../declare/job.ts";
+import { FinalFailure, type Job, NotYet } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
 import type { Services } from "../declare/services.ts";
 import { type StepDependencies, stepsOf } from "../declare/step.ts";
 import { heldJob, leaseMs } from "./leases.ts";
 import type { Claim, Dispatch, JobAnswer, JobRequest, Lease, Progress } from "./messages.ts";
+import type { JobHost, JobReports } from "./run-job.ts";
+import { runJob } from "./run-job.ts";
 
 /** How often progress is written, at most, and how long a report waits before it's sent again. */
 const heartbeatMs = 500;
@@ -37,6 +38,7 @@ export interface AttemptOptions extends StepDependencies {
   readonly onFinishing: () => void;
   /** Leaves this kind of job to the other nodes for a while. */
   readonly pause: (job: Job, ms: number) => void;
+  readonly jobHost?: JobHost | undefined;
   readonly services: Services;
   readonly log: Log;
 }
@@ -128,8 +130,8 @@ export class Attempt {
     });
   }
 
-  async #run({ jobId, input, attempt, chunksSaved }: Claim): Promise<Serializable> {
-    const { store, clock, services, position } = this.#options;
+  async #run(claim: Claim): Promise<Serializable> {
+    const { store, clock, services, position, jobHost } = this.#options;
     const { signal } = this.#abort;
     const alive = () => {
       this.#aliveAt = clock.monotonic();
@@ -139,26 +141,15 @@ export class Attempt {
       signal.throwIfAborted();
       alive();
     });
-    let index = chunksSaved;
-    const run: JobRun<never, unknown> & AnyNodeRun<never, unknown, JsonObject> = {
-      jobId,
-      input: this.job.inputSchema.parse(input),
-      attempt,
-      chunksSaved,
-      now: clock.now(),
-      services,
-      signal,
-      write: steps.write,
-      async read(work) {
-        await ownTurn();
-        alive();
-        return (await store.read((database) => work(tablesOf(database)), { atLeast: position() })).value;
-      },
+    let index = claim.chunksSaved;
+    const reports: JobReports = {
+      alive,
       save: async (chunk) => {
         alive();
         const { isLost } = await this.#deliver({ kind: "save", lease: this.lease, index: index++, chunk });
         if (isLost) this.interrupt();
         signal.throwIfAborted();
+        return position();
       },
       progress: (fraction, sentence) => {
         alive();
@@ -169,7 +160,11 @@ export class Attempt {
         };
       },
     };
-    return this.job.run(run as never);
+    const planned = { ...claim, position: position() };
+    const elsewhere = this.job.where === "anyNode" ? jobHost?.(planned, reports, signal) : null;
+    return (
+      elsewhere ?? runJob(this.job, planned, reports, { store, clock, services, signal, write: steps.write })
+    );
   }
 
   /** Sends a report until a leader takes it, so that an election doesn't cost minutes of work. */
@@ -214,12 +209,4 @@ export class Attempt {
       this.#isRenewing = false;
     }
   }
-}
-
-let lastTurn: Promise<void> = Promise.resolve();
-
-/** A read never yields. So each job's read gets its own turn of the event loop, and requests run in between. */
-function ownTurn(): Promise<void> {
-  lastTurn = lastTurn.then(() => nextTurn());
-  return lastTurn;
 }

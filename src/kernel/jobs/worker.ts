@@ -2,6 +2,7 @@
  * The worker of a node. It looks for due jobs in the node's own copy of the store, so an idle cluster sends nothing.
  * Then it claims as many as its lanes have room for.
  */
+
 import { sql } from "kysely";
 import { assert, present } from "#base/assert.ts";
 import { uuidv7 } from "#base/ids.ts";
@@ -24,6 +25,7 @@ import { createDispatcher } from "./dispatcher.ts";
 import { isAbandoned, runningJobs } from "./leases.ts";
 import type { Claim, ClaimRequest } from "./messages.ts";
 import { dispatchOnLeader } from "./remote.ts";
+import type { JobHost } from "./run-job.ts";
 import { createScheduler, discardHeld } from "./upkeep.ts";
 
 export interface WorkerOptions extends StepDependencies {
@@ -36,6 +38,8 @@ export interface WorkerOptions extends StepDependencies {
   readonly peers: Peers | null;
   /** Missing for a school that was never restored. */
   readonly restoredCopy?: Pick<RestoredCopy, "closedSince" | "discardBefore">;
+  /** Missing on a node with one process. */
+  readonly jobHost?: JobHost | undefined;
   /** Missing where no calls are answered. */
   readonly callQueue?: Pick<CallQueue, "isOverloaded">;
 }

@@ -2,16 +2,19 @@
  * Lets a read run once: the watch that follows it takes over its dependencies, and the next request its answer or its
  * rows. `docs/design/reads.md` explains the design.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import { present } from "#base/assert.ts";
 import type { JsonValue } from "#base/json.ts";
 import { ChangeHistory, type Dependency, type SnapshotStamp } from "#engines/store/change-history.ts";
 import type { Changes } from "#engines/store/changes.ts";
+import type { Database } from "#engines/store/port.ts";
 import { snapshotStamp } from "#engines/store/port.ts";
 import { digestOf, hashOf } from "../live/protocol.ts";
 import type { CallAnswer } from "../run/call.ts";
 import {
   type Admitted,
+  admit,
   answerRead,
   type HandlerContext,
   type PlannedRead,
@@ -109,6 +112,17 @@ export class ReadCache {
   ): Promise<SerializedAnswer> {
     return (await this.#run(environment, operation, read, { dependencies, isWatched: true, strong: false }))
       .answer;
+  }
+
+  /**
+   * Like `admit`, with kept rows if the snapshot has a stamp. For streams and the slow part of commands, which check the
+   * same rights again and again.
+   */
+  admit(...[environment, snapshot, ...call]: Parameters<typeof admit>): Promise<Admitted> {
+    const check = (database: Database) => admit(environment, database, ...call);
+    return snapshot[snapshotStamp] === undefined
+      ? check(snapshot)
+      : this.tracer.trace(snapshot, [], check, call[1].now);
   }
 
   /** What a new watch can take over from the request that gave its client `digest`. */

@@ -67,6 +67,7 @@ export async function clusterWork({
     peers,
     restoredCopy,
     callQueue,
+    jobHost: dependencies.jobHost,
   });
   const leaderWork = createLeaderWork({
     leadership,

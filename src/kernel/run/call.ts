@@ -260,8 +260,8 @@ export async function admitted(dependencies: CallDependencies, one: Call): Promi
   const { operation, request } = one;
   const seen = request.atLeast === null ? {} : { atLeast: request.atLeast };
   return asSeen(dependencies, one, request.signal, async (options) => {
-    const read = (database: Database) => admit(dependencies, database, operation, one);
-    return (await dependencies.store.read(read, { ...seen, ...options })).value;
+    const read = (database: Database) => dependencies.readCache.admit(dependencies, database, operation, one);
+    return (await dependencies.store.read(read, { ...seen, ...options, wantsStamp: true })).value;
   });
 }
 

@@ -32,7 +32,7 @@ import type { UploadedBlob } from "../files/held-blobs.ts";
 import { foundBlob, type UploadDependencies, type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel } from "../kernel.ts";
 import type { Call, CallAnswer, CallDependencies } from "./call.ts";
-import { admit, authorize, identify } from "./read.ts";
+import { authorize, identify } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
 
 /** Runs a command. `upload` is what another node found out about its file. */
@@ -155,8 +155,8 @@ async function prepare(
   const options = dependencies.membership?.router == null ? {} : { strong: true };
   try {
     const { value: admitted } = await dependencies.store.read(
-      (database) => admit(dependencies, database, operation, one),
-      options,
+      (database) => dependencies.readCache.admit(dependencies, database, operation, one),
+      { ...options, wantsStamp: true },
     );
     const { actor, found } = admitted;
     if (operation.accepts !== null)

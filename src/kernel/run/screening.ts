@@ -219,10 +219,14 @@ async function earlyDenial(
   };
   try {
     await asSeen(dependencies, asked, request.signal, (options) =>
-      dependencies.store.read((database) => admit(dependencies, database, operation, asked), {
-        ...seen,
-        ...options,
-      }),
+      dependencies.store.read(
+        (database) => dependencies.readCache.admit(dependencies, database, operation, asked),
+        {
+          ...seen,
+          ...options,
+          wantsStamp: true,
+        },
+      ),
     );
     return null;
   } catch (error) {

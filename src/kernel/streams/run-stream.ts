@@ -15,7 +15,6 @@ import { toFailure } from "../declare/errors.ts";
 import type { StreamContext } from "../declare/stream.ts";
 import type { Kernel } from "../kernel.ts";
 import { admitted, type CallDependencies, type CallRequest, callAs, operationOf } from "../run/call.ts";
-import { admit } from "../run/read.ts";
 import { screen } from "../run/screening.ts";
 import { endWith, type Outcome } from "../run/traced.ts";
 import type { OpenStreams } from "./open-streams.ts";
@@ -65,10 +64,13 @@ export async function runStream(
     dependencies.membership?.readiness.demandReadable();
     const seen = await store.read(
       async (database) => {
-        const reader = (await admit(dependencies, database, operation, { ...asked, now: clock.now() })).actor;
+        const { actor: reader } = await dependencies.readCache.admit(dependencies, database, operation, {
+          ...asked,
+          now: clock.now(),
+        });
         return work(tablesOf<never>(databaseFor(reader, database, dependencies.slices, operation)), reader);
       },
-      { atLeast: position, strong: request.strong === true },
+      { atLeast: position, strong: request.strong === true, wantsStamp: true },
     );
     decidedAt = clock.monotonic();
     position = Math.max(position, seen.position);

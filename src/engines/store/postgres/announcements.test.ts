@@ -8,8 +8,10 @@ import { addMark, migrations, openOne, openStore, until } from "../testing/postg
 import {
   type ChangeBus,
   createAnnouncements,
+  hearEveryMs,
   heartbeatMs,
   refreshMsMin,
+  sendEveryMs,
   silenceMsMax,
 } from "./announcements.ts";
 import { pollMs } from "./primary-watch.ts";
@@ -40,6 +42,8 @@ function twoNodes() {
   const writer = createAnnouncements({ bus: busOf("writer"), clock, listener: () => {} });
   const announce = async (...keys: string[]) => {
     for (const key of keys) writer.announce([key]);
+    // One turn for each node.
+    await nextTurn();
     await nextTurn();
   };
   return { muted, clock, heard, writer, announce };
@@ -51,8 +55,21 @@ test("other nodes hear exactly what changed, and nothing when a node leaves", as
   clock.advance(3 * silenceMsMax);
   writer.announce(["c"]);
   writer.close();
+  await nextTurn();
   clock.advance(3 * silenceMsMax);
   assert.deepEqual(heard, [["a", "b"], ["c"]]);
+});
+
+test("many commits cost other nodes few messages and few looks", async () => {
+  const { clock, heard, announce } = twoNodes();
+  const keys = Array.from({ length: 100 }, (_, at) => `key ${at}`);
+  for (const key of keys) {
+    await announce(key);
+    clock.advance(10);
+  }
+  clock.advance(sendEveryMs + hearEveryMs);
+  assert.deepEqual(heard.flat(), keys);
+  assert.ok(heard.length <= 2 + 1_000 / hearEveryMs);
 });
 
 test("a lost message is noticed at the next heartbeat, and many cause few refreshes", async () => {

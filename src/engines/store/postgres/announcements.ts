@@ -12,6 +12,9 @@ export const heartbeatMs = 2_000;
 export const silenceMsMax = 10_000;
 /** "Anything may have changed" makes every open page read again, so it's said at most this often. */
 export const refreshMsMin = 10_000;
+/** A busy node sends this often, and tells its listeners of other nodes' changes this often. */
+export const sendEveryMs = 50;
+export const hearEveryMs = 200;
 const address = everyNode("changes");
 
 /** The bus between nodes. `problem` is set while its messages don't get through. */
@@ -48,7 +51,7 @@ export function createAnnouncements({ bus, clock, listener }: AnnouncementsOptio
   const own = `${bus?.node}/changes`;
   const senders = new Map<string, { readonly number: number; readonly heardAt: number }>();
   let number = 0;
-  let waiting: ChangeSet | null = null;
+
   let hasUnannounced = false;
   let refreshes = 0;
   let refreshedAt = Number.NEGATIVE_INFINITY;
@@ -58,10 +61,9 @@ export function createAnnouncements({ bus, clock, listener }: AnnouncementsOptio
   const send = (announcement: Announcement) => bus?.send(own, address, announcement);
   const isBusBroken = () => bus !== null && bus.status().problem !== null;
 
-  function sendWaiting(): void {
-    if (waiting !== null) send({ number: ++number, changes: waiting.changes });
-    waiting = null;
-  }
+  const outgoing = batched(clock, sendEveryMs, (changes) => send({ number: ++number, changes }));
+  // Listeners look at the event log and the jobs. That must not cost each node something for each commit of the school.
+  const incoming = batched(clock, hearEveryMs, listener);
 
   function refresh(): void {
     cancelRefresh = null;
@@ -84,7 +86,7 @@ export function createAnnouncements({ bus, clock, listener }: AnnouncementsOptio
     if (isLast) senders.delete(from);
     else senders.set(from, { number: heard, heardAt: clock.monotonic() });
     if (heard !== expected || changes === null) missed();
-    if (changes != null) listener(changes);
+    if (changes != null) incoming.add(changes);
   }
 
   function heartbeat(): void {
@@ -102,11 +104,7 @@ export function createAnnouncements({ bus, clock, listener }: AnnouncementsOptio
       if (changes?.length === 0) return;
       listener(changes);
       hasUnannounced ||= bus === null || isBusBroken();
-      if (bus === null) return;
-      // Commits of the same turn of the event loop share a message.
-      if (waiting === null) setImmediate(sendWaiting);
-      waiting ??= new ChangeSet();
-      waiting.add(changes);
+      if (bus !== null) outgoing.add(changes);
     },
     missed,
     takeUnannounced() {
@@ -126,8 +124,34 @@ export function createAnnouncements({ bus, clock, listener }: AnnouncementsOptio
       stopListening?.();
       cancelHeartbeat();
       cancelRefresh?.();
-      sendWaiting();
+      incoming.close();
+      outgoing.close();
       send({ number, isLast: true });
+    },
+  };
+}
+
+/** Passes changes on in the next turn of the event loop, but at most once in `everyMs`. Those in between are joined. */
+function batched(clock: Clock, everyMs: number, pass: (changes: Changes) => void) {
+  let waiting: ChangeSet | null = null;
+  let cancelRest: (() => void) | null = null;
+  function flush(): void {
+    const due = waiting;
+    waiting = null;
+    cancelRest = due && clock.after(everyMs, flush);
+    if (due !== null) pass(due.changes);
+  }
+  return {
+    add(changes: Changes): void {
+      if (waiting === null && cancelRest === null) setImmediate(() => cancelRest === null && flush());
+      waiting ??= new ChangeSet();
+      waiting.add(changes);
+    },
+    /** Passes on what is waiting. */
+    close(): void {
+      cancelRest?.();
+      flush();
+      cancelRest?.();
     },
   };
 }

@@ -41,6 +41,9 @@ import { snapshotThread } from "./snapshots/snapshot-thread.ts";
 import { SqliteStore, type SqliteStoreDependencies } from "./store.ts";
 import { TurnWatch } from "./turn-watch.ts";
 
+/** A store that no node can join sends no heartbeats and needs no election, so it can rest longer. */
+const tickMsAlone = 1_000;
+
 /** A node's role in a cluster. */
 export interface MemberOptions {
   readonly nodeId: NodeId;
@@ -121,7 +124,10 @@ export async function openSqliteStore(options: SqliteStoreOptions): Promise<Stor
       selfId,
       storeId,
       disk,
-      timing: { ...groupTiming, ...options.member?.timing },
+      timing: {
+        ...groupTiming,
+        ...(options.member == null ? { tickMs: tickMsAlone } : options.member.timing),
+      },
       draw: drawFrom(random),
       openArchiver,
       limits,

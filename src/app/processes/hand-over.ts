@@ -1,0 +1,28 @@
+/**
+ * Keeps requests out of the main process. Node can't hold a listening socket without accepting from it, and the main
+ * process needs it for new helpers. So it passes on what it accepts, as Node's `cluster` module does.
+ */
+import type { ChildProcess } from "node:child_process";
+import type { Server, Socket } from "node:net";
+import type { PortMessage } from "./protocol.ts";
+
+/** Gives each new connection to the process that `choose` names. If it names none, the server answers as before. */
+export function handOverConnections(
+  server: Server,
+  transport: PortMessage["transport"],
+  choose: () => ChildProcess | undefined,
+): void {
+  const own = server.listeners("connection");
+  // Otherwise the first bytes of a request could be read here.
+  Object.assign(server, { pauseOnConnect: true });
+  server.removeAllListeners("connection").on("connection", (socket: Socket) => {
+    const child = choose();
+    if (child === undefined) {
+      for (const listener of own) listener.call(server, socket);
+      socket.resume();
+    } else
+      child.send({ type: "connection", transport } satisfies PortMessage, socket, (error) => {
+        if (error !== null) socket.destroy();
+      });
+  });
+}
