@@ -27,6 +27,7 @@ import { notificationsSlice } from "#slices/notifications/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { practiceSlice } from "#slices/practice/slice.ts";
 import { predictionsSlice } from "#slices/predictions/slice.ts";
+import { problemsSlice } from "#slices/problems/slice.ts";
 import { progressSlice } from "#slices/progress/slice.ts";
 import { questionBankSlice } from "#slices/question-bank/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
@@ -74,6 +75,7 @@ const owners = [
   gamesSlice,
   predictionsSlice,
   skillsSlice,
+  problemsSlice,
   practiceSlice,
   recommendationsSlice,
   chatSlice,

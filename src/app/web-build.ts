@@ -41,6 +41,7 @@ export const sharedWithWeb = [
   "src/base/browser/exam-browser.ts",
   "src/base/stream-events.ts",
   "src/base/subtitles.ts",
+  "src/base/typed-math.ts",
   "src/base/text-encoding.ts",
   "src/base/text-kinds.ts",
   "src/base/time-units.ts",

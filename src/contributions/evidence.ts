@@ -20,6 +20,8 @@ export interface Evidence {
   readonly at: number;
   /** The share of the points, from 0 to 1. Null for what can't be right or wrong, such as reading. */
   readonly credit: number | null;
+  /** Whether the student gave the credit themselves. It then counts less. */
+  readonly isSelfRated?: boolean;
   /** From when the student may know this credit. 0 for always, Infinity while no such time is known. */
   readonly shownFrom: number;
   /** The quiz, game, assignment or material: a thing of the source's `about`. */

@@ -31,6 +31,7 @@ import { classInputs } from "./matrix/live-classes.ts";
 import { ltiInputs } from "./matrix/lti.ts";
 import { practiceInputs } from "./matrix/practice.ts";
 import { predictionInputs } from "./matrix/predictions.ts";
+import { problemInputs } from "./matrix/problems.ts";
 import { quizInputs } from "./matrix/quizzes.ts";
 import { reviewInputs } from "./matrix/reviews.ts";
 import { rosterInputs, webhookInputs } from "./matrix/rosters.ts";
@@ -730,7 +731,8 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     surveys: await surveyInputs(kernel, school, courseId),
     "live-classes": await classInputs(kernel, school, courseId),
     practice: { ...(await practiceInputs(kernel, school, { courseId, materialId })), ...drafting.practice },
-    skills: await skillInputs(kernel, school, courseId),
+    problems: await problemInputs(kernel, school, { courseId, materialId }),
+    skills: await skillInputs(kernel, school, { courseId, materialId }),
     // Last, because a student who turns off personalization stops the exports so far.
     predictions: await predictionInputs(kernel, school.admin.id),
   } satisfies Record<string, Record<string, JsonObject>>;

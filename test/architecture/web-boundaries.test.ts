@@ -33,7 +33,8 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   websites: ["tutor"],
   scorm: ["activities"],
   lti: ["activities", "identity"],
-  practice: ["question-bank", "skills", "tutor"],
+  practice: ["question-bank", "recommendations", "skills", "tutor"],
+  problems: ["practice"],
   surveys: ["activities", "question-bank"],
   quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials"],
 };

@@ -217,8 +217,9 @@ test("with two helpers, the main process passes its connections on, and jobs sti
   const { materialId } = (
     await helper.post("materials/course-material-upload", { courseId, title: "Notes", uploadId })
   ).json;
-  await eventually(async () =>
-    (await helper.get(`materials/get-material-document?materialId=${materialId}`)).text.includes("Gnomons"),
+  await eventually(
+    async () =>
+      (await helper.get(`materials/get-material-document?materialId=${materialId}`)).json.state === "ready",
   );
 
   const unfinished = await beginUpload(client, 2);

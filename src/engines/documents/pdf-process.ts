@@ -3,11 +3,11 @@
  * passages, and is killed. It only reads the parts that the PDF library needs, so the size of the file hardly matters.
  */
 
-import { fstatSync, read } from "node:fs";
-import { fileURLToPath } from "node:url";
-import { getDocument, PDFDataRangeTransport, type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { fstatSync } from "node:fs";
+import { type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { givenFileDescriptor } from "#base/workers/process.ts";
 import { endInTime, type Read } from "./far-side.ts";
+import { LockedError, openPdf } from "./pages/open-pdf.ts";
 import type { Seen } from "./visible/seen.ts";
 
 /** What the process found. */
@@ -19,7 +19,6 @@ export type Finding =
   | { readonly kind: "broken"; readonly reason: string };
 
 const does = process.argv[3];
-const headBytes = 64 * 1024;
 /** Opens this many pages, spread over the file, to check if they exist. */
 const pagesOpenedMax = 50;
 /** Enough pages to tell a title from the usual size of the text. */
@@ -34,15 +33,15 @@ async function inspect(): Promise<Finding> {
   if (bytes === 0) return { kind: "empty" };
   try {
     if (does === "see")
-      return await (await import("./visible/pdf.ts")).seenInPdf(await open(bytes, picturePixelsMax));
+      return await (await import("./visible/pdf.ts")).seenInPdf(await openPdf(bytes, picturePixelsMax));
     // Graders only get the glyphs, because a file can claim any text for them.
     if (does !== "look") await (await import("./pages/actual-text.ts")).keepActualText();
-    const document = await open(bytes, iconPixelsMax);
+    const document = await openPdf(bytes, iconPixelsMax);
     if (does !== "look") {
       const { readPdf } = await import("./pages/read-pdf.ts");
       let opened: Promise<PDFDocumentProxy> | undefined;
       const withPictures = () => {
-        opened ??= open(bytes, picturePixelsMax);
+        opened ??= openPdf(bytes, picturePixelsMax);
         return opened;
       };
       const pagesMax = does === "skim" ? pagesSkimmedMax : Infinity;
@@ -57,58 +56,10 @@ async function inspect(): Promise<Finding> {
   }
 }
 
-async function open(bytes: number, maxImageSize: number): Promise<PDFDocumentProxy> {
-  const loading = getDocument({
-    range: new FileRange(bytes, await bytesAt(0, Math.min(bytes, headBytes))),
-    disableAutoFetch: true,
-    disableStream: true,
-    stopAtErrors: does === "look",
-    maxImageSize,
-    // Decoders for the formats of scanners, and the encodings of East Asian fonts.
-    wasmUrl: folderOf("wasm"),
-    cMapUrl: folderOf("cmaps"),
-    // Names of fonts tell bold terms, code and formulas.
-    fontExtraProperties: true,
-    enableXfa: false,
-    disableFontFace: true,
-    useWorkerFetch: false,
-    useSystemFonts: false,
-    verbosity: 0,
-  });
-  // Without an answer, the library would wait for a password forever.
-  loading.onPassword = () => {
-    throw new LockedError();
-  };
-  return loading.promise;
-}
-
-function folderOf(name: string): string {
-  return `${fileURLToPath(new URL(name, import.meta.resolve("pdfjs-dist/package.json")))}/`;
-}
-
-class LockedError extends Error {}
-
 async function openPages(document: PDFDocumentProxy): Promise<void> {
   const step = Math.max(1, Math.ceil(document.numPages / pagesOpenedMax));
   for (let number = 1; number <= document.numPages; number += step) await document.getPage(number);
   if (document.numPages > 0) await document.getPage(document.numPages);
-}
-
-/** Gives the library the parts of the file that it asks for. */
-class FileRange extends PDFDataRangeTransport {
-  override requestDataRange(begin: number, end: number): void {
-    void bytesAt(begin, end).then((chunk) => this.onDataRange(begin, chunk));
-  }
-}
-
-function bytesAt(begin: number, end: number): Promise<Uint8Array> {
-  return new Promise((resolve, reject) => {
-    const buffer = new Uint8Array(end - begin);
-    read(givenFileDescriptor, buffer, 0, buffer.byteLength, begin, (error, count) => {
-      if (error === null) resolve(buffer.subarray(0, count));
-      else reject(error);
-    });
-  });
 }
 
 endInTime();

@@ -9,7 +9,7 @@ import { type Branch, branchesOf, type Section, sectionsOf, sizeOf } from "./sec
 import { isAboutItsText, nameFromHeadings, nameFromText, subjectWordsOf } from "./topic-names.ts";
 
 /** Raise it when the same files give another guide. Every course is then read again. */
-export const guideVersion = 1;
+export const guideVersion = 2;
 
 export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
   readonly sourceId: string;

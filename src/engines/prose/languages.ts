@@ -40,6 +40,12 @@ interface Grammar {
   /** Counted parts of a course. */
   readonly units: string;
   readonly continued: string;
+  /** Before the number of a problem on a sheet. */
+  readonly problems: string;
+  /** What announces its solution. */
+  readonly solutions: string;
+  /** Titles of files about how a course is run. */
+  readonly organization: string;
 }
 
 const grammars: Readonly<Record<Language, Grammar>> = {
@@ -74,6 +80,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     glossary: "glossary|key terms|vocabulary",
     units: "chapter|section|lecture|lesson|unit|week|part|module|slide|step",
     continued: "cont|cont['’]?d|continued|cnt|ctd",
+    problems: "problem|exercise|question|task|activity|example|ex|q|p",
+    solutions: "(?:sample |model |worked |suggested )?(?:solutions?|answers?)(?: key)?|sol|ans",
+    organization:
+      "syllabus|course (?:outline|information|overview|policies|logistics)|logistics|administrivia|(?:course |class )?schedule|grading(?: policy)?|faq|office hours|code of conduct|academic (?:integrity|honesty)|attendance|late (?:work|policy)",
   },
   de: {
     abbreviations: "bzw|vgl|ggf|sog|evtl|bspw|inkl|engl|Abb|Nr|Kap|Abs|Tab|insb|lat|griech|Mio|allg",
@@ -102,6 +112,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     glossary: "glossar",
     units: "kapitel|abschnitt|vorlesung|woche|teil|folie|schritt",
     continued: "forts|fortsetzung",
+    problems: "(?:haus|präsenz|übungs|zusatz)?aufgabe|übung|frage|beispiel",
+    solutions: "(?:muster)?lösung(?:en|svorschlag|sskizze|shinweise)?|antwort(?:en)?",
+    organization:
+      "organisation|organisatorisches|modulbeschreibung|semesterplan|terminplan|termine|sprechstunden?|prüfungsmodalitäten|benotung",
   },
   es: {
     abbreviations: "Sra?|Dra|Uds?|págs?|ej|aprox|núm",
@@ -128,6 +142,10 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     glossary: "glosario|términos clave",
     units: "capítulo|sección|lección|unidad|semana|tema|parte|paso",
     continued: "continuación",
+    problems: "problema|ejercicio|pregunta|cuestión|ejemplo",
+    solutions: "soluci(?:ón|ones)|respuestas?|resolución",
+    organization:
+      "guía docente|programa del curso|sílabo|cronograma|horario|tutorías|criterios de evaluación",
   },
   fr: {
     abbreviations: "Mme|MM|env|chap",
@@ -153,6 +171,9 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     glossary: "glossaire|lexique",
     units: "chapitre|leçon|semaine|partie|étape",
     continued: "suite",
+    problems: "exercice|problème|exemple",
+    solutions: "corrigés?|corrections?|réponses?",
+    organization: "plan de cours|modalités(?: d.évaluation)?|informations pratiques|emploi du temps",
   },
   ar: {
     abbreviations: "د",
@@ -178,6 +199,9 @@ const grammars: Readonly<Record<Language, Grammar>> = {
     glossary: "المصطلحات",
     units: "الفصل|الدرس|الوحدة",
     continued: "تابع",
+    problems: "(?:ال)?(?:تمرين|سؤال|مسألة|مثال)",
+    solutions: "الحل|الحلول|الإجابة|الجواب",
+    organization: "خطة المقرر|توصيف المقرر|الساعات المكتبية",
   },
 };
 

@@ -6,3 +6,5 @@ export {
   passageRefusals,
   requireOwnAddresses,
 } from "./cited-passages.ts";
+
+export { readableMaterials } from "./readable.ts";

@@ -29,7 +29,7 @@ export function paragraphField(description: string) {
 }
 
 export const PurposeName = z
-  .enum(["language_models", "hosted_models", "personalization", "research", "directory"])
+  .enum(["language_models", "hosted_models", "hosted_photos", "personalization", "research", "directory"])
   .meta({
     id: "ConsentPurpose",
     description:
@@ -71,6 +71,7 @@ export const DisclosureKind = z
     "data_export",
     "observer",
     "manual",
+    "photo_model",
   ])
   .meta({
     id: "DisclosureKind",

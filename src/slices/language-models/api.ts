@@ -14,3 +14,5 @@ export { modelTrial, runTrial } from "./trials/trial.ts";
 
 /** A stream that calls `modelsFor` lists these in its `commands`. */
 export const modelCommands = [beginCall, settleCall] as const;
+
+export { modelOffer } from "./calls/model-offer.ts";

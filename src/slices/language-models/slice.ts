@@ -17,7 +17,7 @@ import { migrations } from "./migrations.ts";
 import { getConsent } from "./rules/get-consent.ts";
 import { getCourseModel } from "./rules/get-course-model.ts";
 import { getSettings } from "./rules/get-settings.ts";
-import { anyModels, hostedModels } from "./rules/purposes.ts";
+import { anyModels, hostedModels, hostedPhotos } from "./rules/purposes.ts";
 import { setConsent } from "./rules/set-consent.ts";
 import { updateRules } from "./rules/update-rules.ts";
 import { findServers } from "./servers/find-servers.ts";
@@ -68,5 +68,5 @@ export const languageModelsSlice = {
   jobs: [testJob],
   schedules: [trimRecords, keepTested],
   nodeSchedules: [syncFiles],
-  contributes: [consentPurpose(anyModels), consentPurpose(hostedModels)],
+  contributes: [consentPurpose(anyModels), consentPurpose(hostedModels), consentPurpose(hostedPhotos)],
 } as const satisfies Slice;

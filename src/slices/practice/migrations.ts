@@ -161,4 +161,17 @@ export const migrations = [
       key: ["course_id", "id"],
     },
   ]),
+  migration("practice/0003-add-exams", [
+    {
+      createTable: "practice_exams",
+      columns: {
+        course_id: "text not null",
+        person_id: "text not null",
+        exam_at: "integer not null",
+        module_ids: "json not null",
+      },
+      key: ["course_id", "person_id"],
+    },
+    { createIndex: "practice_exams_by_person", on: "practice_exams", columns: ["person_id"] },
+  ]),
 ];

@@ -9,4 +9,10 @@ export function roundPath(
   return `/courses/${courseId}/practice/start${query.size === 0 ? "" : `?${query}`}`;
 }
 
-export const cardsPath = (courseId: string): string => `/courses/${courseId}/practice/cards`;
+/** The page of the flashcards that are next, in the whole course or in one topic. */
+export function cardsPath(courseId: string, skillId = ""): string {
+  return `/courses/${courseId}/practice/cards${skillId === "" ? "" : `?skill=${skillId}`}`;
+}
+
+export const problemPath = (courseId: string, problemId: string): string =>
+  `/courses/${courseId}/practice/problems/${problemId}`;

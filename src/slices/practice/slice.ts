@@ -12,6 +12,7 @@ import { approveTerms } from "./guide/approve-terms.ts";
 import { draftCards, listCardDrafts, reviewCardDraft } from "./guide/card-drafts.ts";
 import { reviewedGuide } from "./guide/decisions.ts";
 import { dismissReports } from "./guide/dismiss-reports.ts";
+import { draftTopics, draftTopicsJob, listStudyTopics } from "./guide/draft-topics.ts";
 import { getGuide } from "./guide/get-guide.ts";
 import { getGuideReview } from "./guide/get-guide-review.ts";
 import { indexedTerms } from "./guide/indexed.ts";
@@ -30,6 +31,7 @@ import { getRound } from "./rounds/get-round.ts";
 import { startRound } from "./rounds/start-round.ts";
 import { listSubjects } from "./rules/list-subjects.ts";
 import { setRule } from "./rules/set-rule.ts";
+import { getStudy, setExam } from "./study/get-study.ts";
 import { practiceTables } from "./tables.ts";
 
 export const practiceSlice = {
@@ -38,6 +40,10 @@ export const practiceSlice = {
   audience: "none",
   summary: "The study guide, practice rounds, flashcards and the personal path.",
   operations: [
+    getStudy,
+    setExam,
+    listStudyTopics,
+    draftTopics,
     getOverview,
     startRound,
     getRound,
@@ -75,6 +81,8 @@ export const practiceSlice = {
     {
       reason: "Their own practice.",
       only: [
+        getStudy,
+        setExam,
         getOverview,
         startRound,
         getRound,
@@ -92,6 +100,8 @@ export const practiceSlice = {
     {
       reason: "The study guide. The most missed questions are filtered.",
       only: [
+        listStudyTopics,
+        draftTopics,
         listMostMissed,
         listSubjects,
         getGuideReview,
@@ -106,7 +116,7 @@ export const practiceSlice = {
   ],
   tables: practiceTables,
   course: practiceLife,
-  jobs: [readMaterials],
+  jobs: [readMaterials, draftTopicsJob],
   subscribers: [onSkillsDerived],
   contributes: [
     practiceEvidence,

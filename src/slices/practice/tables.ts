@@ -81,7 +81,7 @@ export const practiceTables = declareTables({
     personal: [],
   }),
 
-  /** A flashcard from an AI assistant. Nothing reads it but its review, which deletes it. */
+  /** A flashcard from an AI assistant or the school's model. Nothing reads it but its review, which deletes it. */
   practice_card_drafts: table({
     columns: {
       course_id: text,
@@ -205,6 +205,22 @@ export const practiceTables = declareTables({
     distributedBy: "course_id",
     personal: ["person_id", "reason", "outcome"],
     person: { theirs: ["person_id"], shown: "Suggested next steps", isPrivate: true },
+  }),
+
+  /** An exam that a student is preparing for. The plan itself follows from what is left to do, on every read. */
+  practice_exams: table({
+    columns: {
+      course_id: text,
+      person_id: text,
+      /** The start of the exam's day where the student is, in milliseconds UTC. */
+      exam_at: integer,
+      /** An empty id is the general contents. */
+      module_ids: textList,
+    },
+    key: ["course_id", "person_id"],
+    indexes: { practice_exams_by_person: ["person_id"] },
+    personal: ["person_id", "exam_at", "module_ids"],
+    person: { theirs: ["person_id"], shown: "Exams to prepare for", isPrivate: true },
   }),
 
   /** What a person said in the onboarding. Someone who skipped it has an empty row. */

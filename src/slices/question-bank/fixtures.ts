@@ -99,5 +99,29 @@ export function exampleItems(imageId: string) {
       ],
     },
     file_upload: { type: "file_upload", text: "Upload your sketch of the Moon.", extensions: ["pdf", "png"] },
+    math: {
+      type: "math",
+      text: "An orbit has the radius $r$ and takes the time $T$. How fast is the planet?",
+      answers: [{ text: "2 pi r / T" }],
+    },
+    steps: {
+      type: "steps",
+      text: "A stone is at the height $20t - 5t^2$. When does it land?",
+      gaps: [
+        {
+          id: "1",
+          kind: "math",
+          prompt: "Factor the height.",
+          answers: [{ text: "5t(4 - t)", form: "factored" }],
+        },
+        {
+          id: "2",
+          kind: "number",
+          prompt: "When is it 0 again?",
+          hint: "Look at the second factor.",
+          numbers: [{ value: "4" }],
+        },
+      ],
+    },
   } satisfies Record<ItemType, ItemContentInput>;
 }

@@ -1,7 +1,8 @@
 /** What other slices may use from skills. Everything else in this folder is private. */
 
 export { masteryUpdated, skillsDerived } from "./events.ts";
-export { questionsBySkill, skillByQuestion } from "./map/matches.ts";
+export { questionsBySkill, skillByQuestion, skillByTask } from "./map/matches.ts";
+export { organizationalMaterials } from "./map/material-roles.ts";
 export { loadTopicFinder, objectivesBySkill, skillOfPassage } from "./map/sections.ts";
 export { courseSkills, moduleTitles, type Skill, skillsByMaterial, skillsOfStudent } from "./map/skills.ts";
 export {

@@ -64,6 +64,29 @@ const chosenMatches = part({
   },
 });
 
+const chosenRoles = part({
+  choice: "outline",
+  rowsEach: 1,
+  read: ({ db, courseId }) =>
+    db
+      .selectFrom("material_roles")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .orderBy("material_id")
+      .execute(),
+  idOf: () => null,
+  async write({ tx, courseId, newIdIfCopied }, rows) {
+    for (const row of rows) {
+      const materialId = newIdIfCopied(row.material_id);
+      if (materialId !== null)
+        await tx
+          .insertInto("material_roles")
+          .values({ ...row, course_id: courseId, material_id: materialId })
+          .execute();
+    }
+  },
+});
+
 export const skillsLife = courseLifeFor<SkillsTables>()({
-  parts: [skills, chosenMatches],
+  parts: [skills, chosenMatches, chosenRoles],
 });

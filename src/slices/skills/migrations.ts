@@ -71,4 +71,16 @@ export const migrations = [
     },
     { createIndex: "skill_updates_by_time", on: "skill_updates", columns: ["due_at"] },
   ]),
+  migration("skills/0002-add-material-roles", [
+    {
+      createTable: "material_roles",
+      columns: {
+        course_id: "text not null",
+        material_id: "text not null",
+        is_organizational: "flag not null",
+        is_manual: "flag not null",
+      },
+      key: ["course_id", "material_id"],
+    },
+  ]),
 ];

@@ -8,6 +8,7 @@ import { deriveSkills } from "./deriving/derive-skills.ts";
 import { createSkill } from "./map/create-skill.ts";
 import { getSkillMap } from "./map/get-skill-map.ts";
 import { listSkillTasks } from "./map/list-skill-tasks.ts";
+import { listMaterialRoles, setMaterialRole } from "./map/material-roles.ts";
 import { mergeSkill } from "./map/merge-skill.ts";
 import { setSkillRemoved } from "./map/set-skill-removed.ts";
 import { setTaskSkill } from "./map/set-task-skill.ts";
@@ -40,6 +41,8 @@ export const skillsSlice = {
     splitSkill,
     listSkillTasks,
     setTaskSkill,
+    listMaterialRoles,
+    setMaterialRole,
     getMastery,
     explainMastery,
     getPersonalization,
@@ -60,6 +63,8 @@ export const skillsSlice = {
         splitSkill,
         listSkillTasks,
         setTaskSkill,
+        listMaterialRoles,
+        setMaterialRole,
       ],
     },
     { reason: "The input names the student.", only: [getMastery, explainMastery] },

@@ -64,6 +64,19 @@ export const skillsTables = declareTables({
     personal: [],
   }),
 
+  /** A material that is about how the course is run, or that an instructor has decided on. All others teach. */
+  material_roles: table({
+    columns: {
+      course_id: text,
+      material_id: text,
+      is_organizational: flag,
+      /** Whether an instructor has decided. Deriving then leaves it alone. */
+      is_manual: flag,
+    },
+    key: ["course_id", "material_id"],
+    personal: [],
+  }),
+
   /** A course whose skills have been derived. */
   skill_courses: table({
     columns: {

@@ -1,2 +1,4 @@
 /** What other slices may use of the tutor. */
 export { answerForGroup } from "./group-answer.ts";
+
+export { rulesRefusals, tutorRules } from "./rules/tutor-rules.ts";

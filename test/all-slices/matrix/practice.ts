@@ -1,6 +1,7 @@
 /** A student who has practiced, in the school for the authorization matrix. */
 
 import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import type { BuiltPerson } from "#slices/identity/fixtures.ts";
 import { buildCard } from "#slices/practice/fixtures.ts";
@@ -23,6 +24,7 @@ export async function practiceInputs(
     reviewCard: { courseId, cardId: await buildCard(kernel, courseId, materialId), rating: "good" },
     reportProblem: { courseId, roundId, position: 0 },
     setProfile: { goal: "master", interests: ["Biology"], minutesPerWeek: 30 },
+    setExam: { courseId, exam: { examAt: kernel.clock.now() + 7 * dayMs, moduleIds: [""] } },
     recordSuggestion: { courseId, stepId: "practice", reason: "new", outcome: "started" },
   };
   for (const [name, input] of Object.entries(changes)) await make(student, `practice.${name}`, input);
@@ -39,6 +41,9 @@ export async function practiceInputs(
     approveTerms: { courseId, termIds: [saveTerm.termId] },
     dismissReports: { courseId, subjectId: itemId },
     getGuide: { courseId },
+    getStudy: { courseId },
+    listStudyTopics: { courseId },
+    draftTopics: { courseId },
     getGuideReview: { courseId },
     setRule,
     getOverview: { courseId },

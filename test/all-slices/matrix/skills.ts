@@ -8,7 +8,7 @@ import { updateSkillsNow } from "#slices/skills/api.ts";
 export async function skillInputs(
   kernel: TestKernel,
   { instructor, student }: Readonly<Record<"instructor" | "student", BuiltPerson>>,
-  courseId: string,
+  { courseId, materialId }: { readonly courseId: string; readonly materialId: string },
 ): Promise<Record<string, JsonObject>> {
   const createSkill = { courseId, title: "Cells" };
   const { skillId } = await kernel.must<{ skillId: string }>(
@@ -17,10 +17,14 @@ export async function skillInputs(
     createSkill,
   );
   await kernel.must(student.token, "skills.setPersonalization", { isOn: false });
+  const setMaterialRole = { courseId, materialId, isOrganizational: false };
+  await kernel.must(instructor.token, "skills.setMaterialRole", setMaterialRole);
   await updateSkillsNow(kernel.kernel, courseId);
   return {
     createSkill,
     getSkillMap: { courseId },
+    listMaterialRoles: { courseId },
+    setMaterialRole,
     updateSkill: { skillId, version: 1, title: "The cell", prerequisiteIds: [], materialIds: [] },
     setSkillRemoved: { skillId, isRemoved: true },
     mergeSkill: { skillId, intoId: "any" },

@@ -149,6 +149,7 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     "assignments.submitForStudent": { by: "teacher", file: pdf },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
+    "problems.uploadSheet": { by: "teacher", file: pdf },
     "live-classes.uploadClassFile": { by: "teacher", file: pdf },
     "slides.addDeckImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "forum.addAttachment": { by: "student", file: fromDemo("04-orion.png") },

@@ -167,7 +167,7 @@ interface CommandOptions {
 export async function runCommand<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
-  key: string,
+  key: string = crypto.randomUUID(),
   { showsOutput = false }: CommandOptions = {},
 ): Promise<CommandOutput<Name>> {
   try {

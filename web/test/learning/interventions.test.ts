@@ -63,7 +63,7 @@ test("an instructor sees what an old message changed, pins practice and writes t
 });
 
 test("a student gets recommendations with reasons, and joins a course from the catalog", async () => {
-  const page = await demo.openAs("mira", `${at}/recommended`, { width: 390, height: 844 });
+  const page = await demo.openAs("mira", `${at}/practice`, { width: 390, height: 844 });
   await page
     .getByText(/^Students who opened/)
     .first()

@@ -89,6 +89,7 @@ test("a new student sets goals, finds their level, practices with the tutor's he
   );
 
   await link("Close").click();
+  await page.locator(".study-topic summary", { hasText: "card" }).first().click();
   await link("Study flashcards").waitFor();
   await look("9-practice", { isChecked: false });
   await link("Study flashcards").click();

@@ -48,7 +48,12 @@ test("a report reaches the instructor, and their edits reach the student", async
   const page = await demo.openAs("ines", path);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByText("Reports: 1").waitFor();
-  assert.deepEqual(await page.locator(".place-tab").allTextContents(), ["Tutor", "Study guide", "Practice"]);
+  assert.deepEqual(await page.locator(".place-tab").allTextContents(), [
+    "Tutor",
+    "Study",
+    "Problem sheets",
+    "Topics and cards",
+  ]);
   assert.deepEqual(await findings(page), []);
   await button("Coasts").press("ArrowDown");
   await page.keyboard.press("d");
@@ -65,7 +70,8 @@ test("a report reaches the instructor, and their edits reach the student", async
   await button("Mark as reviewed").waitFor({ state: "hidden" });
 
   await student.goto(path);
-  await student.getByRole("heading", { name: "Inlets" }).waitFor();
+  for (const topic of ["Coasts", "Inlets"]) await student.locator("summary", { hasText: topic }).click();
+  await student.getByRole("term").filter({ hasText: "Fjord" }).waitFor();
   assert.deepEqual(await student.getByRole("term").allTextContents(), ["Tidal estuary", "Fjord"]);
   assert.equal(await student.getByText("Made automatically").count(), 0);
   assert.deepEqual(await findings(student), []);

@@ -55,7 +55,9 @@ async function fill(school: BuiltCourse): Promise<void> {
     uploadId: await upload("a.png", pixel),
   });
   const shared = await add("courses.addCourseImage", { uploadId: await upload("a.png", pixel) });
-  const contents = Object.values(exampleItems(imageId)) as JsonObject[];
+  // QTI can't say "any equivalent expression". The export's report lists those questions.
+  const { math: _math, steps: _steps, ...exportable } = exampleItems(imageId);
+  const contents = Object.values(exportable) as JsonObject[];
   let link = "https://sky.example/";
   for (let week = 0; week < 10; week++) {
     const { moduleId = "" } = await add("courses.createModule", {

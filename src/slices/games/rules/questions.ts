@@ -31,12 +31,12 @@ export const isItem = (question: FrozenQuestion): question is FrozenItem => "ite
 
 const playableType = ({ type }: ItemContent) => playableTypes.find((each) => each === type);
 
-const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "numeric" } as const;
+const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "numeric", math: "math" } as const;
 
 /** A text with one gap, as most generated questions are, becomes a question with a blank and the gap's key. */
 function withoutSingleGap(content: ItemContent): ItemContent {
   const [gap, second] = content.gaps;
-  if (gap === undefined || second !== undefined) return content;
+  if (gap === undefined || second !== undefined || content.type === "steps") return content;
   const { id, kind, weight: _weight, ...key } = gap;
   const text = content.text.replace(`[[${id}]]`, "___");
   return { ...content, ...key, type: typeOfGap[kind], text, gaps: [] };

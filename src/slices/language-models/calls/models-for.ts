@@ -26,6 +26,7 @@ import {
 import type { LanguageModelsTables } from "../tables.ts";
 import { modelKey, reportedWindow, trialResults, whyUnable } from "../trials/results.ts";
 import { createMeter } from "./meter.ts";
+import { photosFor } from "./model-offer.ts";
 import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
 import { obstacleTo, smallCall } from "./usage.ts";
@@ -58,6 +59,11 @@ export interface ModelsInUse {
    * `not_allowed` without it. A hosted one is in their log of disclosures.
    */
   quoting(authorIds: readonly string[]): ChatModel | null;
+  /**
+   * The chat model for a request with the person's own photo, or null if it can't get one. A hosted one needs their
+   * separate consent, and is in their log of disclosures. The stream must list `logDisclosures`.
+   */
+  withPhotos(): Promise<ChatModel | null>;
   /** What the calls that have ended cost, in the school's currency. */
   spent(): number;
 }
@@ -83,6 +89,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       can: () => false,
       refusing,
       quoting: () => null,
+      withPhotos: async () => null,
       spent: () => 0,
     };
   const { chat, about, search, account, rules, results } = plan;
@@ -106,8 +113,8 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     };
   const caller = context.isBatch ? { id: use.courseId, isBatch: true } : { id: use.personId, isBatch: false };
   const send = completeOn(models, chat, { ...caller, rules });
-  const modelOf = (complete: Complete) =>
-    chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, about);
+  const modelOf = (complete: Complete, seesImages = about.seesImages) =>
+    chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, { ...about, seesImages });
   function quoting(personIds: readonly string[]): ChatModel {
     const logged = meter.metered(chat, async function* (completion, signal) {
       if (chat.isHosted)
@@ -124,8 +131,26 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       yield* logged(completion, signal);
     });
   }
+  async function withPhotos(): Promise<ChatModel | null> {
+    const isAllowed = async () =>
+      (await context.read((database) => photosFor(database, chat, use.personId))) === "yes";
+    if (!(await isAllowed())) return null;
+    const logged = meter.metered(chat, async function* (completion, signal) {
+      if (!(await isAllowed())) throw new ModelFailure("not_allowed");
+      if (chat.isHosted)
+        await logDisclosureOutside(context, {
+          kind: "photo_model",
+          personIds: [use.personId],
+          recipient: new URL(chat.url).host,
+        });
+      yield* send(completion, signal);
+    });
+    return modelOf(logged, true);
+  }
+
   return {
     chat: modelOf(meter.metered(chat, send)),
+    withPhotos,
     webSearch: search === null ? null : searchOn(search),
     reason: null,
     can: (ability) => whyUnable(results, ability) === null,

@@ -16,6 +16,9 @@ export const hostedModels: Purpose = {
   mode: "opt_out",
 };
 
+/** Photos of a person's work, for a model outside the school. Nothing can be removed from them. */
+export const hostedPhotos: Purpose = { name: "hosted_photos", mode: "opt_in" };
+
 /** Both purposes of one person, on the scale of the school's rule. */
 export async function consentOf(database: Database, personId: string): Promise<Consent> {
   if (!(await hasConsent(database, anyModels, personId))) return "none";

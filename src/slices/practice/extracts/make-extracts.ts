@@ -19,6 +19,9 @@ import type { PracticeExtractsTable, PracticeTermsTable } from "../tables.ts";
 
 export type NewExtract = Omit<PracticeExtractsTable, "course_id" | "position">;
 
+/** A card with a slide on its back needs no sentence that stands alone. A question does. */
+type FoundTerm = CourseTerm & { readonly isDefinedBySlide?: true };
+
 interface DecidedTerm extends CourseTerm {
   readonly id: string;
   readonly status: TermStatus;
@@ -33,7 +36,7 @@ export const termIdOf = (term: string): string => idOf("card", plainInlineText(t
 
 /** The same terms and decisions always give the same extracts. A suggested term has no question, and is no wrong option. */
 export async function makeExtracts(
-  found: readonly CourseTerm[],
+  found: readonly FoundTerm[],
   decisions: readonly PracticeTermsTable[],
   tools: {
     readonly passages: readonly IndexedPassage[];
@@ -79,7 +82,7 @@ export async function makeExtracts(
     });
     // No question may bring back a wording that an instructor has replaced.
     if (status !== "approved" && written.some((row) => row.id === id)) continue;
-    const question = await ask(term);
+    const question = term.isCertain ? await ask(term) : null;
     const wording = question && withOptions(question);
     if (question === null || wording === null) continue;
     const rivals = question.rivals.flatMap((rival) => {
@@ -103,7 +106,7 @@ export async function makeExtracts(
  * stays there, so that it's shown and hidden with that material.
  */
 export function withDecisions(
-  found: readonly CourseTerm[],
+  found: readonly FoundTerm[],
   decisions: readonly PracticeTermsTable[],
   materialIds: ReadonlySet<string> = new Set(),
 ): DecidedTerm[] {
@@ -121,8 +124,12 @@ export function withDecisions(
     const row = isElsewhere ? undefined : decided;
     if (row?.decision === "written") return { ...term, ...asWritten(row) };
     const status =
-      row?.definition === term.definition ? "approved" : term.isCertain ? "automatic" : "suggested";
-    return { ...term, id, status, isCertain: status !== "suggested", skillId: "" };
+      row?.definition === term.definition
+        ? "approved"
+        : term.isCertain || term.isDefinedBySlide
+          ? "automatic"
+          : "suggested";
+    return { ...term, id, status, isCertain: term.isCertain || status === "approved", skillId: "" };
   });
 }
 

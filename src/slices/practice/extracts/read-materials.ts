@@ -5,6 +5,7 @@ import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import { isSameJson } from "#base/json.ts";
 import { keyTermsOf } from "#engines/guide/key-terms.ts";
+import { withSlideTerms } from "#engines/guide/slide-terms.ts";
 import { guideVersion } from "#engines/guide/topics.ts";
 import type { Database } from "#engines/store/port.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
@@ -14,7 +15,7 @@ import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
 import { listMaterialOutline, materialSubject } from "#slices/materials/api.ts";
 import { type IndexedPassage, passagesOfSources } from "#slices/search/api.ts";
-import { skillsDerived } from "#slices/skills/api.ts";
+import { organizationalMaterials, skillsDerived } from "#slices/skills/api.ts";
 import { decisionsIn } from "../guide/decisions.ts";
 import { storeRule } from "../rules/rules.ts";
 import { job, type PracticeSourcesTable, type PracticeTables } from "../tables.ts";
@@ -35,7 +36,7 @@ export const readMaterials = job({
   async run(run) {
     const { input, read, write, signal, services, progress } = run;
     const { courseId } = input;
-    const { materials, decisions, state } = await read((db) => basisOf(db, courseId));
+    const { materials, decisions, organizational, state } = await read((db) => basisOf(db, courseId));
     const sources = await read((db) => sourcesIn(db, courseId));
     const texts = new Map<string, IndexedPassage[]>();
     for (const [at, { materialId }] of materials.entries()) {
@@ -48,7 +49,7 @@ export const readMaterials = job({
     const excludedAmong = await read((db) => loadExclusionFinder(db, courseId));
     for (const materialId of sources.keys())
       while (!texts.has(materialId) && (await write(({ tx }) => dropSource(tx, courseId, materialId))));
-    const passages = [...texts.values()].flat();
+    const passages = [...texts].flatMap(([materialId, own]) => (organizational.has(materialId) ? [] : own));
     // A recording can get captions, and a scan its text, without a new revision.
     const edition = editionOf(
       state,
@@ -56,11 +57,15 @@ export const readMaterials = job({
       passages.reduce((sum, { markdown }) => sum + markdown.length, 0),
     );
     if (materials.every(({ materialId }) => sources.get(materialId)?.edition === edition)) return {};
-    const extracts = await makeExtracts(await keyTermsOf(passages, "file"), decisions, {
-      passages,
-      embedder: services.embedder,
-      signal,
-    });
+    const extracts = await makeExtracts(
+      await withSlideTerms(await keyTermsOf(passages, "file"), passages),
+      decisions,
+      {
+        passages,
+        embedder: services.embedder,
+        signal,
+      },
+    );
     for (const id of excludedAmong(extracts))
       await write(({ tx }) =>
         storeRule(tx, { course_id: courseId, subject_id: id, kind: "extract", rule: "excluded" }),
@@ -87,10 +92,15 @@ export const readMaterials = job({
 async function basisOf(db: Kysely<PracticeTables>, courseId: string) {
   const materials = await listMaterialOutline(db, courseId);
   const decisions = await decisionsIn(db, courseId);
+  const organizational = await organizationalMaterials(db, courseId);
   const state = editionOf(
-    JSON.stringify([decisions, materials.map(({ materialId, revision }) => [materialId, revision])]),
+    JSON.stringify([
+      decisions,
+      [...organizational].sort(),
+      materials.map(({ materialId, revision }) => [materialId, revision]),
+    ]),
   );
-  return { materials, decisions, state };
+  return { materials, decisions, organizational, state };
 }
 
 /**

@@ -1,7 +1,8 @@
 import { z } from "zod";
+import { isSlide } from "#base/place-address.ts";
 import { exactTime } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
-import { courseIdField } from "#slices/courses/api.ts";
+import { courseIdField, idField } from "#slices/courses/api.ts";
 import { openExtracts } from "../extracts/extracts.ts";
 import { practicesInCourse } from "../policy.ts";
 import { loadCatalog } from "../questions/catalog.ts";
@@ -17,6 +18,10 @@ const Flashcard = z
     term: z.string(),
     meaning: z.string().meta({ description: "Markdown." }),
     passage: Passage,
+    slide: z
+      .object({ materialId: z.string(), place: z.string() })
+      .nullable()
+      .meta({ description: "The slide that defines it, for its back." }),
     isAutomatic: isAutomaticField,
     isNew: z.boolean(),
     intervals: z
@@ -30,7 +35,10 @@ export const getCards = operation({
   summary: "Gets your next flashcards in a course: those that are due, then new ones.",
   kind: "read",
   underView: "closed",
-  input: z.strictObject({ courseId: courseIdField }),
+  input: z.strictObject({
+    courseId: courseIdField,
+    skillId: idField("a topic, for its cards only").optional(),
+  }),
   output: z.object({
     cards: z.array(Flashcard),
     nextDueAt: z
@@ -45,7 +53,10 @@ export const getCards = operation({
     const practicing = practicingOf(db, context);
     const { due, unseen, nextDueAt } = await loadDeck(practicing, await loadCatalog(practicing));
     const cards = [];
-    const session = [...due, ...unseen].slice(0, sessionLength);
+    const { skillId } = context.input;
+    const session = [...due, ...unseen]
+      .filter((card) => skillId === undefined || card.skillId === skillId)
+      .slice(0, sessionLength);
     for (const card of await openExtracts(db, practicing.courseId, session)) {
       const { content, passage } = card;
       const row = await ownCards(practicing)
@@ -62,6 +73,7 @@ export const getCards = operation({
         term: card.prompt,
         meaning: content,
         passage,
+        slide: isSlide(card.place) ? { materialId: card.materialId, place: card.place } : null,
         isAutomatic: card.status === "automatic",
         isNew: !row,
         intervals,

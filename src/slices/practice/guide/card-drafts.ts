@@ -1,4 +1,5 @@
-/** Flashcards that an AI assistant has drafted. One becomes a key term of the study guide when an instructor accepts it. */
+/** Flashcards that a model or an AI assistant has drafted. One becomes a key term of the study guide when an instructor accepts it. */
+
 import { setImmediate } from "node:timers/promises";
 import type { Kysely } from "kysely";
 import { z } from "zod";
@@ -6,7 +7,9 @@ import { placeAddress } from "#base/place-address.ts";
 import { pathField } from "#contributions/subject.ts";
 import { supportFor } from "#engines/prose/support.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { JobType } from "#kernel/declare/job.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import {
   authorOf,
   citedPassages,
@@ -16,13 +19,18 @@ import {
 } from "#slices/assistants/api.ts";
 import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline, materialSubject } from "#slices/materials/api.ts";
+import type { IndexedPassage } from "#slices/search/api.ts";
 import { currentExtracts } from "../extracts/extracts.ts";
 import { termIdOf } from "../extracts/make-extracts.ts";
 import { operation, type PracticeTables } from "../tables.ts";
 import { isTwin, wordingFields, writeTerm } from "./save-term.ts";
 
+export const draftTopicsType: JobType<{ courseId: string; personId: string }> = {
+  name: "practice.draftTopics",
+};
+
 /** In one course. */
-const waitingMax = 100;
+const waitingMax = 400;
 
 const DraftedCard = z
   .strictObject({
@@ -42,6 +50,53 @@ function draftsIn(db: Kysely<PracticeTables>, courseId: string) {
     .orderBy("material_id")
     .orderBy("term")
     .execute();
+}
+
+/** A card with the words that support it, or null if it has none. */
+export type SupportedCard = Readonly<Record<"term" | "definition", string>> & {
+  readonly support: {
+    readonly quote: string;
+    readonly passage: Pick<IndexedPassage, "sourceId" | "heading" | "place">;
+  } | null;
+};
+
+/** Saves the cards that pass the checks, and says why the others didn't. */
+export async function addDrafts(
+  tx: Kysely<PracticeTables>,
+  { courseId, assistant }: Readonly<Record<"courseId" | "assistant", string>>,
+  cards: readonly SupportedCard[],
+) {
+  const materials = await listMaterialOutline(tx, courseId);
+  const inGuide = await currentExtracts(tx, { courseId, materials, kind: "card" });
+  const waiting = (await draftsIn(tx, courseId)).map(({ id, term }) => ({ id, prompt: term }));
+  const refused = [];
+  for (const [index, { term, definition, support }] of cards.entries()) {
+    const id = termIdOf(term);
+    if (support === null)
+      refused.push({
+        index,
+        why: "Copy the source exactly from the passages, up to three sentences in a row.",
+      });
+    else if ([...inGuide, ...waiting].some((card) => isTwin(card, id, term)))
+      refused.push({ index, why: "The course already has a card for this term." });
+    else if (waiting.length >= waitingMax)
+      refused.push({ index, why: `${waitingMax} cards are already waiting for review.` });
+    else {
+      const { quote, passage } = support;
+      const source = {
+        quote,
+        material_id: passage.sourceId,
+        heading: passage.heading,
+        place: passage.place,
+      };
+      await tx
+        .insertInto("practice_card_drafts")
+        .values({ ...source, course_id: courseId, id, term, definition, assistant })
+        .execute();
+      waiting.push({ id, prompt: term });
+    }
+  }
+  return refused;
 }
 
 /** Like a card that is made from the text, each has a quotation, and a term of its own. */
@@ -73,36 +128,7 @@ export const draftCards = operation({
     return cards;
   },
   async handle({ input: { courseId }, facts, actor, tx }) {
-    const materials = await listMaterialOutline(tx, courseId);
-    const inGuide = await currentExtracts(tx, { courseId, materials, kind: "card" });
-    const waiting = (await draftsIn(tx, courseId)).map(({ id, term }) => ({ id, prompt: term }));
-    const refused = [];
-    for (const [index, { term, definition, support }] of facts.entries()) {
-      const id = termIdOf(term);
-      if (support === null)
-        refused.push({
-          index,
-          why: "Copy the source exactly from the passages, up to three sentences in a row.",
-        });
-      else if ([...inGuide, ...waiting].some((card) => isTwin(card, id, term)))
-        refused.push({ index, why: "The course already has a card for this term." });
-      else if (waiting.length >= waitingMax)
-        refused.push({ index, why: `${waitingMax} cards are already waiting for review.` });
-      else {
-        const { quote, passage } = support;
-        const source = {
-          quote,
-          material_id: passage.sourceId,
-          heading: passage.heading,
-          place: passage.place,
-        };
-        await tx
-          .insertInto("practice_card_drafts")
-          .values({ ...source, course_id: courseId, id, term, definition, assistant: authorOf(actor) })
-          .execute();
-        waiting.push({ id, prompt: term });
-      }
-    }
+    const refused = await addDrafts(tx, { courseId, assistant: authorOf(actor) }, facts);
     return { saved: facts.length - refused.length, refused, path: `/courses/${courseId}/guide` };
   },
 });
@@ -121,10 +147,10 @@ const CardDraft = z
 /** All of a course, material by material. */
 export const listCardDrafts = operation({
   name: "practice.listCardDrafts",
-  summary: "Lists the flashcards that AI assistants have drafted.",
+  summary: "Lists the flashcards that the school's model and AI assistants have drafted.",
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
-  output: z.object({ drafts: z.array(CardDraft) }),
+  output: z.object({ drafts: z.array(CardDraft), job: jobField }),
   policy: teachesCourse,
   async handle({ input: { courseId }, db }) {
     const drafts = (await draftsIn(db, courseId)).map((row) => ({
@@ -132,7 +158,7 @@ export const listCardDrafts = operation({
       draftId: row.id,
       path: placeAddress(materialSubject.path({ courseId, id: row.material_id }), row.place, row.quote),
     }));
-    return { drafts };
+    return { drafts, job: await jobAbout(db, [draftTopicsType], courseId) };
   },
 });
 

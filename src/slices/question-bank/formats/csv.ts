@@ -209,6 +209,9 @@ function keyOf(cell: Cell, rich: (markdown: string) => string, reading: Reading)
       return { type, modelAnswer: rich(cell("answer")) };
     case "hotspot":
       throw new Unconvertible("A hotspot needs an image, which a table can't hold.");
+    case "math":
+    case "steps":
+      throw new Unconvertible("Write this type of question in Lyceum. A table can't hold it.");
   }
 }
 
@@ -225,7 +228,7 @@ export const csvFile = (rows: readonly string[]): string => csvText([titles], { 
 export function writeCsv(item: NewItem): string {
   const content = fixed(item.content);
   const { type, options } = content;
-  if (type === "hotspot") throw noSuchType();
+  if (type === "hotspot" || type === "math" || type === "steps") throw noSuchType();
   const texts =
     type === "matching"
       ? pairsOf(content).map((pair) => pair.join(" -> ").trim())

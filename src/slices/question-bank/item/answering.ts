@@ -1,7 +1,8 @@
 /** What students see of an item, what they send, and what they get back. */
+
 import { z } from "zod";
 import { ItemType, responseFilesMax } from "./content.ts";
-import { GapKind, ImagePoint, ItemRegion, listOf, typedLengthMax } from "./parts.ts";
+import { GapKind, ImagePoint, ItemRegion, listOf, MathForm, typedLengthMax } from "./parts.ts";
 
 export const essayLengthMax = 100_000;
 
@@ -15,7 +16,17 @@ export const ShownItem = z
       .array(ShownOption)
       .meta({ description: "For a hotspot, the labels of its regions, if it offers a list." }),
     prompts: z.array(ShownOption),
-    gaps: z.array(z.object({ id: z.string(), kind: GapKind, options: z.array(ShownOption) })),
+    gaps: z.array(
+      z.object({
+        id: z.string(),
+        kind: GapKind,
+        options: z.array(ShownOption),
+        prompt: z.string().optional(),
+        hint: z.string().optional(),
+        form: MathForm.optional(),
+      }),
+    ),
+    form: MathForm.optional().meta({ description: "What a mathematical answer needs for full points." }),
     unit: z.string().meta({ description: "The unit that is assumed if none is typed." }),
     needsUnit: z.boolean(),
     image: z.object({ imageId: z.string(), alt: z.string() }).nullable(),

@@ -28,6 +28,8 @@ export const ItemType = z
     "hotspot",
     "essay",
     "file_upload",
+    "math",
+    "steps",
   ])
   .meta({ id: "ItemType" });
 export type ItemType = z.output<typeof ItemType>;
@@ -61,7 +63,7 @@ export const ItemContent = z
       .default(0)
       .meta({ description: "The share lost without a unit. 0 makes it optional." }),
     prompts: listOf(ItemPrompt),
-    gaps: listOf(ItemGap),
+    gaps: listOf(ItemGap).meta({ description: "The gaps of a text, or the steps of a question." }),
     image: short.default("").meta({ description: "The image to point at, as ![description](image:ID)." }),
     regions: listOf(ItemRegion).meta({ description: "Where they overlap, the first counts." }),
     modelAnswer: long.default(""),
@@ -95,6 +97,8 @@ export const fieldsOfType: Readonly<Record<ItemType, readonly (keyof ItemContent
   matching: [...scored, "prompts", "options", "shuffle", "scoring"],
   ordering: [...scored, "options", "scoring"],
   gap_text: [...scored, "gaps", "scoring"],
+  math: [...scored, "answers"],
+  steps: [...scored, "gaps", "scoring"],
   hotspot: [...scored, "image", "regions"],
   essay: [...byHand, "template", "wordsMin", "wordsMax"],
   file_upload: [...byHand, "filesMax", "extensions"],
@@ -103,18 +107,18 @@ export const fieldsOfType: Readonly<Record<ItemType, readonly (keyof ItemContent
 /** Whether a person has to grade the answers. */
 export const isGradedByHand = (type: ItemType): boolean => fieldsOfType[type].includes("rubric");
 
-const blank = ItemContent.parse({ type: "essay", text: "" });
+export const blankItem = ItemContent.parse({ type: "essay", text: "" });
 
 /** The content without what its type doesn't use. */
 export function tidied(content: ItemContent): ItemContent {
   const used: ItemContent = {
-    ...blank,
+    ...blankItem,
     ...Object.fromEntries(fieldsOfType[content.type].map((name) => [name, content[name]])),
   };
   const gaps = used.gaps.map((gap) => ({
     ...gap,
     options: gap.kind === "dropdown" ? gap.options : [],
-    answers: gap.kind === "text" ? gap.answers : [],
+    answers: gap.kind === "text" || gap.kind === "math" ? gap.answers : [],
     numbers: gap.kind === "number" ? gap.numbers : [],
   }));
   return { ...used, gaps };

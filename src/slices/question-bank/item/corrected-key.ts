@@ -64,7 +64,8 @@ const variants = ({ seen, newer, seed }: Versions) =>
 
 /** Rewording is the author's business. But with other numbers, images or units, a right answer would become wrong. */
 function hasSameValues(seen: Variant, newer: Variant): boolean {
-  const valuesIn = ({ text, image }: Variant) => [
+  const valuesIn = ({ text, image, gaps }: Variant) => [
+    ...gaps.flatMap(({ prompt }) => prompt?.match(/\p{Nd}+/gu) ?? []),
     ...imageIdsIn([text, image]),
     ...(text.replaceAll(/\[\[[\w-]+\]\]|\(image:\w+\)/g, " ").match(/\p{Nd}+/gu) ?? []),
   ];
@@ -145,7 +146,8 @@ function pairGaps(seen: Variant, newer: Variant): (readonly [ItemGap, ItemGap])[
 }
 
 /** The gaps in reading order, each with the words since the gap before it. */
-function gapsInText({ text, gaps }: Variant): Part[] {
+function gapsInText({ type, text, gaps }: Variant): Part[] {
+  if (type === "steps") return gaps.map(({ id, prompt = "" }) => ({ id, text: prompt }));
   return gaps
     .map(({ id }) => ({ id, at: text.indexOf(`[[${id}]]`) }))
     .sort((one, other) => one.at - other.at)
@@ -163,7 +165,15 @@ function gapsInText({ text, gaps }: Variant): Part[] {
 function correctGaps(seen: Variant, newer: Variant): ItemGap[] | null {
   const gaps = pairGaps(seen, newer)?.flatMap(([gap, twin]) => {
     const options = correctOptions(gap, twin);
-    return options === null ? [] : { ...twin, id: gap.id, shuffle: gap.shuffle, options };
+    return options === null
+      ? []
+      : {
+          ...twin,
+          id: gap.id,
+          shuffle: gap.shuffle,
+          options,
+          ...(gap.prompt !== undefined && { prompt: gap.prompt }),
+        };
   });
   return gaps?.length === seen.gaps.length ? gaps : null;
 }

@@ -39,6 +39,13 @@ export const ItemPrompt = z
   .meta({ id: "ItemPrompt", description: "Something to match, and the option that belongs to it." });
 export type ItemPrompt = z.output<typeof ItemPrompt>;
 
+export const MathForm = z.enum(["any", "factored", "expanded", "simplified"]).meta({
+  id: "MathForm",
+  description:
+    "As far as the key is: `factored` into as many factors, `expanded` into as few terms, or `simplified` to its length.",
+});
+export type MathForm = z.output<typeof MathForm>;
+
 export const AcceptedText = z
   .strictObject({
     text: z.string().max(typedLengthMax),
@@ -46,6 +53,7 @@ export const AcceptedText = z
       description:
         "In a wildcard, * is any text and \\* is a star. A pattern (RE2) must match the whole answer.",
     }),
+    form: MathForm.optional(),
     credit: credit.default(1),
     feedback,
   })
@@ -88,7 +96,9 @@ export const keyFields = {
   options: listOf(ItemOption).meta({
     description: "To choose from, to match with, or in the correct order.",
   }),
-  answers: listOf(AcceptedText).meta({ description: "For typed text. The first that matches counts." }),
+  answers: listOf(AcceptedText).meta({
+    description: "For typed text or mathematics. The first that matches counts.",
+  }),
   isCaseSensitive: z.boolean().default(false),
   typos: z
     .int()
@@ -102,7 +112,7 @@ export const keyFields = {
   shuffle: z.boolean().default(true).meta({ description: "Whether a quiz may shuffle the options." }),
 };
 
-export const GapKind = z.enum(["text", "number", "dropdown"]).meta({ id: "GapKind" });
+export const GapKind = z.enum(["text", "number", "dropdown", "math"]).meta({ id: "GapKind" });
 
 export const ItemGap = z
   .strictObject({
@@ -110,6 +120,11 @@ export const ItemGap = z
       description: "The gap 1 is where the text says [[1]]. Students can see this id.",
     }),
     kind: GapKind,
+    prompt: feedback.unwrap().optional().meta({ description: "Of a step: what it asks, in Markdown." }),
+    hint: feedback
+      .unwrap()
+      .optional()
+      .meta({ description: "Of a step: Markdown that students can open at any time." }),
     weight: z.number().positive().max(1_000).default(1),
     ...keyFields,
   })

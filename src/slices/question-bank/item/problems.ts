@@ -1,15 +1,20 @@
 /** What must be fixed before an item can be saved. */
+
 import type { Problem } from "#kernel/declare/errors.ts";
-import { type ItemContent, tidied } from "./content.ts";
+import { blankItem, type ItemContent, tidied } from "./content.ts";
 import { formulaProblems } from "./formula-problems.ts";
 import { imageIdsIn, imageIn } from "./image-ids.ts";
 import { patternSource } from "./match-text.ts";
+import { mathKeyProblem } from "./math/match-math.ts";
 import type { AcceptedText, ItemGap, ItemOption } from "./parts.ts";
 import { compilePattern, costOf, patternCostMax, patternSizeMax } from "./patterns.ts";
 import { pointIn } from "./regions.ts";
+import { variantOf } from "./variant.ts";
 
 const itemBytesMax = 128 * 1024;
 const itemImagesMax = 50;
+const stepsMax = 12;
+const mathAnswersMax = 8;
 
 const when = (isWrong: boolean, field: string, message: string): Problem[] =>
   isWrong ? [{ field, message }] : [];
@@ -60,6 +65,25 @@ function problemsOfType(content: ItemContent): Problem[] {
     }
     case "short_text":
       return answerProblems(content.answers, "answers");
+    case "math":
+      return mathProblems(content, content.answers, "answers");
+    case "steps":
+      return [
+        ...when(gaps.length === 0, "gaps", "Add at least one step."),
+        ...when(gaps.length > stepsMax, "gaps", `Use at most ${stepsMax} steps.`),
+        ...twice(
+          gaps.map(({ id }) => id),
+          "gaps",
+        ),
+        ...gaps
+          .slice(0, stepsMax)
+          .flatMap((gap, at) => [
+            ...when(isEmpty(gap.prompt ?? ""), `gaps.${at}.prompt`, "Say what this step asks."),
+            ...(gap.kind === "math"
+              ? mathProblems(content, gap.answers, `gaps.${at}.answers`)
+              : gapProblems(gap, `gaps.${at}`)),
+          ]),
+      ];
     case "numeric":
       return [
         ...keyProblems(content.numbers, "numbers"),
@@ -91,6 +115,11 @@ function problemsOfType(content: ItemContent): Problem[] {
             content.text.split(`[[${gap.id}]]`).length !== 2,
             "text",
             `Put [[${gap.id}]] in the text exactly once.`,
+          ),
+          ...when(
+            gap.kind === "math",
+            `gaps.${at}.kind`,
+            "For mathematical answers, use a question with steps.",
           ),
           ...gapProblems(gap, `gaps.${at}`),
         ]),
@@ -171,6 +200,24 @@ function choiceProblems(options: readonly ItemOption[], field: string): Problem[
 
 function answerProblems(answers: readonly AcceptedText[], field: string): Problem[] {
   return [...emptyTexts(answers, field), ...keyProblems(answers, field)];
+}
+
+/** Stops at the first key that can't be read, because each may take its whole time limit. */
+function mathProblems(
+  { parameters }: ItemContent,
+  answers: readonly AcceptedText[],
+  field: string,
+): Problem[] {
+  if (answers.length > mathAnswersMax)
+    return [
+      { field, message: `List at most ${mathAnswersMax} answers. Equivalent ones are accepted anyway.` },
+    ];
+  for (const [at, answer] of answers.entries()) {
+    const { text } = variantOf({ ...blankItem, parameters, text: answer.text }, 1);
+    const message = isEmpty(text) ? null : mathKeyProblem({ ...answer, text });
+    if (message !== null) return [{ field: `${field}.${at}.text`, message }];
+  }
+  return answerProblems(answers, field);
 }
 
 function gapProblems(gap: ItemGap, field: string): Problem[] {

@@ -13,6 +13,8 @@ const answeredWith: Readonly<Record<ItemType, readonly string[]>> = {
   matching: ["parts"],
   ordering: ["optionIds"],
   gap_text: ["parts"],
+  math: ["text"],
+  steps: ["parts"],
   hotspot: ["point", "optionIds"],
   essay: ["text"],
   file_upload: ["fileIds"],

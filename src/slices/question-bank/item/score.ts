@@ -6,6 +6,7 @@ import { isGradedByHand } from "./content.ts";
 import { calculate } from "./formula.ts";
 import { formulasOf, matchNumber } from "./match-number.ts";
 import { matchText } from "./match-text.ts";
+import { isTooSlow, matchMath } from "./math/match-math.ts";
 import { type ItemGap, type ItemOption, typedLengthMax } from "./parts.ts";
 import { contains, listedRegions } from "./regions.ts";
 import { isBlank } from "./response.ts";
@@ -35,7 +36,8 @@ export const bestOf = <Part extends { readonly credit: number }>(parts: readonly
 /** The share of the points and the feedback. A blank answer gets 0, also for an essay. */
 export function score(variant: Variant, response: ItemResponse | null): ItemScore {
   if (response === null || isBlank(response)) return whole(undefined);
-  if (isGradedByHand(variant.type) || lacksKey(variant)) return { fraction: null, parts: [], feedback: "" };
+  if (isGradedByHand(variant.type) || lacksKey(variant) || takesTooLong(variant, response))
+    return { fraction: null, parts: [], feedback: "" };
   const scored = scoreByType(variant, response);
   const share = Math.round(scored.fraction * 1e9) / 1e9;
   const fraction = variant.scoring === "all_or_nothing" && share < 1 ? 0 : share;
@@ -52,6 +54,13 @@ function lacksKey({ numbers, gaps, values }: Variant): boolean {
     .some(([, formula]) => calculate(formula, values).problem !== null);
 }
 
+function takesTooLong({ type, gaps }: Variant, { text, parts }: ItemResponse): boolean {
+  const inSteps = parts.filter(({ id }) => gaps.some((gap) => gap.id === id && gap.kind === "math"));
+  return (type === "math" ? [text.slice(0, typedLengthMax)] : inSteps.map(({ value }) => value)).some(
+    isTooSlow,
+  );
+}
+
 function scoreByType(variant: Variant, response: ItemResponse): Scored {
   const { optionIds, point } = response;
   const typed = response.text.slice(0, typedLengthMax);
@@ -61,6 +70,8 @@ function scoreByType(variant: Variant, response: ItemResponse): Scored {
       return scoreChoices(variant, optionIds);
     case "short_text":
       return whole(matchText(variant, typed));
+    case "math":
+      return whole(matchMath(variant.answers, typed));
     case "numeric":
       return scoreQuantity(variant, typed);
     case "ordering":
@@ -73,6 +84,7 @@ function scoreByType(variant: Variant, response: ItemResponse): Scored {
         }),
       );
     case "gap_text":
+    case "steps":
       return mean(
         variant.gaps.map((gap) => part(gap.id, matchGap(variant, gap, given(gap.id)))),
         variant.gaps.map(({ weight }) => weight),
@@ -103,6 +115,7 @@ function mean(parts: Scored["parts"], weights = parts.map(() => 1)): Scored {
 
 function matchGap({ values }: Variant, gap: ItemGap, given: string): Match {
   if (gap.kind === "dropdown") return bestOf(alike(gap.options, given));
+  if (gap.kind === "math") return matchMath(gap.answers, given);
   return gap.kind === "text" ? matchText(gap, given) : matchNumber(gap.numbers, exactReadings(given), values);
 }
 

@@ -1,7 +1,9 @@
 /** Takes the key out of a variant. */
+
 import type { ShownItem } from "./answering.ts";
 import { imageIn } from "./image-ids.ts";
 import { listedRegions } from "./regions.ts";
+import { bestOf } from "./score.ts";
 import { chanceOf, type Variant } from "./variant.ts";
 
 type Options = ShownItem["options"];
@@ -46,7 +48,10 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
       id: gap.id,
       kind: gap.kind,
       options: gap.kind === "dropdown" ? listed(gap.options, gap.shuffle, gap.id) : [],
+      ...(type === "steps" && { prompt: gap.prompt ?? "", hint: gap.hint ?? "" }),
+      ...(gap.kind === "math" && formOf(gap)),
     })),
+    ...(type === "math" && formOf(variant)),
     unit: needsUnit ? "" : unit,
     needsUnit,
     image: imageIn(variant.image),
@@ -57,3 +62,5 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
     extensions: variant.extensions,
   };
 }
+
+const formOf = ({ answers }: Pick<Variant, "answers">) => ({ form: bestOf(answers)?.form ?? "any" });

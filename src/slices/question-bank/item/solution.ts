@@ -29,12 +29,14 @@ function correctAnswer(variant: Variant): Partial<ItemResponse> {
     case "ordering":
       return { optionIds: options.map(({ id }) => id) };
     case "short_text":
+    case "math":
       return { text: correctText(variant.answers) };
     case "numeric":
       return { text: correctNumber(variant.numbers, values, variant.units[0]) };
     case "matching":
       return { parts: variant.prompts.map(({ id, optionId }) => ({ id, value: optionId })) };
     case "gap_text":
+    case "steps":
       return { parts: variant.gaps.map((gap) => ({ id: gap.id, value: correctInGap(gap, values) })) };
     case "hotspot": {
       const region = bestOf(variant.regions);
@@ -47,7 +49,7 @@ function correctAnswer(variant: Variant): Partial<ItemResponse> {
 
 function correctInGap(gap: ItemGap, values: Values): string {
   if (gap.kind === "dropdown") return bestOf(gap.options)?.id ?? "";
-  return gap.kind === "text" ? correctText(gap.answers) : correctNumber(gap.numbers, values);
+  return gap.kind === "number" ? correctNumber(gap.numbers, values) : correctText(gap.answers);
 }
 
 function correctText(answers: readonly AcceptedText[]): string {

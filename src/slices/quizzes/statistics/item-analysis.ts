@@ -46,7 +46,7 @@ export function analyzeItem(content: ItemContent, given: readonly Observation[])
   return { ...numbers, findings };
 }
 
-const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "numeric" } as const;
+const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "numeric", math: "math" } as const;
 
 /** A text with one gap, like most generated questions, is a choice or a typed answer in another form. */
 function withoutLoneGap(item: ItemContent, observed: readonly Observation[]) {
@@ -97,10 +97,10 @@ function choicesOf(item: ItemContent, observed: readonly Observation[]): Choice[
   if (["single_choice", "multiple_choice", "true_false"].includes(item.type))
     return optionChoices(item, observed);
   // With parameters, each student had a different answer to find.
-  if (!["short_text", "numeric"].includes(item.type) || item.parameters.length > 0) return [];
+  if (!["short_text", "numeric", "math"].includes(item.type) || item.parameters.length > 0) return [];
   const typed = ({ response }: Observation) => response?.text.trim() ?? "";
   const groups = Map.groupBy(observed, (each) =>
-    item.isCaseSensitive || item.type === "numeric" ? typed(each) : typed(each).toLowerCase(),
+    item.isCaseSensitive || item.type !== "short_text" ? typed(each) : typed(each).toLowerCase(),
   );
   groups.delete("");
   return [...groups]

@@ -1,11 +1,14 @@
 /** Reads a course's materials and questions, and updates its skills, prerequisites and matches. */
+
 import { z } from "zod";
+import { isOrganizational } from "#engines/guide/organizational.ts";
 import { guideVersion } from "#engines/guide/topics.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
 import { listMaterialOutline, openToAllStudents } from "#slices/materials/api.ts";
 import { passagesOfSources, StillReading } from "#slices/search/api.ts";
 import { skillsDerived } from "../events.ts";
+import { organizationalMaterials, saveGuessedRoles } from "../map/material-roles.ts";
 import { courseSkills, currentSkillIds, materialEdition, moduleTitles, skillRows } from "../map/skills.ts";
 import { job, type SkillsTables } from "../tables.ts";
 import { requestUpdate, skillsLane } from "../updates/requests.ts";
@@ -29,13 +32,24 @@ export const deriveSkills = job({
   async run(run) {
     const { courseId } = run.input;
     if (!(await run.read((db) => isLiveCourse(db, courseId)))) return { skills: 0 };
-    const materials = await readMaterials(run);
-    if (materials === null) {
+    const all = await readMaterials(run);
+    if (all === null) {
       await run.write(({ tx, now }) =>
         requestUpdate(tx, { courseId, kind: "skills", dueAt: now + indexWaitMs }),
       );
       return { skills: 0 };
     }
+    const guessed = all.flatMap(({ materialId, title, passages }) =>
+      isOrganizational(title, passages) ? materialId : [],
+    );
+    const organizational = await run.write(async ({ tx }) => {
+      if (await isLiveCourse(tx, courseId)) await saveGuessedRoles(tx, courseId, guessed);
+      return organizationalMaterials(tx, courseId);
+    });
+    // They stay in the list, so that a module of nothing else is still hidden with them.
+    const materials = all.map((material) =>
+      organizational.has(material.materialId) ? { ...material, passages: [] } : material,
+    );
     const proposed = await proposeSkills(
       await run.read((db) => moduleTitles(db, courseId, { drafts: true })),
       materials,

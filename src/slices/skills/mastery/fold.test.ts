@@ -12,13 +12,14 @@ import { foldMastery, type SkillMastery } from "./fold.ts";
 
 const model = { weights: shippedWeights, difficulties: difficultiesOf(new Map()) };
 
-/** `+` is a right answer, `-` a wrong one, `r` reading, and a space is a night. */
+/** `+` is a right answer, `-` a wrong one, `s` one that they rated as right themselves, `r` reading, and a space is a night. */
 function levelAfter(marks: string) {
   const evidence = marks.split(" ").flatMap((sitting, day) =>
     [...sitting].map((mark, at) => ({
       skillId: "a",
       at: day * dayMs + at,
-      credit: mark === "r" ? null : Number(mark === "+"),
+      credit: mark === "r" ? null : Number(mark !== "-"),
+      isSelfRated: mark === "s",
     })),
   );
   return foldMastery(model, evidence).skills.get("a")?.level;
@@ -26,8 +27,8 @@ function levelAfter(marks: string) {
 
 test("four right answers in a row from two sittings master a skill, and it takes three answers to call one weak", () => {
   const cases = {
-    learning: ["r", "++", "++++++++", "++ +", "r ++++", "++++ r", "++- ++++", "++ ++-", "--"],
-    mastered: ["++ ++", "+++ +", "+ r+++", "++ ++r", "------+++ ++"],
+    learning: ["r", "++", "++++++++", "++ +", "r ++++", "++++ r", "++- ++++", "++ ++-", "--", "ss ss"],
+    mastered: ["++ ++", "+++ +", "+ r+++", "++ ++r", "------+++ ++", "ssss ssss"],
     needs_practice: ["---", "------++"],
   };
   for (const [level, histories] of Object.entries(cases))

@@ -17,6 +17,9 @@ const weakBelow = 0.6;
 export const rightInARowToMoveOn = 2;
 /** Someone who guesses among three options gets this many right once in 81 tries. */
 const rightInARowToMaster = 4;
+/** People overrate themselves. So such an answer counts half toward mastery, and raises the estimate less. */
+const selfRated = { weight: 0.5, credit: 0.75 };
+
 /** Answers this far apart belong to different sittings. */
 const breakMsMin = 4 * hourMs;
 
@@ -53,6 +56,7 @@ interface Observation {
   readonly skillId: string;
   readonly at: number;
   readonly credit: number | null;
+  readonly isSelfRated?: boolean;
 }
 
 export interface FoldedMastery {
@@ -74,18 +78,20 @@ export function foldMastery<Observed extends Observation>(
   const forecast = (skillId: string, afterBreak: boolean) =>
     chanceOf(weights, { features: learner.features(skillId, afterBreak), key: skillId });
   for (const observation of evidence) {
-    const { skillId, at, credit } = observation;
+    const { skillId, at, credit, isSelfRated } = observation;
     const before = skills.get(skillId) ?? notStarted;
     if (credit !== null) {
-      learner.answer(skillId, credit);
-      if (isRight(credit)) streaks.set(skillId, extended(streaks.get(skillId), at));
+      learner.answer(skillId, isSelfRated ? credit * selfRated.credit : credit);
+      if (isRight(credit))
+        streaks.set(skillId, extended(streaks.get(skillId), at, isSelfRated ? selfRated.weight : 1));
       else streaks.delete(skillId);
     }
-    const spansBreak = streaks.get(skillId)?.spansBreak ?? false;
+    const { spansBreak = false, weight = 0 } = streaks.get(skillId) ?? {};
+    const isProven = spansBreak && weight >= rightInARowToMaster;
     const after =
       credit === null
         ? afterReading(before, at)
-        : afterAnswer(before, { at, credit, spansBreak, estimate: forecast(skillId, true) });
+        : afterAnswer(before, { at, credit, isProven, estimate: forecast(skillId, true) });
     skills.set(skillId, after);
     onStep?.(observation, after);
   }
@@ -95,13 +101,15 @@ export function foldMastery<Observed extends Observation>(
 /** The right answers in a skill since the last wrong one. */
 interface Streak {
   readonly lastAt: number;
+  readonly weight: number;
   /** Whether they come from more than one sitting. */
   readonly spansBreak: boolean;
 }
 
-function extended(streak: Streak | undefined, at: number): Streak {
+function extended(streak: Streak | undefined, at: number, weight: number): Streak {
   return {
     lastAt: at,
+    weight: (streak?.weight ?? 0) + weight,
     spansBreak: streak !== undefined && (streak.spansBreak || at - streak.lastAt >= breakMsMin),
   };
 }
@@ -122,8 +130,8 @@ function afterAnswer(
     at,
     credit,
     estimate,
-    spansBreak,
-  }: Readonly<{ at: number; credit: number; estimate: number; spansBreak: boolean }>,
+    isProven,
+  }: Readonly<{ at: number; credit: number; estimate: number; isProven: boolean }>,
 ): SkillMastery {
   const wasRight = isRight(credit);
   // Other skills may have moved the estimate since. Still, a right answer must never lower it, nor a wrong one raise it.
@@ -133,7 +141,7 @@ function afterAnswer(
     right: before.right + Number(wasRight),
     rightInARow: wasRight ? before.rightInARow + 1 : 0,
   };
-  const level = levelOf(chance, counts, spansBreak);
+  const level = levelOf(chance, counts, isProven);
   return {
     ...counts,
     level,
@@ -146,9 +154,9 @@ function afterAnswer(
 /** One slip never makes a skill weak. */
 function levelOf(
   chance: number,
-  { answers, right, rightInARow }: Pick<SkillMastery, "answers" | "right" | "rightInARow">,
-  spansBreak: boolean,
+  { answers, right }: Pick<SkillMastery, "answers" | "right">,
+  isProven: boolean,
 ) {
-  if (chance >= weakBelow) return spansBreak && rightInARow >= rightInARowToMaster ? "mastered" : "learning";
+  if (chance >= weakBelow) return isProven ? "mastered" : "learning";
   return answers >= answersToTell && answers - right > 1 ? "needs_practice" : "learning";
 }

@@ -80,7 +80,7 @@ export async function proveJourney(program: string, print: (line: string) => voi
   await step("reads every material of the modules", () => readMaterials(phone, course));
   await step("practices", async () => {
     await phone.page.goto(`${course}/practice`);
-    await phone.page.getByRole("link", { name: say("practice.start"), exact: true }).click();
+    await phone.page.getByRole("link", { name: say("study.mixedRound"), exact: true }).click();
     answered = await answerRound(phone);
     roundId = phone.page.url().split("/").at(-1) ?? "";
   });

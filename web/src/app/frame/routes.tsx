@@ -25,6 +25,7 @@ import { observersRoutes } from "../../features/observers/routes.ts";
 import { offlineRoutes } from "../../features/offline/routes.ts";
 import { practiceRoutes } from "../../features/practice/routes.ts";
 import { predictionsRoutes } from "../../features/predictions/routes.ts";
+import { problemsRoutes } from "../../features/problems/routes.ts";
 import { progressRoutes } from "../../features/progress/routes.ts";
 import { bankRoutes } from "../../features/question-bank/bank/routes.ts";
 import { itemFileRoutes } from "../../features/question-bank/files/routes.ts";
@@ -100,6 +101,7 @@ const routes = [
   ...gamesRoutes,
   ...liveClassesRoutes,
   ...practiceRoutes,
+  ...problemsRoutes,
 ] as const;
 
 // The types of links only need the list. The router needs each route below its parent.

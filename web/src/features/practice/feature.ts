@@ -3,18 +3,12 @@ import type { Feature } from "../../shared/feature.ts";
 
 export const feature: Feature = {
   tabs: {
-    guide: {
-      path: "/guide",
-      place: "study",
-      order: 15,
-      shownTo: "participants",
-      needs: ["materials", "quizzes"],
-    },
-    practice: { path: "/practice", place: "study", order: 20, shownTo: "participants" },
+    practice: { path: "/practice", place: "study", order: 15, shownTo: "participants" },
+    guide: { path: "/guide", place: "study", order: 20, shownTo: "staff" },
     practiceRules: {
       path: "/practice/setup",
       place: "study",
-      under: "practice",
+      under: "guide",
       order: 25,
       shownTo: "staff",
     },

@@ -14,7 +14,7 @@ export const practiceRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "practice",
-    component: lazyRouteComponent(() => import("./get-overview.tsx"), "PracticePage"),
+    component: lazyRouteComponent(() => import("./study/get-study.tsx"), "StudyPage"),
   }),
   createRoute({
     getParentRoute: () => course,
@@ -38,6 +38,8 @@ export const practiceRoutes = [
   createRoute({
     getParentRoute: () => frame,
     path: "courses/$courseId/practice/cards",
+    validateSearch: ({ skill }: Readonly<Record<string, unknown>>): { skill?: string } =>
+      typeof skill === "string" ? { skill } : {},
     component: lazyRouteComponent(() => import("./flashcards/get-cards.tsx"), "FlashcardsPage"),
   }),
   createRoute({

@@ -22,6 +22,8 @@ export const itemTypes: readonly ItemType[] = [
   "true_false",
   "short_text",
   "numeric",
+  "math",
+  "steps",
   "matching",
   "ordering",
   "gap_text",

@@ -3,14 +3,6 @@ import type { Feature } from "../../shared/feature.ts";
 
 export const feature: Feature = {
   tabs: {
-    recommendations: {
-      path: "/recommended",
-      place: "study",
-      under: "practice",
-      order: 40,
-      shownTo: "students",
-      needs: ["materials", "quizzes"],
-    },
     catalogListing: {
       path: "/catalog",
       place: "settings",

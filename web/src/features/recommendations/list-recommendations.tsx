@@ -1,31 +1,27 @@
 /** What a student could open next in a course, and why. */
 
+import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { EmptyState } from "../../ui/elements.tsx";
 import { Icon } from "../../ui/icon.tsx";
-import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 import "./recommendations.css";
 
 const icons = { reading: "book", recording: "play", questions: "task" } as const;
 
-export function RecommendationsPage() {
-  const { courseId, myRole } = useCourse();
-  const isStudent = myRole === "student";
-  // Each answer asks the embedding model, and a list that reorders itself is hard to use.
-  const list = useRead(
-    "recommendations.listRecommendations",
-    { courseId },
-    { enabled: isStudent, live: false },
-  );
-  if (!isStudent) return <Notice>{text("recommended.onlyStudents")}</Notice>;
+/** A part of Study. It only loads once it's opened, because each answer asks the embedding model. */
+export function Recommended() {
+  const { courseId } = useCourse();
+  const [isOpen, setOpen] = useState(false);
+  // A list that reorders itself is hard to use.
+  const list = useRead("recommendations.listRecommendations", { courseId }, { enabled: isOpen, live: false });
   return (
-    <section className="stack" aria-labelledby="recommended">
-      <h2 id="recommended">{text("recommended.title")}</h2>
+    <details className="recommended" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{text("recommended.title")}</summary>
       <Loaded of={list}>
         {({ items, isPersonalized }) => (
           <>
@@ -60,6 +56,6 @@ export function RecommendationsPage() {
           </>
         )}
       </Loaded>
-    </section>
+    </details>
   );
 }

@@ -6,7 +6,7 @@ export const recommendationsRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "recommended",
-    component: lazyRouteComponent(() => import("./list-recommendations.tsx"), "RecommendationsPage"),
+    component: lazyRouteComponent(() => import("../../shared/practice/to-study.tsx"), "ToStudy"),
   }),
   createRoute({
     getParentRoute: () => course,

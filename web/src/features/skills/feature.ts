@@ -8,8 +8,7 @@ export const feature: Feature = {
       place: "study",
       under: "guide",
       order: 40,
-      shownTo: "participants",
-      needs: ["materials", "quizzes"],
+      shownTo: "staff",
     },
   },
 };

@@ -1,6 +1,8 @@
-/** Students see their mastery. Instructors edit the map, or see one student's mastery. */
+/** Instructors edit the map, or see one student's mastery. Students have their own in Study. */
+
 import { useParams, useSearch } from "@tanstack/react-router";
 import { useCourse } from "../../shared/course/course-context.ts";
+import { ToStudy } from "../../shared/practice/to-study.tsx";
 import { SkillMap } from "./map/get-skill-map.tsx";
 import { SkillDetails } from "./map/skill-details.tsx";
 import { MasteryExplanation } from "./mastery/explain-mastery.tsx";
@@ -11,7 +13,8 @@ import "./skills.css";
 export function SkillsPage() {
   const { mayTeach } = useCourse();
   const { student } = useSearch({ strict: false });
-  return mayTeach && student === undefined ? <SkillMap /> : <MasteryMap studentId={student} />;
+  if (student !== undefined) return <MasteryMap studentId={student} />;
+  return mayTeach ? <SkillMap /> : <ToStudy />;
 }
 
 export function SkillPage() {

@@ -1,4 +1,5 @@
 /** Gaps such as `{1:SHORTANSWER:=Paris}`: https://docs.moodle.org/en/Embedded_Answers_(Cloze)_question_type */
+
 import { DomUtils, parseDocument } from "htmlparser2";
 import type { z } from "zod";
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
@@ -6,7 +7,7 @@ import type { ItemContent } from "../../item/content.ts";
 import type { ItemGap } from "../../item/parts.ts";
 import { centered, numberRuleOf, textRuleOf, typedAnswers } from "../answers.ts";
 import { numberOf, percentOf, type Reading, shareOf } from "../reading.ts";
-import { withGaps } from "../writing.ts";
+import { noSuchType, withGaps } from "../writing.ts";
 
 type Gap = z.input<typeof ItemGap>;
 type Convert = (text: string) => string;
@@ -76,6 +77,7 @@ function gapOf(
 export function writeCloze(content: ItemContent, rich: Convert, option = rich): string {
   const safe = (text: string) => text.replaceAll(/[}#~]/g, "\\$&");
   return withGaps(rich(content.text), content, (gap) => {
+    if (gap.kind === "math") throw noSuchType();
     const kind = {
       text: gap.isCaseSensitive ? "SHORTANSWER_C" : "SHORTANSWER",
       number: "NUMERICAL",

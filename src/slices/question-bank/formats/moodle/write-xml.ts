@@ -200,6 +200,8 @@ function keyOf(
         tag("responsetemplate", markdownFormat, rich(content.template)),
       );
     case "hotspot":
+    case "math":
+    case "steps":
       throw noSuchType();
   }
 }

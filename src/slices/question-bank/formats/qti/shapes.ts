@@ -49,7 +49,7 @@ export function withFields(text: string, fields: readonly Field[]): ItemContent 
       })),
     });
   const { kind, ...key } = only;
-  const types = { text: "short_text", number: "numeric", dropdown: "single_choice" } as const;
+  const types = { text: "short_text", number: "numeric", dropdown: "single_choice", math: "math" } as const;
   return contentOf({ ...key, type: types[kind], text: text.replace(below, "") });
 }
 

@@ -205,6 +205,8 @@ function shapeOf(content: ItemContent, rich: (markdown: string) => string): Shap
     case "file_upload":
       return { type: "file_upload", responses: [] };
     case "hotspot":
+    case "math":
+    case "steps":
       throw noSuchType();
   }
 }

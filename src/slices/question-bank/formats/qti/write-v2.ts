@@ -11,7 +11,7 @@ import { temml } from "../markup/libraries.ts";
 import { mathJaxOf, type Tex } from "../markup/markdown.ts";
 import { htmlWriter } from "../markup/to-html.ts";
 import { sumOf, withoutExponent } from "../reading.ts";
-import { type ExportedImages, fixed, withGaps } from "../writing.ts";
+import { type ExportedImages, fixed, noSuchType, withGaps } from "../writing.ts";
 import type { Keyed } from "./trials.ts";
 import { type V2Builder, v2Builder } from "./v2-builder.ts";
 
@@ -171,6 +171,9 @@ function bodyOf(content: ItemContent, tools: Tools): Content {
     case "file_upload":
       declare(response, "single", "file", []);
       return below("uploadInteraction", {});
+    case "math":
+    case "steps":
+      throw noSuchType();
   }
 }
 

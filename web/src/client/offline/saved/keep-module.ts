@@ -72,6 +72,7 @@ async function saveCoursePages(download: ModuleDownload, courseId: string): Prom
     ...pages.flatMap((path) => loadPage(path, download)),
     read("assignments.listAssignments", { courseId, filter: "all", sort: "due" }),
     read("practice.getGuide", { courseId }),
+    read("practice.getStudy", { courseId }),
     read("forum.getForumSettings", { courseId }),
     read("forum.listThreads", { courseId, order: "recent", pinned: true }),
     read("forum.listThreads", { courseId, order: "recent", pinned: false }),

@@ -44,6 +44,7 @@ const savedReads: ReadonlySet<string> = new Set<ReadName>([
   "practice.getNextStep",
   "practice.getOverview",
   "practice.getRound",
+  "practice.getStudy",
   "progress.getCourseProgress",
   "progress.getToday",
   "progress.listObservedStudents",

@@ -1,12 +1,13 @@
 /** A session of flashcards. A card that was forgotten comes again before the end. */
 
-import { Link, useParams } from "@tanstack/react-router";
+import { Link, useParams, useSearch } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { command, readAnswer } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh, useRead } from "../../../client/data.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { Original } from "../../../shared/originals/original.tsx";
 import { WeekRing } from "../../../shared/practice/week-ring.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, relativeText } from "../../../ui/elements.tsx";
@@ -35,6 +36,7 @@ interface FlashcardsProps {
 }
 
 function Flashcards({ courseId, onRestart }: FlashcardsProps) {
+  const { skill: skillId } = useSearch({ strict: false });
   const [session, setSession] = useState<Session | null>(null);
   const [queue, setQueue] = useState<readonly Card[]>([]);
   const [turn, setTurn] = useState(0);
@@ -42,7 +44,11 @@ function Flashcards({ courseId, onRestart }: FlashcardsProps) {
   // Read once, without the cache: each review changes what is due, and the cards must stay in place.
   useEffect(() => {
     const life = new AbortController();
-    readAnswer("practice.getCards", { courseId }, life.signal).then(
+    readAnswer(
+      "practice.getCards",
+      skillId === undefined ? { courseId } : { courseId, skillId },
+      life.signal,
+    ).then(
       ({ output }) => {
         setSession(output);
         setQueue(output.cards);
@@ -50,7 +56,7 @@ function Flashcards({ courseId, onRestart }: FlashcardsProps) {
       (failure: unknown) => life.signal.aborted || setError(failure),
     );
     return () => life.abort();
-  }, [courseId]);
+  }, [courseId, skillId]);
 
   async function rate(card: Card, rating: Rating) {
     if (!card.isRepeat) await command("practice.reviewCard", { courseId, cardId: card.cardId, rating });
@@ -116,8 +122,25 @@ function Flashcard({ courseId, card, onRate }: FlashcardProps) {
           </StepHeading>
           {isTurned ? (
             <>
-              <div id="meaning" dir="auto">
-                <Markdown source={card.meaning} />
+              <div id="meaning" dir="auto" className="flashcard-back">
+                {card.slide === null ? (
+                  <Markdown source={card.meaning} />
+                ) : (
+                  <Original
+                    {...card.slide}
+                    passage={card.meaning}
+                    matches={[]}
+                    pixels={1_400}
+                    alt={card.passage.quote || card.term}
+                  >
+                    {(picture) => (
+                      <>
+                        {(picture === null || !card.isAutomatic) && <Markdown source={card.meaning} />}
+                        {picture}
+                      </>
+                    )}
+                  </Original>
+                )}
               </div>
               <PassageLink passage={card.passage} />
             </>
@@ -177,8 +200,10 @@ function Flashcard({ courseId, card, onRate }: FlashcardProps) {
 
 function SessionEnd({ courseId, session, onRestart }: FlashcardsProps & { readonly session: Session }) {
   const overview = useRead("practice.getOverview", { courseId }).data;
+  const { skill } = useSearch({ strict: false });
   const count = session.cards.length;
-  const hasMore = overview !== undefined && overview.cards.due + overview.cards.unseen > 0;
+  const hasMore =
+    skill === undefined && overview !== undefined && overview.cards.due + overview.cards.unseen > 0;
   const idle =
     session.nextDueAt === null
       ? text("practice.cards.none")
@@ -196,7 +221,7 @@ function SessionEnd({ courseId, session, onRestart }: FlashcardsProps & { readon
         <div className="practice-actions">
           {hasMore && <Button onPress={onRestart}>{text("practice.cards.more")}</Button>}
           <Link
-            to="/courses/$courseId/home"
+            to="/courses/$courseId/practice"
             params={{ courseId }}
             replace
             className="button"

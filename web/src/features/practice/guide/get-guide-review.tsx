@@ -18,6 +18,7 @@ import { CardDrafts } from "./card-drafts.tsx";
 import { TermDialog } from "./dialogs.tsx";
 import { type GuideAddress, GuideHead } from "./guide-elements.tsx";
 import { ReviewedTopic } from "./reviewed-topic.tsx";
+import { DraftAll, MaterialRoles } from "./sources.tsx";
 import { type Changes, isIncluded, type Review, useChanges } from "./use-changes.ts";
 
 /** One round. A larger module needs a question for each topic. */
@@ -57,6 +58,9 @@ function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseM
           </ul>
         </section>
       )}
+      <IfOpen>
+        <DraftAll topicCount={map.skills.length} />
+      </IfOpen>
       <CardDrafts />
       <GuideHead guide={guide} lead={text(waiting.length > 0 ? "guide.reviewLead" : "guide.editsStay")}>
         <IfOpen>
@@ -97,6 +101,9 @@ function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseM
       {topics.map((topic, at) => (
         <ReviewedTopic key={topic.skillId} topic={topic} above={topics[at - 1]} map={map} changes={changes} />
       ))}
+      <IfOpen>
+        <MaterialRoles />
+      </IfOpen>
       <RemovedSkills removed={map.removed} title={text("guide.removedTopics")} />
       {isAdding && (
         <SkillDialog

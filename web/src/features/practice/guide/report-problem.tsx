@@ -20,7 +20,7 @@ export function ReportProblem({ about, isAutomatic }: ReportProps) {
     );
   return (
     <div className="row row-apart" aria-live="polite">
-      <span className="faint">{isAutomatic && text("practice.automatic")}</span>
+      <span className="faint">{text(isAutomatic ? "practice.automatic" : "practice.checked")}</span>
       <Button look="quiet" icon={isSent ? "check" : "warn"} onPress={() => void send()}>
         {text(isSent ? "practice.reported" : "practice.report")}
       </Button>

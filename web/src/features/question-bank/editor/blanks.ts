@@ -67,7 +67,10 @@ export function withType(content: ItemContent, type: ItemType): ItemContent {
   const prompts = options.map(
     (option) => content.prompts.find(({ optionId }) => optionId === option.id) ?? newPrompt(option),
   );
-  return { ...content, type, options, prompts, scoring: "partial" };
+  const first: Gap = { ...newKey(), id: "1", kind: "math", weight: 1 };
+  // Steps and the gaps of a text can't stand in for each other.
+  const gaps = type === "steps" ? [first] : content.type === "steps" ? [] : content.gaps;
+  return { ...content, type, options, prompts, gaps, scoring: "partial" };
 }
 
 export function newItem(category: string[]): NewItem {

@@ -1,4 +1,5 @@
 /** The fields for the answer, by type of question. */
+
 import { text } from "../../../ui/text.ts";
 import type { ItemContent } from "../item-types.ts";
 import { newOption, newPrompt, type Option } from "./blanks.ts";
@@ -6,6 +7,7 @@ import { GapFields } from "./gap-fields.tsx";
 import { HotspotFields } from "./hotspot-fields.tsx";
 import { AnswerFields, keyOf, NumberFields, OptionFields } from "./key-fields.tsx";
 import { MarkdownField, ShortTextField } from "./markdown-field.tsx";
+import { MathFields, StepFields } from "./math-fields.tsx";
 import { FeedbackRows, Rows } from "./rows.tsx";
 import { entries, field, type Slot } from "./slot.ts";
 import { Amount, Choice, Fold, Line, Parsed, Percent, Toggle } from "./slot-fields.tsx";
@@ -42,6 +44,15 @@ export function TypeFields({ slot }: Props) {
         <>
           <NumberFields slot={keyOf(slot)} />
           <UnitFields slot={slot} />
+        </>
+      );
+    case "math":
+      return <MathFields slot={field(slot, "answers")} />;
+    case "steps":
+      return (
+        <>
+          <StepFields slot={slot} />
+          {scoring}
         </>
       );
     case "matching":

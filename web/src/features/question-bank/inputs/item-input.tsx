@@ -9,6 +9,7 @@ import { blankResponse, type ControlProps } from "./control.tsx";
 import { Gaps } from "./gaps.tsx";
 import { Hotspot } from "./hotspot.tsx";
 import { Matching } from "./matching.tsx";
+import { MathAnswer, Steps } from "./math.tsx";
 import { Ordering } from "./ordering.tsx";
 import { Essay, ShortAnswer } from "./typed.tsx";
 import "./inputs.css";
@@ -39,6 +40,8 @@ const controls: Readonly<Record<ShownItem["type"], (props: ControlProps) => Reac
   hotspot: Hotspot,
   essay: Essay,
   file_upload: FileRule,
+  math: MathAnswer,
+  steps: Steps,
 };
 
 export function ItemInput({

@@ -107,7 +107,7 @@ function WrittenEssay({ source }: { readonly source: string }) {
   );
 }
 
-function Written({ value }: { readonly value: string }) {
+export function Written({ value }: { readonly value: string }) {
   return (
     <p className="answer-given preserve" dir="auto">
       {value || <em className="soft">{text("input.none")}</em>}

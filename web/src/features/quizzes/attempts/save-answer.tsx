@@ -21,6 +21,8 @@ const gatherMs: Partial<Record<ItemType, number>> = {
   short_text: 1_000,
   numeric: 1_000,
   gap_text: 1_000,
+  math: 1_000,
+  steps: 1_000,
   hotspot: 300,
   essay: 3_000,
 };

@@ -171,7 +171,7 @@ function Items({ statistics }: { readonly statistics: Statistics }) {
 
 function ItemCell({ item }: { readonly item: Item }) {
   // What students type is never formatted, and a gap can hold either that or an option.
-  const isTyped = ["short_text", "numeric", "gap_text"].includes(item.type);
+  const isTyped = ["short_text", "numeric", "gap_text", "math", "steps"].includes(item.type);
   return (
     <div className="quiz-item-cell">
       <p className="item-title">

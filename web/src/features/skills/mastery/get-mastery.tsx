@@ -1,21 +1,16 @@
-/** A student's own map of skills. */
-import { Link } from "@tanstack/react-router";
+/** One student's map of skills, for their instructor. */
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
-import { SkillButtons } from "../../../shared/practice/round-link.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
 import { SkillGraph } from "../skill-graph.tsx";
 import { LevelBadge } from "./level.tsx";
 
-export function MasteryMap({ studentId }: { readonly studentId: string | undefined }) {
+export function MasteryMap({ studentId }: { readonly studentId: string }) {
   const { courseId } = useCourse();
-  const mastery = useRead(
-    "skills.getMastery",
-    studentId === undefined ? { courseId } : { courseId, studentId },
-  );
+  const mastery = useRead("skills.getMastery", { courseId, studentId });
   return (
     <Loaded of={mastery}>
       {({ student, skills }) => {
@@ -25,9 +20,7 @@ export function MasteryMap({ studentId }: { readonly studentId: string | undefin
         return (
           <section className="stack-wide" aria-labelledby="skills">
             <div className="stack prose">
-              <h2 id="skills">
-                {studentId === undefined ? text("skills.own") : text("skills.of", { name: student.name })}
-              </h2>
+              <h2 id="skills">{text("skills.of", { name: student.name })}</h2>
               <ProgressBar
                 label={text("skills.level.mastered")}
                 percent={(100 * mastered) / skills.length}
@@ -35,7 +28,7 @@ export function MasteryMap({ studentId }: { readonly studentId: string | undefin
               />
             </div>
             <SkillGraph skills={skills} studentId={studentId}>
-              {({ skillId, level, answers, right }) => (
+              {({ level, answers, right }) => (
                 <div className="row">
                   <div className="skill-standing">
                     <LevelBadge level={level} />
@@ -43,15 +36,9 @@ export function MasteryMap({ studentId }: { readonly studentId: string | undefin
                       <span className="faint">{text("skills.rightOf", { right, count: answers })}</span>
                     )}
                   </div>
-                  {studentId === undefined && <SkillButtons skillId={skillId} />}
                 </div>
               )}
             </SkillGraph>
-            {studentId === undefined && (
-              <p className="soft prose">
-                {text("skills.whoSees")} <Link to="/privacy">{text("skills.personalization.link")}</Link>
-              </p>
-            )}
           </section>
         );
       }}

@@ -1,0 +1,123 @@
+/** The terms that slides define. Their cards show the slide, so they need no sentence that can stand alone. */
+import { setImmediate } from "node:timers/promises";
+import { isSlide } from "#base/place-address.ts";
+import { definedTermsIn, isTerm } from "../prose/defined-terms.ts";
+import { inAnyLanguage } from "../prose/languages.ts";
+import { ownHeading } from "../prose/parts.ts";
+import { type Statement, statementsOf, teachingPartsOf } from "../prose/statements.ts";
+import { termsOf } from "../prose/wording.ts";
+import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
+import type { KeyTerm } from "./key-terms.ts";
+import { hasKey, termKey, Usage } from "./usage.ts";
+
+type SlideTerm<Passage> = KeyTerm<Passage> & { readonly isDefinedBySlide?: true };
+type Sign = { readonly term: string; readonly strength: number; readonly statements: readonly Statement[] };
+
+/** Of several slides about a term, the first with the strongest sign goes on its card. */
+const strengths = { block: 4, sentence: 3, title: 2 };
+/** With fewer words besides the term, it's a caption, a label or the start of a section. */
+const ownWordsMin = { block: 3, sentence: 3, title: 6 };
+const charactersMax = 400;
+const unreviewed = { alias: null, meaning: null, score: 2.5, isCertain: false };
+const article = new RegExp(`^(?:${inAnyLanguage("definite", "indefinite")} |l['’])`, "iu");
+const joiner = new RegExp(` ${inAnyLanguage("joiners")} `, "u");
+/** As LaTeX prints it: "Definition 1.2 (Run)". */
+const blockLabel = /^D[eé]fini(?:tion|ción)(?: \d[\d.]{0,7})?(?: \(([^()]{1,60})\)|[.:]?(?: \p{Lu}|$))/u;
+/** Authors abbreviate what they will need again: "A finite automaton (FA) …" */
+const abbreviated = /[^,.:;()]{3,60}(?= \(\p{Lu}{2,5}\))/u;
+
+/** Adds to the key terms of each file, and marks those that aren't certain but have a slide that defines them. */
+export async function withSlideTerms<Passage extends GuidePassage>(
+  found: readonly KeyTerm<Passage>[],
+  passages: readonly Passage[],
+): Promise<SlideTerm<Passage>[]> {
+  if (!passages.some(({ place }) => isSlide(place))) return [...found];
+  const usage = new Usage<Passage>();
+  const slides = new Map<Passage, Statement[]>();
+  for (const [at, passage] of passages.entries()) {
+    await setImmediate();
+    const statements = statementsOf(passage);
+    // An outline or a diagram lists a term without using it.
+    for (const { text } of statements) if (text.split(" ").length > 4) usage.add(text, passage);
+    // The first slide has the subject as its title, and the lecturer's name as its text.
+    const isFirst = passages[at - 1]?.sourceId !== passage.sourceId;
+    if (isSlide(passage.place) && !isFirst) slides.set(passage, statements);
+  }
+  const idOf = ({ sourceId }: Passage, term: string) => `${sourceId} ${termKey(term)}`;
+  const terms = new Map<string, SlideTerm<Passage>>(found.map((one) => [idOf(one.passage, one.term), one]));
+  const best = new Map<string, Sign & { readonly passage: Passage }>();
+  for (const [passage, statements] of slides) {
+    await setImmediate();
+    const elsewhere = (term: string) => new Set(usage.of(termKey(term))).difference(new Set([passage])).size;
+    for (const sign of signsOn(passage, statements, elsewhere)) {
+      const id = idOf(passage, sign.term);
+      if (sign.strength > (best.get(id)?.strength ?? 0)) best.set(id, { ...sign, passage });
+    }
+  }
+  for (const [id, { term, passage, statements }] of best) {
+    const known = terms.get(id);
+    if (known?.isCertain) continue;
+    const made = { ...unreviewed, ...wordingOf(statements), term, passage, heading: passage.heading };
+    terms.set(id, { ...(known?.passage === passage ? known : made), isDefinedBySlide: true });
+  }
+  const byPassage = Map.groupBy(terms.values(), ({ passage }) => passage);
+  return passages.flatMap((passage) => byPassage.get(passage) ?? []);
+}
+
+/** What a slide seems to define, and in which sentences. `elsewhere` counts the other passages that use a term. */
+function signsOn(slide: GuidePassage, all: readonly Statement[], elsewhere: (term: string) => number) {
+  const signs: Sign[] = [];
+  const add = (term: string, sign: keyof typeof strengths, statements: readonly Statement[]) => {
+    const ownWords = termsOf(statements.map(({ text }) => text).join(" ")).difference(termsOf(term)).size;
+    if (isTerm(term) && /\p{L}{3}/u.test(term) && ownWords >= ownWordsMin[sign])
+      signs.push({ term, strength: strengths[sign], statements });
+  };
+  const title = ownHeading(slide.heading);
+  const blocks = teachingPartsOf(slide).flatMap(({ text }) => blockLabel.exec(text)?.slice(1) ?? []);
+  if (isAsideTitle(title) && blocks.length === 0) return signs;
+  const parts = nameOf(title).split(": ").map(bare);
+  const subject = parts.at(-1) ?? "";
+  for (const name of blocks) add(name ? bare(name) : subject, "block", all);
+  const keys = all.map(({ text }) => termKey(text));
+  for (const part of parts) {
+    const isUsed = keys.some((key) => hasKey(key, termKey(part)));
+    // "Uses of trees" is one side of a subject. "Margin of error" is a term, so the slide says it again.
+    const words = part.split(" ");
+    const isKnown =
+      part === subject && !joiner.test(part) && (words.length > 2 ? [part] : words).some(elsewhere);
+    if (isKnown || isUsed || (part === subject && abbreviated.test(title))) add(part, "title", all);
+  }
+  for (const { term, form } of definedTermsIn(`${title}.`)) if (form === "named") add(term, "title", all);
+  const defined = all.map(({ markdown, text }) => (text.endsWith("?") ? [] : definedTermsIn(markdown)));
+  const isGlossary = defined.flat().filter(({ form }) => form === "entry").length > 2;
+  for (const [at, statement] of all.entries()) {
+    // On slides, quotation marks mostly mean "so to speak".
+    const isQuoted = (term: string) => /["“„«]$/.test(statement.markdown.split(term)[0] ?? "");
+    for (const { term, form, emphasis } of defined[at] ?? []) {
+      const isBacked = emphasis === "bold" || /[ -]/.test(term) || elsewhere(term) > 0;
+      const isLabel = form === "entry" && emphasis === "none" && !isGlossary;
+      const isWeak = form === "mention" || (form === "subject" && isQuoted(term));
+      if (form === "named" || (isBacked && !isLabel && !isWeak)) add(term, "sentence", [statement]);
+    }
+
+    const words = abbreviated.exec(statement.text)?.[0].trim().split(" ") ?? [];
+    const long = words.map((_, from) => words.slice(from).join(" ")).find(isTerm);
+    if (long !== undefined && blocks.length > 0) add(long, "block", [statement]);
+  }
+  return signs;
+}
+
+/** "The factory pattern (GoF)" is about the factory pattern. */
+const bare = (name: string) => name.replace(/ \([^()]*\)$/, "").replace(article, "");
+
+/** As many whole sentences as fit, because a cut could go through a formula. */
+function wordingOf(statements: readonly Statement[]) {
+  let definition = "";
+  for (const { markdown } of statements) {
+    const longer = definition + (/(?:^|[.:;!?])$/.test(definition) ? " " : "; ") + markdown;
+    if (longer.length > charactersMax) break;
+    definition = longer.trim();
+  }
+  const quote = statements.find(({ quote }) => quote !== "")?.quote ?? "";
+  return { definition: definition || quote.slice(0, charactersMax), quote };
+}

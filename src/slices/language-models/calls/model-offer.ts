@@ -1,0 +1,55 @@
+/** What a page can offer a student before they ask. Only the call itself finds out whether the server is up. */
+
+import { costOf } from "#engines/chat/cost.ts";
+import type { Database } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
+import { hasConsent } from "#slices/consent/api.ts";
+import { schoolDay } from "#slices/identity/api.ts";
+import { hostedPhotos } from "../rules/purposes.ts";
+import type { Server } from "../servers/servers.ts";
+import { chatModelInUse } from "../servers/servers.ts";
+import type { LanguageModelsTables } from "../tables.ts";
+import { modelKey, trialResults, whyUnable } from "../trials/results.ts";
+import { obstacleTo, smallCall } from "./usage.ts";
+
+/** Whether this model may get a person's own photo. */
+export async function photosFor(
+  database: Database,
+  chat: Server,
+  personId: string,
+): Promise<"yes" | "needs_consent" | "no"> {
+  if (!chat.seesImages) return "no";
+  return !chat.isHosted || (await hasConsent(database, hostedPhotos, personId)) ? "yes" : "needs_consent";
+}
+
+interface Asked extends Readonly<Record<"personId" | "courseId" | "ability", string>> {
+  /** The name of the chat model in this node's settings. */
+  readonly defaultModel: string | null;
+  readonly now: number;
+}
+
+/** Null if there is no model with this ability that the person may use. `host` is null if their work stays in the school. */
+export async function modelOffer(
+  database: Database,
+  { personId, courseId, ability, defaultModel, now }: Asked,
+) {
+  const db = tablesOf<LanguageModelsTables>(evenInView(database));
+  const chat = await chatModelInUse(db, defaultModel);
+  if (chat === null) return null;
+  const charge = {
+    person: personId,
+    course: courseId,
+    day: await schoolDay(db, now),
+    answers: 1,
+    cost: costOf(chat, smallCall),
+  };
+  const obstacle =
+    (await obstacleTo(db, charge, chat.isHosted)) ??
+    whyUnable(await trialResults(db, modelKey(chat)), ability);
+  if (obstacle !== null) return null;
+  return {
+    host: chat.isHosted ? new URL(chat.url).hostname : null,
+    photos: await photosFor(db, chat, personId),
+  };
+}

@@ -1,0 +1,159 @@
+/** The Study page, and the exam that a student prepares for. */
+
+import { z } from "zod";
+import type { Time } from "#base/time.ts";
+import { hasCome } from "#base/time.ts";
+import { dayMs } from "#base/time-units.ts";
+import { pathField } from "#contributions/subject.ts";
+import { seesPrivateRows } from "#kernel/access/view.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { courseIdField, teaches } from "#slices/courses/api.ts";
+import { ListedProblem } from "#slices/problems/api.ts";
+import { masteryLevels, moduleTitles } from "#slices/skills/api.ts";
+import { practicesInCourse } from "../policy.ts";
+import { practicingOf } from "../rounds/rounds.ts";
+import type { PracticeTables } from "../tables.ts";
+import { operation } from "../tables.ts";
+import type { Task } from "./plan.ts";
+import { mostUseful, StudyTask, spreadOverDays } from "./plan.ts";
+import { loadTopics, tasksOf } from "./topics.ts";
+
+const daysAheadMax = 120;
+
+const StudyTopic = z
+  .object({
+    skillId: z.string().meta({ description: "Empty for what belongs to no topic, and so is the title." }),
+    title: z.string(),
+    moduleId: z.string(),
+    moduleTitle: z.string(),
+    level: z.enum(masteryLevels).nullable(),
+    isPinned: z.boolean(),
+    materials: z
+      .array(z.object({ title: z.string(), path: pathField }))
+      .meta({ description: "The slides or texts that teach it." }),
+    cards: z.object({ total: z.int(), due: z.int(), unseen: z.int() }),
+    hasQuestions: z.boolean(),
+    problems: z.array(ListedProblem),
+  })
+  .meta({ id: "StudyTopic" });
+
+const examFields = {
+  examAt: z.int().meta({ description: "The start of the exam's day where you are, in milliseconds UTC." }),
+  moduleIds: z
+    .array(z.string().max(64))
+    .min(1)
+    .max(200)
+    .meta({ description: "An empty id is the general contents." }),
+};
+
+const ExamPlan = z
+  .object({
+    ...examFields,
+    days: z
+      .array(z.object({ startsAt: z.int(), tasks: z.array(StudyTask) }))
+      .meta({ description: "From today, up to the day before the exam." }),
+  })
+  .meta({ id: "ExamPlan" });
+
+export const getStudy = operation({
+  name: "practice.getStudy",
+  summary:
+    "Lists the topics of a course with their slides, cards and problems, and says what is most useful now.",
+  kind: "read",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({
+    topics: z
+      .array(StudyTopic)
+      .meta({ description: "Those with something to work on, in the order of the course." }),
+    next: StudyTask.nullable().meta({
+      description: "With a plan, it's from the first day that has something left.",
+    }),
+    modules: z
+      .array(z.object({ moduleId: z.string(), title: z.string() }))
+      .meta({ description: "Those that an exam can be about." }),
+    sheets: z
+      .array(z.object({ title: z.string(), problemIds: z.array(z.string()) }))
+      .meta({ description: "The same problems, in the order of their sheets." }),
+    plan: ExamPlan.nullable(),
+  }),
+  policy: practicesInCourse,
+  async handle(context) {
+    const { db, actor, now } = context;
+    const practicing = practicingOf(db, context);
+    const { courseId, studentId } = practicing;
+    const loaded = await loadTopics(practicing, actor);
+    const tasks = tasksOf(loaded, practicing);
+    const exam = seesPrivateRows(actor)
+      ? await db
+          .selectFrom("practice_exams")
+          .selectAll()
+          .where("course_id", "=", courseId)
+          .where("person_id", "=", studentId)
+          .executeTakeFirst()
+      : undefined;
+    const plan = exam === undefined || hasCome(exam.exam_at + dayMs, now) ? null : planOf(exam, tasks, now);
+    const planned = plan?.days.map((day) => mostUseful(day.tasks)).find((task) => task !== null);
+    const titles = await moduleTitles(db, courseId, { drafts: teaches(context.found.access) });
+    return {
+      topics: loaded.topics,
+      sheets: [...Map.groupBy(loaded.problems, ({ sheetId }) => sheetId).values()].map((own) => ({
+        title: own[0]?.sheetTitle ?? "",
+        problemIds: own.map(({ problemId }) => problemId),
+      })),
+      next: planned ?? mostUseful(tasks),
+      modules: [...titles].flatMap(([moduleId, title]) =>
+        tasks.some((task) => task.moduleId === moduleId) ? { moduleId, title } : [],
+      ),
+      plan,
+    };
+  },
+});
+
+/** On the day of the exam, that day is all that is left. */
+function planOf(
+  { exam_at: examAt, module_ids: moduleIds }: PracticeTables["practice_exams"],
+  tasks: readonly Task[],
+  now: Time,
+) {
+  let todayFrom = examAt;
+  while (!hasCome(todayFrom, now)) todayFrom -= dayMs;
+  const dayCount = Math.max(1, (examAt - todayFrom) / dayMs);
+  const days = spreadOverDays(
+    tasks.filter(({ moduleId }) => moduleIds.includes(moduleId)),
+    { dayCount, todayFrom },
+  );
+  return {
+    examAt,
+    moduleIds: [...moduleIds],
+    days: days.map((own, day) => ({ startsAt: todayFrom + day * dayMs, tasks: own })),
+  };
+}
+
+export const setExam = operation({
+  name: "practice.setExam",
+  summary: "Sets the exam that you are preparing for in a course, or removes it.",
+  kind: "command",
+  isPrivate: true,
+  input: z.strictObject({
+    courseId: courseIdField,
+    exam: z.strictObject(examFields).meta({ id: "ExamToPrepare" }).nullable().default(null),
+  }),
+  output: z.object({}),
+  policy: practicesInCourse,
+  async handle({ input: { courseId, exam }, actor, tx, now }) {
+    if (exam !== null && (exam.examAt <= now - dayMs || exam.examAt > now + daysAheadMax * dayMs))
+      throw invalidField("exam.examAt", `Choose a day within the next ${daysAheadMax} days.`);
+    const key = { course_id: courseId, person_id: personOf(actor).personId };
+    await tx
+      .deleteFrom("practice_exams")
+      .where((row) => row.and(key))
+      .execute();
+    if (exam !== null)
+      await tx
+        .insertInto("practice_exams")
+        .values({ ...key, exam_at: exam.examAt, module_ids: exam.moduleIds })
+        .execute();
+    return {};
+  },
+});

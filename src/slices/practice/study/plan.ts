@@ -1,0 +1,67 @@
+/** What there is to do in Study, what comes first, and how it's spread over the days before an exam. Pure. */
+
+import { z } from "zod";
+import { pathField } from "#contributions/subject.ts";
+
+export const StudyTask = z
+  .object({
+    kind: z.enum(["problem", "cards", "round"]).meta({ id: "StudyTaskKind" }),
+    reason: z.enum(["started", "due", "weak", "new"]).meta({ id: "StudyTaskReason" }),
+    title: z
+      .string()
+      .meta({ description: "Of the problem's sheet, or of the topic. Empty for the whole course." }),
+    label: z.string().meta({ description: "The number of a problem." }),
+    minutes: z.int().meta({ description: "An estimate." }),
+    isDone: z.boolean(),
+    path: pathField,
+  })
+  .meta({ id: "StudyTask" });
+export type StudyTask = z.output<typeof StudyTask>;
+
+export interface Task extends StudyTask {
+  readonly moduleId: string;
+  /** When it was done, in milliseconds UTC. 0 if it wasn't. */
+  readonly doneAt: number;
+}
+
+const order = StudyTask.shape.reason.options;
+
+/** What they have begun, then what they are about to forget, then their weak topics, then the order of the course. */
+export function mostUseful(tasks: readonly Task[]): Task | null {
+  return (
+    tasks
+      .filter(({ isDone }) => !isDone)
+      .toSorted((one, other) => order.indexOf(one.reason) - order.indexOf(other.reason))[0] ?? null
+  );
+}
+
+/** With more days, the last one is kept free for what was missed. */
+const daysForReviewMin = 4;
+
+/**
+ * The tasks of each day, from today, in the order of the course and with about the same minutes. What was done today stays in
+ * today, so that finishing a task doesn't bring another one. A day that is skipped spreads over the others.
+ */
+export function spreadOverDays(
+  tasks: readonly Task[],
+  { dayCount, todayFrom }: Readonly<Record<"dayCount" | "todayFrom", number>>,
+): Task[][] {
+  const {
+    done = [],
+    due = [],
+    left = [],
+  } = Object.groupBy(
+    tasks.filter(({ isDone, doneAt }) => !isDone || doneAt >= todayFrom),
+    ({ isDone, reason }) => (isDone ? "done" : reason === "due" || reason === "started" ? "due" : "left"),
+  );
+  const minutesOf = (some: readonly Task[]) => some.reduce((sum, { minutes }) => sum + minutes, 0);
+  const workingDays = dayCount >= daysForReviewMin ? dayCount - 1 : dayCount;
+  const perDay = minutesOf([...done, ...due, ...left]) / workingDays;
+  const days = Array.from({ length: dayCount }, (_, day): Task[] => (day === 0 ? [...done, ...due] : []));
+  let before = minutesOf([...done, ...due]);
+  for (const task of left) {
+    days[Math.min(workingDays - 1, Math.floor(before / perDay))]?.push(task);
+    before += task.minutes;
+  }
+  return days;
+}

@@ -1,0 +1,3 @@
+/** What other slices may use from problems. Everything else in this folder is private. */
+export { ListedProblem } from "./schema.ts";
+export { type OwnProblem, problemsOfPerson } from "./work/own-problems.ts";

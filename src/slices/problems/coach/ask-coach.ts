@@ -1,0 +1,169 @@
+/** The coach. Nothing that a student sends it is stored: the page keeps the conversation. */
+
+import { buffer } from "node:stream/consumers";
+import { z } from "zod";
+import { exactTime } from "#base/time.ts";
+import { minuteMs } from "#base/time-units.ts";
+import type { ChatImage } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/chat/port.ts";
+import { personField } from "#kernel/access/person-field.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { personOf, systemOnly } from "#kernel/declare/policy.ts";
+import { logDisclosures } from "#slices/consent/api.ts";
+import { courseIdField } from "#slices/courses/api.ts";
+import { modelCommands, modelOffer, modelsFor } from "#slices/language-models/api.ts";
+import { rulesRefusals, tutorRules } from "#slices/tutor/api.ts";
+import { worksInCourse } from "../policy.ts";
+import { partIdField } from "../schema.ts";
+import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
+import { operation } from "../tables.ts";
+import { changePart, stepCountOf } from "../work/attempts.ts";
+import { problemFields } from "../work/get-problem.ts";
+import { requireOpenProblem } from "../work/open-problems.ts";
+import { coach, Verdict } from "./coach.ts";
+import { coachTrial } from "./trial.ts";
+
+const workLengthMax = 4_000;
+/** A page of handwriting at 1,600 pixels. */
+const photoLengthMax = 800_000;
+const picturesMax = 8;
+
+export const getCoach = operation({
+  name: "problems.getCoach",
+  summary: "Shows whether a coach can look at your work on problems, and whether it can get photos.",
+  kind: "read",
+  underView: "closed",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({
+    isAvailable: z.boolean(),
+    host: z
+      .string()
+      .nullable()
+      .meta({ description: "Where your work is sent. Null if it stays in the school." }),
+    photos: z.enum(["yes", "needs_consent", "no"]).meta({
+      id: "CoachPhotos",
+      description: "Give consent with `consent.setChoice`, for `hosted_photos`.",
+    }),
+  }),
+  policy: worksInCourse,
+  prepare: async ({ defaultModel }) => defaultModel,
+  async handle({ input: { courseId }, db, actor, now, slices, facts: defaultModel }) {
+    const use = { personId: personOf(actor).personId, courseId, ability: coachTrial.trial.ability };
+    const offer = await modelOffer(db, { ...use, defaultModel, now: exactTime(now) });
+    if (offer === null || (await tutorRules({ database: db, actor, now, slices }, courseId)).closed !== null)
+      return { isAvailable: false, host: null, photos: "no" as const };
+    return { isAvailable: true, ...offer };
+  },
+});
+
+/** A right answer after coaching earns less. */
+export const noteCoaching = operation({
+  name: "problems.noteCoaching",
+  summary: "Records that a student got help with a part of a problem. Only for Lyceum itself.",
+  kind: "command",
+  isPrivate: true,
+  input: z.strictObject({ ...problemFields, partId: partIdField, personId: personField("the student") }),
+  output: z.object({}),
+  policy: systemOnly,
+  async handle(context) {
+    const { courseId, problemId, partId, personId } = context.input;
+    context.skipAudit();
+    const problem = await context.tx
+      .selectFrom("problems")
+      .select("parts")
+      .where("id", "=", problemId)
+      .executeTakeFirst();
+    const key = { course_id: courseId, person_id: personId, problem_id: problemId };
+    await changePart(context, { key, parts: problem?.parts ?? [], partId }, () => ({
+      hasTried: true,
+      hasCoaching: true,
+    }));
+    return {};
+  },
+});
+
+const work = z.string().max(workLengthMax);
+
+export const askCoach = operation({
+  name: "problems.askCoach",
+  summary: "Has the coach read your work on a part of a problem, and ask about the first wrong step.",
+  kind: "stream",
+  deadlineMs: 3 * minuteMs,
+  input: z.strictObject({
+    ...problemFields,
+    partId: partIdField,
+    work: work.default("").meta({ description: "Your steps, as text." }),
+    photo: z.base64().max(photoLengthMax).optional().meta({ description: "Your steps, as a JPEG image." }),
+    earlier: z
+      .array(z.strictObject({ work, reply: z.string().max(1_000) }))
+      .max(6)
+      .default([])
+      .meta({ description: "Oldest first." }),
+  }),
+  chunks: {
+    coaching: z.object({
+      verdict: Verdict,
+      step: z.string().meta({ description: "The first wrong step." }),
+      reply: z.string().meta({
+        description: "Markdown. Empty without an attempt, and if it would have given the solution away.",
+      }),
+    }),
+  },
+  policy: worksInCourse,
+  commands: [...modelCommands, logDisclosures, noteCoaching],
+  refusals: { ...rulesRefusals, no_coach: "failed_precondition", photo_not_allowed: "failed_precondition" },
+  async *handle(context) {
+    const { input, actor, now, services, signal } = context;
+    const { courseId, problemId, partId, photo } = input;
+    const { personId } = personOf(actor);
+    if (input.work.trim() === "" && photo === undefined)
+      throw invalidField("work", "Write down your steps so far, or add a photo of them.");
+    if (photo?.startsWith("/9j/") === false) throw invalidField("photo", "The photo must be a JPEG image.");
+    const { part, pictures } = await context.read(async (db) => {
+      const asking = { database: db, actor, now, slices: services.slices };
+      const { closed } = await tutorRules(asking, courseId);
+      if (closed !== null) throw closed;
+      const { row, sheet } = await requireOpenProblem(asking, input);
+      const found = row.parts.find((each) => each.partId === partId);
+      if (found === undefined || stepCountOf(found) === 0)
+        throw new Refusal("no_coach", "The coach needs your instructor's solution, and this part has none.");
+      const ids = pictureIdsIn([row.statement, found.statement, found.steps]).slice(0, picturesMax);
+      const files = await picturesOf(db, sheet, ids);
+      return {
+        part: found,
+        pictures: ids.flatMap((id) => files.find(({ imageId }) => imageId === id)?.file ?? []),
+      };
+    });
+    // Its requests are as private as those of the tutor.
+    const models = await modelsFor(context, {
+      personId,
+      courseId,
+      purpose: "tutor",
+      ability: coachTrial.trial.ability,
+    });
+    if (models.chat === null)
+      throw new Refusal(
+        "no_coach",
+        "The coach isn't available right now. You can still take a hint or reveal the solution.",
+      );
+    const chat = photo === undefined ? models.chat : await models.withPhotos();
+    if (chat === null)
+      throw new Refusal("photo_not_allowed", "The coach can't get your photo. Type your steps instead.");
+    const images: ChatImage[] = [];
+    for (const { sha256, mediaType } of chat.seesSlides ? pictures : [])
+      images.push({
+        mediaType,
+        base64: (await buffer(await services.blobs.open(sha256))).toString("base64"),
+        isSlide: true,
+      });
+    if (photo !== undefined) images.push({ mediaType: "image/jpeg", base64: photo });
+    const coaching = await coach(chat, { ...input, part, images, signal }).catch((error: unknown) => {
+      throw error instanceof ModelFailure
+        ? new Refusal("no_coach", "The coach couldn't answer. Try again in a moment.")
+        : error;
+    });
+    if (coaching.verdict === "wrong" || coaching.verdict === "incomplete")
+      await context.command(noteCoaching, { courseId, problemId, partId, personId });
+    yield { coaching };
+  },
+});

@@ -1,0 +1,64 @@
+/** Asks a model where a student's work first goes wrong, and checks its reply. It knows no database, so the trial runs it too. */
+
+import { z } from "zod";
+import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
+import { loadPrompt } from "#engines/chat/prompts.ts";
+import { tagged } from "#engines/chat/untrusted.ts";
+import { hasOtherAddress } from "#engines/prose/support.ts";
+import { hasPhrase, sharedCount, shinglesOf, wordsOf } from "#engines/prose/wording.ts";
+import { visibleText } from "#slices/question-bank/api.ts";
+import { Part } from "../stored-values.ts";
+
+const prompt = () => loadPrompt(new URL("./coach.md", import.meta.url));
+
+export const Verdict = z.enum(["wrong", "incomplete", "right", "no_attempt"]).meta({ id: "CoachVerdict" });
+
+const Reply = z.object({ verdict: Verdict, step: z.string().max(500), reply: z.string().max(900) });
+export type Coaching = z.output<typeof Reply>;
+
+export interface CoachRequest {
+  readonly part: Pick<Part, "text" | "solutionText" | "answer">;
+  readonly work: string;
+  readonly earlier: readonly Readonly<Record<"work" | "reply", string>>[];
+  /** Of the problem and its solution, and then the student's photo. */
+  readonly images: readonly ChatImage[];
+  readonly signal: AbortSignal;
+}
+
+/** A run of this many words is a line of the solution. */
+const copiedWords = 9;
+
+/** Whether a reply has the final answer or a line of the solution, and the student didn't have that already. */
+export function givesAway(
+  reply: string,
+  { part, work, earlier }: Omit<CoachRequest, "images" | "signal">,
+): boolean {
+  const known = [part.text, work, ...earlier.map((turn) => turn.work)].join("\n");
+  const copied = shinglesOf(part.solutionText, copiedWords).difference(shinglesOf(known, copiedWords));
+  const hasAnswer = (text: string) =>
+    part.answer !== "" && wordsOf(part.answer).length > 0 && hasPhrase(text, part.answer);
+  return (hasAnswer(reply) && !hasAnswer(known)) || sharedCount(shinglesOf(reply, copiedWords), copied) > 0;
+}
+
+/** The reply is empty if there was no attempt, or the model's own words can't be shown. Throws `ModelFailure`. */
+export async function coach(chat: ChatModel, request: CoachRequest): Promise<Coaching> {
+  const { part, work, earlier, images, signal } = request;
+  const text = [
+    tagged("task", part.text),
+    tagged("reference", [part.solutionText, part.answer].join("\n").trim()),
+    tagged("conversation", earlier.map((turn) => `Student: ${turn.work}\nCoach: ${turn.reply}`).join("\n\n")),
+    tagged("work", work),
+  ].join("\n\n");
+  const { verdict, step, reply } = await chat.object({
+    prompt: prompt().id,
+    system: prompt().render(),
+    messages: [{ role: "user", text, images }],
+    schema: Reply,
+    tokensMax: 600,
+    signal,
+  });
+  if (verdict === "no_attempt") return { verdict, step: "", reply: "" };
+  const safe = (said: string) =>
+    (verdict !== "right" && givesAway(said, request)) || hasOtherAddress(said, "") ? "" : visibleText(said);
+  return { verdict, step: verdict === "wrong" ? safe(step) : "", reply: safe(reply) };
+}

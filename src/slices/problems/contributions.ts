@@ -1,0 +1,131 @@
+/** How problems take part in mastery and in the life of a course. */
+import { learningEvidence } from "#contributions/evidence.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { evenInView } from "#kernel/access/private-tables.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { on } from "#kernel/declare/event.ts";
+import { problemPartFinished, problemsChanged } from "./events.ts";
+import { sheetFiles } from "./sheets/files.ts";
+import type { ProblemsTables } from "./tables.ts";
+import { confirmedProblems } from "./work/open-problems.ts";
+
+/** Each finished part is one answer. Problems are matched to skills like the criteria of a rubric. */
+export const problemEvidence = learningEvidence({
+  kind: "problem",
+  async ofStudents(database, { courseIds, studentIds }) {
+    const attempts = await tablesOf<ProblemsTables>(evenInView(database))
+      .selectFrom("problem_attempts")
+      .selectAll()
+      .where("course_id", "in", courseIds)
+      .where("person_id", "in", studentIds)
+      .where("is_evidence", "=", true)
+      .execute();
+    return attempts.flatMap(
+      ({ course_id: courseId, person_id: studentId, problem_id: taskId, number, parts }) =>
+        parts.flatMap(({ partId, credit, isSelfRated, finishedAt: at }) =>
+          at === null
+            ? []
+            : {
+                courseId,
+                studentId,
+                id: `${taskId}/${number}/${partId}`,
+                taskId,
+                at,
+                credit,
+                isSelfRated,
+                shownFrom: 0,
+              },
+        ),
+    );
+  },
+  changes: [on([problemPartFinished], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] }))],
+  criteria: {
+    async inCourse(database, courseId) {
+      const problems = await confirmedProblems(database, courseId);
+      return problems.map(({ id, label, text, sheet }) => ({
+        id,
+        activityId: "",
+        title: `${sheet.title}, ${label}`,
+        description: text,
+      }));
+    },
+    changedBy: [problemsChanged],
+  },
+});
+
+const part = coursePartFor<ProblemsTables>();
+
+/** A sheet that is being read or cut is copied as a draft. */
+const sheets = part({
+  choice: "practice",
+  rowsEach: 1,
+  read: ({ db, courseId }) =>
+    db
+      .selectFrom("problem_sheets")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .where("removed_at", "is", null)
+      .orderBy("id")
+      .execute(),
+  idOf: (row) => row.id,
+  async write({ tx, courseId, by, now, newIdOf, newIdIfCopied }, rows) {
+    for (const row of rows) {
+      const own = {
+        id: newIdOf(row.id),
+        course_id: courseId,
+        module_id: newIdIfCopied(row.module_id) ?? "",
+        activity_id: newIdIfCopied(row.activity_id),
+      };
+      const state = row.job_token === null ? row.state : "draft";
+      await tx
+        .insertInto("problem_sheets")
+        .values({ ...row, ...own, state, job_token: null, updated_by: by, updated_at: now })
+        .execute();
+    }
+  },
+});
+
+const files = part({
+  choice: "practice",
+  rowsEach: 3,
+  read: ({ db, courseId }) => sheetFiles.list(db, { course_id: courseId }),
+  idOf: () => null,
+  async write(step, rows) {
+    for (const row of rows) {
+      const sheetId = step.newIdIfCopied(row.sheet_id);
+      if (sheetId !== null)
+        await sheetFiles.insert(step, { ...row, course_id: step.courseId, sheet_id: sheetId });
+    }
+  },
+});
+
+const problems = part({
+  choice: "practice",
+  rowsEach: 4,
+  read: ({ db, courseId }) =>
+    db.selectFrom("problems").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+  idOf: (row) => row.id,
+  async write({ tx, courseId, newIdOf, newIdIfCopied }, rows) {
+    for (const row of rows) {
+      const sheetId = newIdIfCopied(row.sheet_id);
+      if (sheetId !== null)
+        await tx
+          .insertInto("problems")
+          .values({ ...row, id: newIdOf(row.id), course_id: courseId, sheet_id: sheetId })
+          .execute();
+    }
+  },
+});
+
+/** A copy of a course keeps its sheets as they were confirmed. What students did is never copied. */
+export const problemsLife = courseLifeFor<ProblemsTables>()({
+  parts: [sheets, files, problems],
+  purge: async (step, courseId) => (await sheetFiles.drop(step, { course_id: courseId })) > 0,
+  async bytes(db, courseIds) {
+    const sizes = await gather(courseIds, async (id) => [
+      [id, { taught: await sheetFiles.sumBytes(db, { course_id: id }), submitted: 0 }] as const,
+    ]);
+    return new Map(sizes);
+  },
+});

@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { stripsOfMarkdown } from "#engines/documents/cutting/text-strips.ts";
+import { findMarks, withSolutions } from "./find-marks.ts";
+import type { Mark } from "./marks.ts";
+
+const strips = (...paragraphs: string[]) => stripsOfMarkdown(paragraphs.join("\n\n"));
+
+/** "1 a b =a" is problem 1 with two parts, and the solution to part a. */
+function outline(marks: readonly Mark[]): string {
+  const labelOf = (id: number) => marks.find(({ markId }) => markId === id)?.label;
+  return marks
+    .filter(({ kind }) => kind !== "skip")
+    .map(({ kind, label, solves }) => (kind === "solution" ? `=${labelOf(solves)}` : label))
+    .join(" ");
+}
+
+test("problems and their parts are found in several languages, with the solutions that follow them", () => {
+  for (const [problem, solution] of [
+    ["Problem", "Solution"],
+    ["Aufgabe", "Lösung"],
+    ["Exercice", "Corrigé"],
+  ]) {
+    const sheet = strips(
+      ...["# Week 3", `## ${problem} 1`, "A train leaves at noon.", `**${solution}:** It arrives at two.`],
+      ...[`## ${problem} 2`, "A ball falls.", "(a) How long does it take?", "(b) How fast is it?"],
+    );
+    assert.equal(outline(findMarks(sheet)), "1 =1 2 a b", problem);
+  }
+});
+
+test("a numbered list inside a problem starts no new problem", () => {
+  const sheet = strips(
+    "## Problem 1",
+    "Follow these rules:",
+    "1. Add.",
+    "2. Double.",
+    "## Problem 2",
+    "Halve it.",
+  );
+  assert.equal(findMarks(sheet).filter(({ kind }) => kind === "problem").length, 2);
+});
+
+test("solutions in another file are paired by their numbers, also if one is missing", () => {
+  const sheet = strips(
+    "## Problem 1",
+    "Add 1 and 1.",
+    "## Problem 2",
+    "Add 2 and 2.",
+    "## Problem 3",
+    "Add 3 and 3.",
+  );
+  const solutions = strips("## Problem 1", "That makes two.", "## Problem 3", "That makes six.");
+  const marks = withSolutions(findMarks(sheet), sheet, { file: "solutions", strips: solutions, from: 0 });
+  assert.equal(outline(marks), "1 2 3 =1 =3");
+});
+
+test("numbers can have different depths, and a longer series wins over a few examples", () => {
+  const examples = ["## Example 1", "Two and two.", "## Example 2", "Three and three."];
+  const questions = ["1", "2.1", "2.2", "3", "3.1", "4"].flatMap((label) => [`**Q-${label}.** Think.`]);
+  assert.equal(outline(findMarks(strips(...examples, ...questions))), "1 2.1 2.2 3 4");
+});
+
+test("in a file with the solutions to several sheets, repeated words find the right ones", () => {
+  const own = ["**Exercise 1:** Find the rank of the first matrix.", "**Exercise 2:** Find its kernel."];
+  const other = ["**Exercise 1:** Add the vectors.", "**Exercise 2:** Subtract them."];
+  const solutions = strips(...[...other, ...own].flatMap((each) => [each, "Like this."]));
+  const marks = withSolutions(findMarks(strips(...own)), strips(...own), {
+    file: "solutions",
+    strips: solutions,
+    from: 0,
+  });
+  assert.deepEqual(
+    marks.filter(({ kind }) => kind === "solution").map(({ at }) => at),
+    [5, 7],
+  );
+});

@@ -1,0 +1,182 @@
+/** Finds the strips at which numbered problems begin. It goes by counting: the look that counts upward most plainly wins. */
+import type { Strip } from "#engines/documents/cutting/cut.ts";
+import { inAnyLanguage } from "#engines/prose/languages.ts";
+
+/** A strip that begins with a number. */
+export interface Start {
+  readonly at: number;
+  readonly label: string;
+  /** What follows the number. */
+  readonly rest: string;
+}
+
+interface Candidate extends Start {
+  /** The same for those that look alike. */
+  readonly look: string;
+  readonly rank: number;
+  readonly numbers: readonly number[];
+}
+
+const number = String.raw`(?<label>[A-Z]?\d{1,3}(?:[.-]\d{1,3}){0,2}|[IVX]{1,5}(?!\p{L}))`;
+const problems = inAnyLanguage("problems");
+const solutions = inAnyLanguage("solutions");
+const worded = new RegExp(
+  String.raw`^[^\p{L}\p{N}]{0,3}(?<word>(?:\p{L}{1,20} )??\p{L}{1,20}?)\.? ?(?:[#№-]|n°|nr\.)? ?${number}(?![\d,]\d)(?<mark>[.):]?)(?<rest>.*)`,
+  "isu",
+);
+const bare = new RegExp(
+  String.raw`^\(?${number}(?<mark>[.):]?)(?<rest>(?: |$|(?<=[.)])(?=\p{L}|\()).*)`,
+  "su",
+);
+const isProblemWord = new RegExp(`(?:^| )${problems}$`, "iu");
+const solutionOpening = new RegExp(
+  String.raw`^[^\p{L}\p{N}]{0,6}(?:begin |${problems} (?<before>\d{1,3}(?:\.\d{1,3}){0,2})[.:]? [-–(]? ?)?${solutions}(?:(?: \p{L}{1,12}){0,3}? \(?(?<label>\d{1,3}(?:\.\d{1,3}){0,2})\)?)?(?<rest>(?!\p{L}).*)`,
+  "isu",
+);
+
+const romanValues: Readonly<Record<string, number>> = { I: 1, V: 5, X: 10 };
+
+/** [2, 3] for "2.3", and [4] for "IV". */
+export function numbersOf(label: string): number[] {
+  if (/\d/.test(label)) return (label.match(/\d+/g) ?? []).map(Number);
+  const values = [...label.toUpperCase()].map((letter) => romanValues[letter] ?? 0);
+  return [values.reduce((sum, value, at) => sum + (value < (values[at + 1] ?? 0) ? -value : value), 0)];
+}
+
+/** Null unless the strip announces a solution. "Answer the following" doesn't. The label is empty if it names no problem. */
+export function solutionIn({ text, style }: Strip): Omit<Start, "at"> | null {
+  const {
+    before = "",
+    label = before,
+    rest,
+  } = solutionOpening.exec(text.slice(0, 200).split("\n")[0] ?? "")?.groups ?? {};
+  if (rest === undefined || !/^\p{Lu}|^\P{L}|^\p{Lo}/u.test(text)) return null;
+  const standsAlone =
+    /^\s*(?:$|[:.)–—-]|\((?:\w|.{0,20}\d.{0,12})\))/.test(rest) ||
+    (style === "bold" && !/^ \p{Ll}/u.test(rest)) ||
+    (style === "heading" && rest.length < 12);
+  return standsAlone ? { label, rest: rest.replace(/^[\s:.)–—-]+/, "") } : null;
+}
+
+function candidateOf(strip: Strip, at: number): Candidate | null {
+  const { style, indent, area } = strip;
+  const text = strip.text.slice(0, 300).replace(/^[#\s]+/, "");
+  const found = bare.exec(text)?.groups ?? worded.exec(text)?.groups;
+  if (found === undefined || solutionIn(strip) !== null) return null;
+  const { word = "", label = "", mark = "", rest = "" } = found;
+  const [numbers, isMarked] = [numbersOf(label), style === "heading" || style === "bold"];
+  const start = { at, label, rest: rest.trim(), numbers };
+  if (word !== "") {
+    // "Problem 2 shows that" is a sentence.
+    const isSentence = !isMarked && (/^\p{Ll}/u.test(word) || (mark === "" && /^ \p{Ll}|^,/u.test(rest)));
+    const isKnown = isProblemWord.test(word);
+    if (
+      isSentence ||
+      (!isKnown && !isMarked) ||
+      (!/\d/.test(label) && (!isKnown || label !== label.toUpperCase()))
+    )
+      return null;
+    return {
+      ...start,
+      look: `${word.toLowerCase().split(" ").at(-1)} ${isKnown || numbers.length}`,
+      rank: isKnown ? 2 : 0,
+    };
+  }
+  if (style === "code" || (mark === "" && !isMarked && (numbers.length < 2 || !/^ \p{L}/u.test(rest))))
+    return null;
+  const depth = area === null ? indent : text.startsWith("(");
+  return {
+    ...start,
+    look: `${/\d/.test(label)} ${numbers.length} ${mark} ${style === "heading"} ${depth}`,
+    rank: 1,
+  };
+}
+
+/** Sheets skip a few numbers, and 2.5 is followed by 3.1. */
+function follows({ numbers: after }: Candidate, { numbers: before }: Candidate, skipMax: number): boolean {
+  const at = after.findIndex((each, place) => each !== before[place]);
+  const step = (after[at] ?? 0) - (before[at] ?? 0);
+  return step > 0 && step <= skipMax;
+}
+
+/** Those that count upward. A list inside a problem starts at 1 again, and is passed over. */
+function chainOf(alike: readonly Candidate[], from: number): Candidate[] {
+  const chain = alike.slice(from, from + 1);
+  let inner: Candidate | null = null;
+  for (let at = from + 1; at < alike.length; at++) {
+    const [next, last] = [alike[at], chain.at(-1)];
+    if (next === undefined || last === undefined) break;
+    // "Problem 2.1" is a part if there is a problem 2.
+    if (next.label.startsWith(`${last.label}.`)) continue;
+    const comesAgain = alike.some(
+      (later, place) =>
+        place > at && later.label === next.label && !follows(later, alike[place - 1] ?? later, 1),
+    );
+    const isInner: boolean =
+      inner !== null && follows(next, inner, 1) && (!follows(next, last, 1) || comesAgain);
+    const startsSection = next.rank === 2 && next.numbers.at(-1) === 1 && next.label !== last.label;
+    const hasBetter = !follows(next, last, 1) && alike.slice(at + 1).some((later) => follows(later, last, 1));
+    if (startsSection || (!isInner && !hasBetter && follows(next, last, next.rank === 2 ? 200 : 6))) {
+      chain.push(next);
+      inner = null;
+    } else inner = next;
+  }
+  return chain;
+}
+
+/** The problems among the strips from `from` up to `end`. */
+export function problemStarts(strips: readonly Strip[], from = 0, end = strips.length): Start[] {
+  const candidates = strips.slice(from, end).flatMap((strip, at) => candidateOf(strip, from + at) ?? []);
+  const chains = [...Map.groupBy(candidates, ({ look }) => look).values()].flatMap((alike) => {
+    // The rules of an exam are often a numbered list before its first problem.
+    const firsts = alike.flatMap((each, at) =>
+      at === 0 || (each.rank === 1 && each.numbers.at(-1) === 1) ? at : [],
+    );
+    return firsts.slice(0, 4).map((first) => chainOf(alike.slice(0, 600), first));
+  });
+  const scoreOf = (chain: readonly Candidate[]) => {
+    const [first, last] = [chain[0], chain.at(-1)];
+    if (first === undefined || last === undefined || (chain.length < 2 && first.rank < 2)) return 0;
+    // Problems fill their file, so none of them is most of it.
+    const longest = Math.max(
+      first.at - from,
+      ...chain.map(({ at }, place) => (chain[place + 1]?.at ?? end) - at),
+    );
+    const cover = 1 - longest / (end - from);
+    return first.rank === 2 && chain.length > 1
+      ? 2 + cover + Math.log2(chain.length)
+      : first.rank === 2
+        ? 0.6
+        : cover + (strips[first.at]?.style === "heading" ? 0.3 : 0) + 0.1 * first.rank;
+  };
+  const [best = []] = chains
+    .filter((chain) => scoreOf(chain) > 0)
+    .sort((one, other) => scoreOf(other) - scoreOf(one));
+  return best;
+}
+
+/** The label with which a part could begin, such as "(b)", "ii.", "2)", "Part b" or "3.2". */
+export function partLabelIn(text: string, problemLabel: string): string | null {
+  const own = text.startsWith(problemLabel)
+    ? /^\.?([a-z])\b|^\.(\d{1,2})[.):]? /.exec(text.slice(problemLabel.length))
+    : null;
+  const found =
+    /^(?:\p{Lu}\p{Ll}{2,9} (?=\(?[a-z1-9][.):]))?\(?([a-zA-Z]|[ivx]{2,4}|\d{1,2})(?:\)|[.:](?=\s|$))/u.exec(
+      text,
+    );
+  return own?.[1] ?? own?.[2] ?? found?.[1] ?? null;
+}
+
+const romans = ["i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x"];
+
+/** The label of the next part. Without any so far, null. */
+export function nextPartLabel(labels: readonly string[]): string | null {
+  const [first] = labels;
+  if (first === undefined) return null;
+  if (first === "1") return String(labels.length + 1);
+  return first === "i"
+    ? (romans[labels.length] ?? null)
+    : String.fromCharCode(first.charCodeAt(0) + labels.length);
+}
+
+export const firstPartLabels: ReadonlySet<string> = new Set(["a", "A", "1", "i"]);

@@ -1,0 +1,123 @@
+/** What instructors see of sheets. */
+
+import { z } from "zod";
+import { StrippedFile } from "#engines/documents/cutting/cut.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
+import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { moduleTitles } from "#slices/skills/api.ts";
+import { FileRole, Mark } from "../marks/marks.ts";
+import { editsSheet } from "../policy.ts";
+import { ProblemImage, SheetState, sheetIdField } from "../schema.ts";
+import type { ProblemSheetsTable } from "../tables.ts";
+import { operation } from "../tables.ts";
+import { courseProblems, gradedTasks, sheetsIn } from "../work/open-problems.ts";
+import { loadStrips, ofSheet, pictureIdsIn, picturesOf, sheetFiles } from "./files.ts";
+
+const summaryFields = {
+  sheetId: z.string(),
+  title: z.string(),
+  moduleId: z.string().nullable(),
+  state: SheetState,
+  failure: serverText.meta({ description: "Why its last file couldn't be read. Empty if it could." }),
+};
+
+const summaryOf = ({ id, title, module_id, state, failure }: Omit<ProblemSheetsTable, "marks">) => ({
+  sheetId: id,
+  title,
+  moduleId: module_id || null,
+  state,
+  failure,
+});
+
+const ListedSheet = z
+  .object({
+    ...summaryFields,
+    problems: z.int().meta({ description: "How many were confirmed." }),
+    withheld: z
+      .int()
+      .meta({ description: "How many of them students don't get yet, because graded work asks them." }),
+    withheldFor: z.array(z.string()).meta({ description: "The titles of that work." }),
+  })
+  .meta({ id: "ListedSheet" });
+
+export const listSheets = operation({
+  name: "problems.listSheets",
+  summary: "Lists the exercise sheets and past exams of a course.",
+  kind: "read",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({ sheets: z.array(ListedSheet) }),
+  policy: teachesCourse,
+  async handle({ input: { courseId }, db, actor, now, slices }) {
+    const problems = await courseProblems({ database: db, actor, now, slices }, courseId);
+    const bySheet = Map.groupBy(problems, ({ sheet }) => sheet.id);
+    return {
+      sheets: (await sheetsIn(db, courseId)).map((sheet) => {
+        const own = bySheet.get(sheet.id) ?? [];
+        const titles = own.flatMap(({ withheldFor }) => withheldFor ?? []);
+        return {
+          ...summaryOf(sheet),
+          problems: own.length,
+          withheld: titles.length,
+          withheldFor: [...new Set(titles)],
+        };
+      }),
+    };
+  },
+});
+
+export const getSheet = operation({
+  name: "problems.getSheet",
+  summary: "Gets a sheet with the marks that say where its problems and solutions begin.",
+  kind: "read",
+  input: z.strictObject({ sheetId: sheetIdField }),
+  output: z
+    .object({
+      ...summaryFields,
+      version: z.int(),
+      activityId: z.string().nullable(),
+      marks: z.array(Mark),
+      fileNames: z.object({ problems: z.string().nullable(), solutions: z.string().nullable() }),
+      gradedWork: z
+        .array(z.object({ activityId: z.string(), title: z.string() }))
+        .meta({ description: "The choices for `activityId`." }),
+      modules: z.array(z.object({ moduleId: z.string(), title: z.string() })),
+    })
+    .meta({ id: "Sheet" }),
+  policy: editsSheet,
+  isPending: ({ state }) => state === "reading",
+  async handle({ found: { row }, db, slices }) {
+    const sources = await sheetFiles.list(db, { ...ofSheet(row), name: "source" });
+    const nameOf = (role: FileRole) => sources.find((each) => each.role === role)?.file_name ?? null;
+    return {
+      ...summaryOf(row),
+      version: row.version,
+      activityId: row.activity_id,
+      marks: row.marks,
+      fileNames: { problems: nameOf("problems"), solutions: nameOf("solutions") },
+      gradedWork: (await gradedTasks({ database: db, slices }, row.course_id)).map(({ id, title }) => ({
+        activityId: id,
+        title,
+      })),
+      modules: [...(await moduleTitles(db, row.course_id, { drafts: true }))].flatMap(([moduleId, title]) =>
+        moduleId === "" ? [] : { moduleId, title },
+      ),
+    };
+  },
+});
+
+export const getSheetStrips = operation({
+  name: "problems.getSheetStrips",
+  summary: "Gets the files of a sheet as the strips between which they can be cut.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({ sheetId: sheetIdField }),
+  output: z.object({ problems: StrippedFile, solutions: StrippedFile, images: z.array(ProblemImage) }),
+  policy: editsSheet,
+  prepare: (context) => loadStrips(context, context.files, context.found.row),
+  async handle({ found: { row }, db, facts: files }) {
+    const pages = [files.problems, files.solutions].flatMap((file) =>
+      file.pages.map(({ imageId }) => imageId),
+    );
+    return { ...files, images: await picturesOf(db, row, [...pages, ...pictureIdsIn(files)]) };
+  },
+});

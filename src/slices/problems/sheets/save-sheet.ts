@@ -1,0 +1,133 @@
+import { z } from "zod";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
+import { idField, onlyStaff, versionField } from "#slices/courses/api.ts";
+import { moduleIdField } from "#slices/materials/api.ts";
+import { moduleTitles } from "#slices/skills/api.ts";
+import { problemsChanged } from "../events.ts";
+import { Mark, marksMax, outlineOf, spansOf } from "../marks/marks.ts";
+import { editsSheet, sheetRows } from "../policy.ts";
+import { courseProblemsMax, partsMax, problemsMax, sheetIdField } from "../schema.ts";
+import type { ProblemSheetsTable } from "../tables.ts";
+import { operation } from "../tables.ts";
+import { requireIdle } from "./add-sheet.ts";
+import { cutSheet } from "./sheet-jobs.ts";
+
+/** Confirming is the only way in which anything of a sheet reaches students. */
+export const saveSheet = operation({
+  name: "problems.saveSheet",
+  summary: "Saves the marks of a sheet as a draft, or confirms them and gives its problems to students.",
+  kind: "command",
+  input: z.strictObject({
+    sheetId: sheetIdField,
+    version: versionField("the sheet"),
+    title: lineField(100, "Students see it with each problem."),
+    moduleId: moduleIdField.nullable().default(null),
+    activityId: idField("graded work that asks these problems").nullable().default(null),
+    marks: z.array(Mark).max(marksMax),
+    isConfirmed: z.boolean().default(false),
+  }),
+  output: z.object({ version: z.int() }),
+  policy: editsSheet,
+  refusals: { sheet_busy: "failed_precondition" },
+  async handle(context) {
+    const {
+      input,
+      tx,
+      newId,
+      enqueue,
+      found: { row },
+    } = context;
+    const { title, moduleId, activityId, marks, isConfirmed } = input;
+    const courseId = row.course_id;
+    requireIdle(row);
+    await sheetRows.requireVersion(tx, row, input.version);
+    if (moduleId !== null && !(await moduleTitles(tx, courseId, { drafts: true })).has(moduleId))
+      throw invalidField("moduleId", "Choose a module of this course.");
+    if (activityId !== null && !(await activitiesIn(tx, [courseId])).some(({ id }) => id === activityId))
+      throw invalidField("activityId", "Choose work of this course.");
+    const others = await tx
+      .selectFrom("problems")
+      .select("id")
+      .where("course_id", "=", courseId)
+      .where("sheet_id", "!=", row.id)
+      .execute();
+    const mistake =
+      mistakeIn(marks, row) ??
+      (isConfirmed ? whyUnready(marks, row, courseProblemsMax - others.length) : null);
+    if (mistake !== null) throw invalidField("marks", mistake);
+    const token = isConfirmed ? newId() : null;
+    const { version } = await sheetRows.update(context, row, {
+      title,
+      module_id: moduleId ?? "",
+      activity_id: activityId,
+      marks,
+      failure: "",
+      state: isConfirmed ? "cutting" : "draft",
+      job_token: token,
+    });
+    if (token !== null) await enqueue(cutSheet, { courseId, sheetId: row.id, token });
+    return { version };
+  },
+});
+
+const countsOf = (row: ProblemSheetsTable) => ({
+  problems: row.problem_strips,
+  solutions: row.solution_strips,
+});
+
+/** What no page would send. */
+function mistakeIn(marks: readonly Mark[], row: ProblemSheetsTable): string | null {
+  const isMisplaced = ({ file, at, kind }: Mark) =>
+    at >= countsOf(row)[file] || (file === "solutions" && (kind === "problem" || kind === "part"));
+  return marks.some(isMisplaced) || new Set(marks.map(({ markId }) => markId)).size < marks.length
+    ? "These marks don't fit the sheet. Reload the page."
+    : null;
+}
+
+/** What a draft may still have. */
+function whyUnready(marks: readonly Mark[], row: ProblemSheetsTable, room: number): string | null {
+  const spans = spansOf(marks, countsOf(row));
+  const outline = outlineOf(spans);
+  const kept = outline.filter(({ problem }) => !problem.isDropped);
+  const ids = new Set(
+    outline.flatMap(({ problem, parts }) => [problem, ...parts].map(({ markId }) => markId)),
+  );
+  if (kept.length === 0) return "Mark at least one problem.";
+  if (kept.length > problemsMax)
+    return `A sheet can have at most ${problemsMax} problems. Drop some, or split the file.`;
+  if (kept.length > room) return `A course can have at most ${courseProblemsMax} problems.`;
+  if (kept.some(({ parts }) => parts.length > partsMax))
+    return `A problem can have at most ${partsMax} parts.`;
+  if (spans.some(({ kind, markId }) => kind === "part" && !ids.has(markId)))
+    return "Mark where the problem begins before its first part.";
+  if (spans.some(({ kind, solves }) => kind === "solution" && !ids.has(solves)))
+    return "Choose the problem that each solution belongs to.";
+  return kept.some(
+    ({ problem, parts }) => problem.label === "" || [problem, ...parts].every(({ at, end }) => at === end),
+  )
+    ? "Give each problem a number and some text."
+    : null;
+}
+
+/** Students' work on its problems stays, and is back with the sheet. */
+export const setSheetRemoved = operation({
+  name: "problems.setSheetRemoved",
+  summary: "Takes a sheet and its problems away from students, or brings it back.",
+  kind: "command",
+  input: z.strictObject({ sheetId: sheetIdField, isRemoved: z.boolean() }),
+  output: z.object({}),
+  policy: sheetRows.policy("teaches the sheet's course", onlyStaff),
+  async handle(context) {
+    const {
+      input,
+      now,
+      emit,
+      found: { row },
+    } = context;
+    await sheetRows.update(context, row, { removed_at: input.isRemoved ? now : null });
+    emit(problemsChanged, { courseId: row.course_id, sheetId: row.id });
+    return {};
+  },
+});

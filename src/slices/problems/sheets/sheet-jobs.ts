@@ -1,0 +1,233 @@
+/** The jobs that read a sheet's file and cut its problems. A sheet only takes the results of the job that it waits for. */
+
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { cutPages, type PageArea, type Picture, readStrips } from "#engines/documents/cutting/cut.ts";
+import { readingTypeOf, UnreadableFile } from "#engines/documents/port.ts";
+import type { AnyNodeRun } from "#kernel/declare/job.ts";
+import { lanes } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { storeBytes } from "#kernel/files/store-bytes.ts";
+import { problemsChanged } from "../events.ts";
+import { findMarks, withSolutions } from "../marks/find-marks.ts";
+import { FileRole, Mark, marksMax } from "../marks/marks.ts";
+import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
+import { job } from "../tables.ts";
+import type { CutProblem } from "./cut-problems.ts";
+import { cutProblems } from "./cut-problems.ts";
+import type { Stored } from "./files.ts";
+import {
+  dropPicturesExcept,
+  keepFiles,
+  loadStrips,
+  ofSheet,
+  pictureIdsIn,
+  sheetFiles,
+  storePicture,
+} from "./files.ts";
+
+const Order = z.object({ courseId: z.string(), sheetId: z.string(), token: z.string() });
+type Order = z.output<typeof Order>;
+const Source = z.object({
+  file_name: z.string(),
+  media_type: z.string(),
+  bytes: z.int(),
+  sha256: z.string(),
+});
+const ReadOrder = Order.extend({ role: FileRole, source: Source });
+
+/** Each changes three rows. */
+const filesPerChunk = 40;
+const cutsMax = 1_500;
+
+/** The sheet, if it still waits for this job. */
+function waitingSheet(
+  db: Kysely<ProblemsTables>,
+  { sheetId, token }: Order,
+): Promise<ProblemSheetsTable | undefined> {
+  return db
+    .selectFrom("problem_sheets")
+    .selectAll()
+    .where("id", "=", sheetId)
+    .where("job_token", "=", token)
+    .executeTakeFirst();
+}
+
+/** Ends the wait. The new version tells open pages that the marks may have changed. */
+async function release(
+  tx: Kysely<ProblemsTables>,
+  sheet: ProblemSheetsTable,
+  changes: Partial<ProblemSheetsTable>,
+): Promise<void> {
+  const columns = {
+    state: "draft",
+    failure: "",
+    job_token: null,
+    version: sheet.version + 1,
+    ...changes,
+  } as const;
+  await tx.updateTable("problem_sheets").set(columns).where("id", "=", sheet.id).execute();
+}
+
+const shared = {
+  lane: lanes.documents,
+  attemptsMax: 3,
+  async save(step: Step<ProblemsTables> & { input: Order; chunk: { files: Stored[] } }) {
+    const sheet = await waitingSheet(step.tx, step.input);
+    if (sheet !== undefined) await keepFiles(step, sheet, step.chunk.files);
+  },
+  async fail({ tx, input }: Step<ProblemsTables> & { input: Order }) {
+    const sheet = await waitingSheet(tx, input);
+    if (sheet !== undefined)
+      await release(tx, sheet, { failure: "The server couldn't finish this. Try again." });
+  },
+} as const;
+
+/** Stores pictures as they come, and commits them a chunk at a time. */
+function pictureSaver(
+  { services, save, progress }: AnyNodeRun<ProblemsTables, Order, { files: Stored[] }>,
+  role: Stored["role"],
+  expected: number,
+) {
+  const ids: string[] = [];
+  const waiting: Stored[] = [];
+  const flush = () => save({ files: waiting.splice(0) });
+  async function onPicture(picture: Picture): Promise<void> {
+    progress(ids.push(picture.imageId) / Math.max(expected, ids.length + 4), `${ids.length} pictures made`);
+    if (waiting.push(await storePicture(services, role, picture)) === filesPerChunk) await flush();
+  }
+  return { ids, onPicture, flush };
+}
+
+type Failed = { failure: string };
+
+/** Another attempt wouldn't make a file readable. */
+function asFailure(error: unknown): Failed {
+  if (error instanceof UnreadableFile) return { failure: error.message };
+  throw error;
+}
+
+type Read = { marks: Mark[]; count: number; strips: Stored };
+
+/** A file that can't be read changes nothing. A file with solutions leaves the marks of the problems as they are. */
+export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files: Stored[] }>({
+  ...shared,
+  where: "anyNode",
+  name: "problems.readSheet",
+  title: "Find the problems in a file",
+  inputSchema: ReadOrder,
+  async run(run) {
+    const { input, services, signal } = run;
+    const { role, source } = input;
+    const sheet = await run.read((db) => waitingSheet(db, input));
+    if (sheet === undefined) return { failure: "" };
+    const { onPicture, flush } = pictureSaver(run, role, 0);
+    const cutting = {
+      documents: services.documents,
+      path: await services.blobs.localPath(source.sha256),
+      signal,
+      onPicture,
+    };
+    const file = await readStrips(cutting, readingTypeOf(source.media_type, source.file_name)).catch(
+      asFailure,
+    );
+    if ("failure" in file) return file;
+    await flush();
+    const { strips } = file;
+    const own = sheet.marks.filter((mark) => mark.file === "problems");
+    const marks =
+      role === "problems"
+        ? findMarks(strips)
+        : withSolutions(own, (await loadStrips(run, services.blobs, sheet)).problems.strips, {
+            file: role,
+            strips,
+            from: 0,
+          });
+    const { sha256, bytes } = await storeBytes(
+      services,
+      "system:problems",
+      Buffer.from(JSON.stringify(file)),
+    );
+    const stored = { role, name: "strips", media_type: "application/json", sha256, bytes };
+    return { marks: marks.slice(0, marksMax), count: strips.length, strips: stored };
+  },
+  async finish(step) {
+    const { tx, input, result } = step;
+    const sheet = await waitingSheet(tx, input);
+    if (sheet === undefined) return;
+    if ("failure" in result) return release(tx, sheet, result);
+    await keepFiles(step, sheet, [result.strips, { ...input.source, role: input.role, name: "source" }]);
+    const count =
+      input.role === "problems" ? { problem_strips: result.count } : { solution_strips: result.count };
+    await release(tx, sheet, { marks: result.marks, ...count });
+  },
+});
+
+/** Makes the problems that students get. Until it has finished, they keep those that were confirmed before. */
+export const cutSheet = job<Order, { problems: CutProblem[] } | Failed, { files: Stored[] }>({
+  ...shared,
+  where: "anyNode",
+  name: "problems.cutSheet",
+  title: "Cut a sheet into problems",
+  inputSchema: Order,
+  async run(run) {
+    const { input, services, signal } = run;
+    const sheet = await run.read((db) => waitingSheet(db, input));
+    if (sheet === undefined) return { failure: "" };
+    const files = await loadStrips(run, services.blobs, sheet);
+    // The first pass only finds out which pictures are needed.
+    const areas: Record<FileRole, PageArea[]> = { problems: [], solutions: [] };
+    cutProblems(sheet.marks, files, (file, area) => String(areas[file].push(area)));
+    const count = areas.problems.length + areas.solutions.length;
+    if (count > cutsMax) return { failure: "This sheet has too many parts. Split it into smaller files." };
+    const { ids, onPicture, flush } = pictureSaver(run, "cuts", count);
+    const imageIds = new Map<string, string>();
+    for (const { role, sha256 } of await run.read((db) =>
+      sheetFiles.list(db, { ...ofSheet(sheet), name: "source" }),
+    )) {
+      const [wanted, first] = [
+        role === "cuts" ? [] : areas[role].toSorted((one, other) => one.page - other.page),
+        ids.length,
+      ];
+      const cutting = {
+        documents: services.documents,
+        path: await services.blobs.localPath(sha256),
+        signal,
+        onPicture,
+      };
+      const failed = await cutPages(cutting, wanted).catch(asFailure);
+      if (failed) return failed;
+      for (const [at, area] of wanted.entries())
+        imageIds.set(JSON.stringify([role, area]), ids[first + at] ?? "");
+    }
+    await flush();
+    return {
+      problems: cutProblems(
+        sheet.marks,
+        files,
+        (file, area) => imageIds.get(JSON.stringify([file, area])) ?? "",
+      ),
+    };
+  },
+  async finish(step) {
+    const { tx, input, result, newId, emit } = step;
+    const sheet = await waitingSheet(tx, input);
+    if (sheet === undefined) return;
+    if ("failure" in result) return release(tx, sheet, result);
+    const earlier = await tx
+      .deleteFrom("problems")
+      .where((row) => row.and(ofSheet(sheet)))
+      .returning(["id", "mark_id"])
+      .execute();
+    for (const [position, problem] of result.problems.entries()) {
+      const id = earlier.find((row) => row.mark_id === problem.mark_id)?.id ?? newId();
+      await tx
+        .insertInto("problems")
+        .values({ ...problem, ...ofSheet(sheet), id, position })
+        .execute();
+    }
+    await dropPicturesExcept(step, sheet, "cuts", pictureIdsIn(result.problems));
+    await release(tx, sheet, { state: "confirmed" });
+    emit(problemsChanged, { courseId: sheet.course_id, sheetId: sheet.id });
+  },
+});

@@ -1,0 +1,63 @@
+import type { Slice } from "#kernel/declare/slice.ts";
+import { askCoach, getCoach, noteCoaching } from "./coach/ask-coach.ts";
+import { coachTrial } from "./coach/trial.ts";
+import { problemEvidence, problemsLife } from "./contributions.ts";
+import { migrations } from "./migrations.ts";
+import { addSheetFromMaterial, uploadSheet } from "./sheets/add-sheet.ts";
+import { getSheet, getSheetStrips, listSheets } from "./sheets/get-sheet.ts";
+import { saveSheet, setSheetRemoved } from "./sheets/save-sheet.ts";
+import { cutSheet, readSheet } from "./sheets/sheet-jobs.ts";
+import { problemsTables } from "./tables.ts";
+import { findSlide } from "./work/find-slide.ts";
+import { getProblem } from "./work/get-problem.ts";
+import { listStuckParts } from "./work/list-stuck-parts.ts";
+import { answerPart, ratePart, restartProblem, revealSteps, takeHint } from "./work/work-on-part.ts";
+
+/** The course's own problems: sheets, working on them, and the coach. */
+export const problemsSlice = {
+  name: "problems",
+  grpcService: "ProblemsService",
+  audience: "none",
+  summary: "Problems from exercise sheets and past exams, students' work on them, and the coach.",
+  operations: [
+    uploadSheet,
+    addSheetFromMaterial,
+    listSheets,
+    getSheet,
+    getSheetStrips,
+    saveSheet,
+    setSheetRemoved,
+    listStuckParts,
+    getProblem,
+    answerPart,
+    takeHint,
+    revealSteps,
+    ratePart,
+    restartProblem,
+    findSlide,
+    getCoach,
+    askCoach,
+    noteCoaching,
+  ],
+  migrations,
+  withinSections: [
+    {
+      reason: "Their own work on problems.",
+      only: [
+        getProblem,
+        answerPart,
+        takeHint,
+        revealSteps,
+        ratePart,
+        restartProblem,
+        findSlide,
+        getCoach,
+        askCoach,
+      ],
+    },
+  ],
+  tables: problemsTables,
+  course: problemsLife,
+  jobs: [readSheet, cutSheet],
+  contributes: [problemEvidence, coachTrial],
+} as const satisfies Slice;

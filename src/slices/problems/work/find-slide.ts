@@ -1,0 +1,74 @@
+import { z } from "zod";
+import { placeAddress, withImagesFrom } from "#base/place-address.ts";
+import { pathField } from "#contributions/subject.ts";
+import { materialSubject } from "#slices/materials/api.ts";
+import { retrieve, stillReadable } from "#slices/search/api.ts";
+import { worksInCourse } from "../policy.ts";
+import { partIdField } from "../schema.ts";
+import { sheetFiles } from "../sheets/files.ts";
+import { operation } from "../tables.ts";
+import { problemFields } from "./get-problem.ts";
+import { requireOpenProblem } from "./open-problems.ts";
+
+const searchedLengthMax = 500;
+const passagesMax = 8;
+
+/** It only searches what the student can open, and never with the words of the solution. */
+export const findSlide = operation({
+  name: "problems.findSlide",
+  summary: "Finds the slides or passages that teach what a part of a problem needs.",
+  kind: "read",
+  underView: "closed",
+  input: z.strictObject({ ...problemFields, partId: partIdField }),
+  output: z.object({
+    passages: z
+      .array(
+        z
+          .object({
+            materialId: z.string(),
+            title: z.string(),
+            heading: z.string(),
+            place: z.string(),
+            markdown: z.string(),
+            path: pathField,
+          })
+          .meta({ id: "TeachingPassage" }),
+      )
+      .meta({ description: "The best first. Empty if the materials have nothing close." }),
+  }),
+  policy: worksInCourse,
+  async prepare(context) {
+    const { actor, now, slices, input } = context;
+    const { courseId } = input;
+    const { row, sources } = await context.read(async (db) => ({
+      ...(await requireOpenProblem({ database: db, actor, now, slices }, input)),
+      sources: await sheetFiles.list(db, { course_id: courseId, name: "source" }),
+    }));
+    const text = row.parts.find(({ partId }) => partId === input.partId)?.text ?? row.text;
+    // A long problem names its subject first, and asks its question last.
+    const question =
+      text.length <= searchedLengthMax
+        ? text
+        : `${text.slice(0, searchedLengthMax / 2)} ${text.slice(-searchedLengthMax / 2)}`;
+    const found = await retrieve(context, {
+      courseId,
+      question: question.toWellFormed(),
+      kinds: [materialSubject.kind],
+      limit: passagesMax,
+    });
+    const teaching = found.passages.filter(
+      ({ version }) => !sources.some(({ sha256 }) => sha256 === version),
+    );
+    return (await stillReadable(context, teaching))
+      .slice(0, 3)
+      .map(({ sourceId, title, heading, place, markdown }) => ({
+        materialId: sourceId,
+        title,
+        heading,
+        place,
+        markdown: withImagesFrom(sourceId, markdown),
+        path: placeAddress(materialSubject.path({ courseId, id: sourceId }), place),
+      }));
+  },
+  handle: async ({ facts }) => ({ passages: facts }),
+});

@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ItemResponse } from "../answering.ts";
+import { ItemContent, type ItemContentInput } from "../content.ts";
+import type { MathForm } from "../parts.ts";
+import { problemsOf } from "../problems.ts";
+import { score } from "../score.ts";
+import { show } from "../show.ts";
+import { variantOf } from "../variant.ts";
+import { isSameResult } from "./match-math.ts";
+
+const itemOf = (content: Omit<ItemContentInput, "text">) =>
+  variantOf(ItemContent.parse({ text: "Solve it.", ...content }), 1);
+const scored = (key: string, text: string, form: MathForm = "any") =>
+  score(itemOf({ type: "math", answers: [{ text: key, form }] }), ItemResponse.parse({ text }));
+
+/** A key, answers that mean the same, and answers that don't. */
+const examples: readonly (readonly [string, string[], string[], MathForm?])[] = [
+  ["x^2-1", ["(x+1)(x-1)", "-1 + x*x", "x²−1"], ["x^2+1", "y^2-1", "x^2-1.000001", "x^2-", "10^20-10^20"]],
+  [String.raw`\frac{\sqrt{2}}{2}`, ["1/sqrt(2)", "sin(pi/4)", "x = 2^(-1/2)"], ["0.7071", "sqrt(2)"]],
+  ["7/2", ["3 1/2", "3,5", String.raw`3\frac{1}{2}`], ["31/2"]],
+  ["abs(x)", ["sqrt(x^2)", "|x|"], ["x"]],
+  ["sqrt(x-30)", ["(x-30)^(1/2)"], ["sqrt(x-31)"]],
+  ["2ln(x)", ["ln(x^2)"], ["log(x^2)"]],
+  ["y = 2x+1", ["2y - 4x = 2", "1+2x = y", "2x+1"], ["y = 2x", "y < 2x+1", "0 = 0", "y = y"]],
+  ["-3 < x <= 5", ["5 >= x > -3"], ["-3 <= x <= 5", "-3 < x", "-3 > x >= 5"]],
+  ["x > 2", ["-2x < -4"], ["-2x > -4", "x >= 2"]],
+  [String.raw`1\pm\sqrt{2}`, ["1-sqrt(2), 1+sqrt(2)"], ["1+sqrt(2)"]],
+  ["(1, 2)", ["(2/2, 2)"], ["(2, 1)", "[1, 2)"]],
+  ["(1+i)^2", ["2i"], ["2"]],
+  ["n!/(n-1)!", ["n"], ["n-1"]],
+  ["2(x+1)(x-1)", ["(x-1)*2*(1+x)"], ["2x^2-2", "2(x^2-1)", "(2x+2)(x-1)", "1(2x^2-2)"], "factored"],
+  ["x^2+2x+1", ["1+2x+x^2"], ["(x+1)^2", "x^2+x+x+1", "x(x+2)+1"], "expanded"],
+  ["2/3", ["2/3"], ["4/6", "1/3+1/3"], "simplified"],
+];
+
+test("equivalent answers are accepted, and others aren't", () => {
+  for (const [key, right, wrong, form] of examples) {
+    for (const text of right) assert.equal(scored(key, text, form).fraction, 1, `${text} is ${key}`);
+    for (const text of wrong) assert.equal(scored(key, text, form).fraction, 0, `${text} isn't ${key}`);
+  }
+  assert.match(scored("(x+1)^2", "x^2+2x+1", "factored").feedback, /isn't fully factored/);
+});
+
+test("no answer makes scoring throw or accept it", () => {
+  const odd = [
+    "|".repeat(40),
+    "(".repeat(400),
+    "9^9^9^9",
+    "999!",
+    "\\int x dx",
+    "constructor",
+    "1/0",
+    "\\frac",
+    "f()",
+    "\\text{x}",
+    "inf-inf",
+  ];
+  for (const text of odd) assert.notEqual(scored("x", text).fraction, 1, text);
+});
+
+test("a key must be readable, and have the form that it requires", () => {
+  const problems = (text: string, form: MathForm) =>
+    problemsOf(itemOf({ type: "math", answers: [{ text, form }] })).length;
+  assert.deepEqual(
+    [problems("x+1", "any"), problems("x+", "any"), problems("(x+1)^2", "expanded")],
+    [0, 1, 1],
+  );
+});
+
+test("each step shows its hint, hides its key and earns its share", () => {
+  const item = itemOf({
+    type: "steps",
+    gaps: [
+      {
+        id: "1",
+        kind: "math",
+        prompt: "Differentiate.",
+        hint: "Use the power rule.",
+        answers: [{ text: "3x^2" }],
+      },
+      { id: "2", kind: "number", prompt: "At 2?", numbers: [{ value: "12" }] },
+    ],
+  });
+  assert.deepEqual(problemsOf(item), []);
+  const shown = JSON.stringify(show(item, { shuffle: false }));
+  assert.ok(shown.includes("power rule") && !shown.includes("3x"));
+  assert.equal(score(item, ItemResponse.parse({ parts: [{ id: "1", value: "x*3x" }] })).fraction, 0.5);
+});
+
+test("in practice, a rounded result counts", () => {
+  for (const [key, typed] of [
+    ["1/3", "0.33"],
+    ["0.9352", "0.94"],
+    ["0.121", "12.1%"],
+  ] as const)
+    assert.ok(isSameResult(key, typed), typed);
+  for (const [key, typed] of [
+    ["1/3", "0.3"],
+    ["0.9352", "0.93"],
+    ["12", "13"],
+  ] as const)
+    assert.ok(!isSameResult(key, typed), typed);
+});

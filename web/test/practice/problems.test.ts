@@ -1,0 +1,52 @@
+/** An instructor confirms a sheet, and a student works on it on a phone. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+const sheet = `## Problem 1
+
+A stick casts a shadow as long as itself. Expand $(x+1)^2$ while you wait.
+
+**Solution:** Multiply each term with each.
+
+## Problem 2
+
+Why is the shadow shortest at noon?
+
+**Solution:** The Sun is highest then.`;
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+after(() => demo?.close());
+
+test("a confirmed sheet is checked by its final answer, or rated against its solution", async () => {
+  const at = `/courses/${demo.courseId}`;
+  const instructor = await demo.openAs("ines", `${at}/problems`);
+  await instructor
+    .locator("input[type=file]")
+    .setInputFiles({ name: "Shadows.md", mimeType: "text/markdown", buffer: Buffer.from(sheet) });
+  await instructor.getByText("2 problems, 2 with a solution").waitFor();
+  await instructor.getByRole("button", { name: "Add a final answer or a hint" }).first().click();
+  await instructor.getByLabel("Final answer").first().fill("x^2+2x+1");
+  assert.deepEqual(await findings(instructor), []);
+  await instructor.getByRole("button", { name: "Confirm for students" }).click();
+
+  const page = await demo.openAs("mira", `${at}/practice`, { width: 390, height: 844 });
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await page.getByRole("link", { name: "Shadows, problem 1: New" }).click();
+  await page.getByRole("textbox", { name: "Your final answer" }).fill("1 + 2x + x^2");
+  assert.deepEqual(await findings(page), []);
+  await button("Check").click();
+  await page.getByText("Solved on your own").waitFor();
+
+  await page.getByRole("link", { name: "Next problem" }).click();
+  await button("Compare with the solution").waitFor();
+  assert.equal(await page.getByText("The Sun is highest").count(), 0);
+  await button("Compare with the solution").click();
+  await page.getByText("The Sun is highest").waitFor();
+  await button("Missed it").click();
+  await page.getByText("This one comes back").waitFor();
+});
