@@ -30,13 +30,16 @@ const fields = slices.flatMap((slice) =>
   ),
 );
 const instants = fields.filter(({ day }) => day !== null);
-/** These are minutes of a day, not moments. */
-const others = ["quietFrom", "quietUntil"];
+/** These are minutes of a day and the place of a mark in a sheet, not moments. */
+const others = ["quietFrom", "quietUntil", "problems.saveSheet.at"];
 
 test("what is named like a moment is declared as one", () => {
   const undeclared = fields.filter(
-    ({ name, day }) =>
-      day === null && /(^(at|from|to|until|since)|At|From|Until|Since)$/.test(name) && !others.includes(name),
+    ({ operation, name, day }) =>
+      day === null &&
+      !others.includes(`${operation}.${name}`) &&
+      /(^(at|from|to|until|since)|At|From|Until|Since)$/.test(name) &&
+      !others.includes(name),
   );
   assert.deepEqual(
     undeclared.map(({ operation, name }) => `${operation}.${name}`),

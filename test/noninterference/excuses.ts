@@ -44,6 +44,9 @@ export const uncoveredTables: Excuses = {
       "lti_nonces",
     ],
   "Rules of grading, which the whole class is meant to know.": ["grade_curves", "attendance_rules"],
+  "A confirmed problem is for the whole class. `problems.test.ts` checks when its solution is shown.": [
+    "problems",
+  ],
   "Only says when peer reviews are next allocated. No read uses it.": ["review_checks"],
   "They need another LMS, and only repeat grades that are covered.": [
     "lti_contexts",
@@ -117,7 +120,7 @@ export const unansweredReads: Excuses = {
     "course-import.getCourseImport",
     "course-import.listCourseImportLines",
   ],
-  "It needs a chat model, which these schools don't have.": ["tutor.measureModel"],
+  "They need a chat model, which these schools don't have.": ["tutor.measureModel", "problems.askCoach"],
   "Only Lyceum itself calls them.": [
     "quizzes.getExamConfig",
     "lti.listKeys",

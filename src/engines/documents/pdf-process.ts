@@ -4,7 +4,7 @@
  */
 
 import { fstatSync } from "node:fs";
-import { type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { givenFileDescriptor } from "#base/workers/process.ts";
 import { endInTime, type Read } from "./far-side.ts";
 import { LockedError, openPdf } from "./pages/open-pdf.ts";

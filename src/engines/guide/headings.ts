@@ -28,6 +28,8 @@ const framing = pattern(
 const example = pattern(`^${inAnyLanguage("examples")}(?![\\p{L}-])| ${inAnyLanguage("examples")}$`);
 const teachesNothing = wholly("asides", "summaries", "exercises", "objectives", "glossary");
 const isFraming = wholly("framing");
+/** "January 18, 2017" and "18. Januar 2017" head the notes of a lecture, in any language. */
+const date = /^(?:\p{L}{3,12}\.? \d{1,2},|\d{1,2}\.? (?:de )?\p{L}{3,12}\.?(?: de)?) 20\d\d$/u;
 const nameCharactersMax = 70;
 
 const partsOfTitle = (title: string) =>
@@ -49,7 +51,7 @@ export const isFramingTitle = (title: string): boolean =>
 
 /** Without numbers, "(cont.)" and "Introduction to". Empty if it names no subject. */
 export function nameOf(title: string): string {
-  if (isAsideTitle(title)) return "";
+  if (isAsideTitle(title) || date.test(title)) return "";
   const parts = partsOfTitle(title)
     .filter((part) => !isFraming.test(part) && !/[$\\]/.test(part))
     .map((part) => part.replace(framing, (_, subject: string) => capitalized(subject)));

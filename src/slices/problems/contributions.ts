@@ -56,6 +56,10 @@ export const problemEvidence = learningEvidence({
 
 const part = coursePartFor<ProblemsTables>();
 
+/** Without its module, nothing would hide the sheet's problems, so it has to be confirmed again. */
+const losesModule = ({ module_id }: { module_id: string }, newIdOf: (id: string) => string | null) =>
+  module_id !== "" && newIdOf(module_id) === null;
+
 /** A sheet that is being read or cut is copied as a draft. */
 const sheets = part({
   choice: "practice",
@@ -77,7 +81,7 @@ const sheets = part({
         module_id: newIdIfCopied(row.module_id) ?? "",
         activity_id: newIdIfCopied(row.activity_id),
       };
-      const state = row.job_token === null ? row.state : "draft";
+      const state = row.job_token === null && !losesModule(row, newIdIfCopied) ? row.state : "draft";
       await tx
         .insertInto("problem_sheets")
         .values({ ...row, ...own, state, job_token: null, updated_by: by, updated_at: now })
@@ -104,12 +108,19 @@ const problems = part({
   choice: "practice",
   rowsEach: 4,
   read: ({ db, courseId }) =>
-    db.selectFrom("problems").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+    db
+      .selectFrom("problems")
+      .innerJoin("problem_sheets", "problem_sheets.id", "problems.sheet_id")
+      .selectAll("problems")
+      .select("problem_sheets.module_id")
+      .where("problems.course_id", "=", courseId)
+      .orderBy("problems.id")
+      .execute(),
   idOf: (row) => row.id,
   async write({ tx, courseId, newIdOf, newIdIfCopied }, rows) {
-    for (const row of rows) {
+    for (const { module_id, ...row } of rows) {
       const sheetId = newIdIfCopied(row.sheet_id);
-      if (sheetId !== null)
+      if (sheetId !== null && !losesModule({ module_id }, newIdIfCopied))
         await tx
           .insertInto("problems")
           .values({ ...row, id: newIdOf(row.id), course_id: courseId, sheet_id: sheetId })

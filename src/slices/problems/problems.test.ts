@@ -13,6 +13,7 @@ import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
+import { buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import { buildProblem } from "./fixtures.ts";
 
 const used = slices.filter(({ name }) => name !== "identity" && name !== "courses");
@@ -97,6 +98,25 @@ eachCourse("problems", used, (built) => {
     await send("student", "problems.answerPart", { ...part, isStuck: true });
     await send("student", "problems.revealSteps", { ...part, upTo: 9 });
     assert((await send("student", "problems.getProblem", problem)).images.length > 1);
+  });
+
+  test("a problem is hidden once a graded quiz has asked it, and a wrong answer can't be rated as right", async () => {
+    const { problemId, partId } = await buildProblem(
+      built().test,
+      courseId(),
+      built().people.instructor.id,
+      "asked",
+    );
+    const problem = { courseId: courseId(), problemId };
+    await send("classmate", "problems.answerPart", { ...problem, partId, answer: "7" });
+    await send("classmate", "problems.ratePart", { ...problem, partId, rating: "right" });
+    const { statement: text, parts } = await send("classmate", "problems.getProblem", problem);
+    assert.equal(parts[0]?.credit, 0.5);
+    const { itemId } = await buildItem(built(), { type: "numeric", text, numbers: [{ value: "8" }] });
+    const quizId = await buildQuiz(built(), [{ itemId }], { attemptsMax: 1 });
+    const { attemptId } = await send("classmate", "quizzes.startAttempt", { quizId });
+    await assert.rejects(send("classmate", "problems.getProblem", problem), { code: "not_found" });
+    await send("classmate", "quizzes.submitAttempt", { attemptId });
   });
 
   test("an equivalent answer is right, help halves the credit, and a missed problem comes back empty", async () => {

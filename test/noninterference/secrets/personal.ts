@@ -1,7 +1,9 @@
 /** How a student learns, and what is in their account. */
+import { dayMs } from "#base/time-units.ts";
 import { startPushService } from "#engines/web-push/testing.ts";
 import { fixturePassword } from "#slices/identity/fixtures.ts";
 import { buildCard } from "#slices/practice/fixtures.ts";
+import { buildProblem } from "#slices/problems/fixtures.ts";
 import { webhookUrl } from "../school.ts";
 import { secret, staff, staffAndStudent } from "../secret.ts";
 
@@ -35,6 +37,9 @@ export const personalSecrets = [
         definition: "The unit of life.",
       });
       await student.does("practice.reviewCard", { cardId, rating: either("again", "good") });
+      await student.does("practice.setExam", {
+        exam: { examAt: test.clock.now() + either(7, 9) * dayMs, moduleIds: [""] },
+      });
       await student.does("practice.setProfile", { interests: [text()], minutesPerWeek: either(30, 60) });
       await student.does("practice.recordSuggestion", {
         stepId: "practice",
@@ -43,6 +48,22 @@ export const personalSecrets = [
       });
     },
   ),
+  secret(
+    "what a student typed for a problem",
+    ["student"],
+    async ({ teacher, student, test, courseId, text }) => {
+      const { problemId, partId } = await buildProblem(test, courseId, teacher.id);
+      await student.does("problems.answerPart", { problemId, partId, answer: text() });
+    },
+  ),
+  secret("a sheet that isn't confirmed", staff, async ({ teacher, text }) => {
+    const uploadId = await teacher.uploads(`## Problem 1\n\nWhy?\n\n## Solution\n\n${text()}`, "sheet.md");
+    await teacher.does("problems.uploadSheet", { uploadId });
+  }),
+  secret("whether a draft is organizational", staff, async ({ teacher, either }) => {
+    const { materialId } = await teacher.does("materials.createPage", { ...page, published: false });
+    await teacher.does("skills.setMaterialRole", { materialId, isOrganizational: either(false, true) });
+  }),
   secret("who reported a flashcard", ["admin", "student"], ({ student, friend, either }) =>
     either(student, friend).does("practice.reportProblem", { cardId: "cell" }),
   ),

@@ -50,7 +50,7 @@ export function stripsOfMarkdown(markdown: string): Strip[] {
   const groups: { lines: string[]; isCode: boolean }[] = [];
   let fence: RegExpExecArray | null = null;
   let [isOpen, isInFormula, directives] = [false, false, 0];
-  for (const line of markdown.replaceAll(/<!--[\s\S]*?-->/g, "").split(/\r?\n/)) {
+  for (const line of markdown.replaceAll(/<!--[\s\S]*?(?:-->|$)/g, "").split(/\r?\n/)) {
     const last = groups.at(-1);
     const folded = fence === null ? folding.exec(line.slice(0, 300))?.[1] : undefined;
     if (fence !== null) {

@@ -7,6 +7,7 @@ import { dayMs } from "#base/time-units.ts";
 import { pathField } from "#contributions/subject.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField, teaches } from "#slices/courses/api.ts";
 import { ListedProblem } from "#slices/problems/api.ts";
@@ -39,7 +40,7 @@ const StudyTopic = z
   .meta({ id: "StudyTopic" });
 
 const examFields = {
-  examAt: z.int().meta({ description: "The start of the exam's day where you are, in milliseconds UTC." }),
+  examAt: instantField("start", "The start of the exam's day where you are."),
   moduleIds: z
     .array(z.string().max(64))
     .min(1)

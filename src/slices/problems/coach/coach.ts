@@ -7,7 +7,7 @@ import { tagged } from "#engines/chat/untrusted.ts";
 import { hasOtherAddress } from "#engines/prose/support.ts";
 import { hasPhrase, sharedCount, shinglesOf, wordsOf } from "#engines/prose/wording.ts";
 import { visibleText } from "#slices/question-bank/api.ts";
-import { Part } from "../stored-values.ts";
+import type { Part } from "../stored-values.ts";
 
 const prompt = () => loadPrompt(new URL("./coach.md", import.meta.url));
 

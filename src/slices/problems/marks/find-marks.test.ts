@@ -41,6 +41,11 @@ test("a numbered list inside a problem starts no new problem", () => {
   assert.equal(findMarks(sheet).filter(({ kind }) => kind === "problem").length, 2);
 });
 
+test("the labels of a figure are no parts", () => {
+  const sheet = strips("## Problem 1", "a: 1, 2", "b: 3", "## Problem 2", "Part a: Add.", "Part b: Halve.");
+  assert.equal(outline(findMarks(sheet)), "1 2 a b");
+});
+
 test("solutions in another file are paired by their numbers, also if one is missing", () => {
   const sheet = strips(
     "## Problem 1",

@@ -155,13 +155,13 @@ export function problemStarts(strips: readonly Strip[], from = 0, end = strips.l
   return best;
 }
 
-/** The label with which a part could begin, such as "(b)", "ii.", "2)", "Part b" or "3.2". */
+/** The label with which a part could begin, such as "(b)", "ii.", "2)", "Part b" or "3.2". "b:" labels a figure. */
 export function partLabelIn(text: string, problemLabel: string): string | null {
   const own = text.startsWith(problemLabel)
     ? /^\.?([a-z])\b|^\.(\d{1,2})[.):]? /.exec(text.slice(problemLabel.length))
     : null;
   const found =
-    /^(?:\p{Lu}\p{Ll}{2,9} (?=\(?[a-z1-9][.):]))?\(?([a-zA-Z]|[ivx]{2,4}|\d{1,2})(?:\)|[.:](?=\s|$))/u.exec(
+    /^(?:\p{Lu}\p{Ll}{2,9} (?=\(?[a-z1-9][.):]))?\(?([a-zA-Z]|[ivx]{2,4}|\d{1,2})(?:\)|(?:\.|(?<= \S{1,5}):)(?=\s|$))/u.exec(
       text,
     );
   return own?.[1] ?? own?.[2] ?? found?.[1] ?? null;

@@ -9,7 +9,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
-import { FileReference, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { type FileReference, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { changedBy, courseIdField, requireStorage, teachesCourse } from "#slices/courses/api.ts";
 import { materialIdField, openMaterials } from "#slices/materials/api.ts";
 import { sheetRows } from "../policy.ts";

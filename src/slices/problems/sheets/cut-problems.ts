@@ -3,8 +3,8 @@
 import { areasOf, type PageArea, type Strip, type StrippedFile } from "#engines/documents/cutting/cut.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import type { Span } from "../marks/marks.ts";
-import { FileRole, Mark, outlineOf, spansOf } from "../marks/marks.ts";
-import { Part } from "../stored-values.ts";
+import { type FileRole, type Mark, outlineOf, spansOf } from "../marks/marks.ts";
+import type { Part } from "../stored-values.ts";
 import type { ProblemsTable } from "../tables.ts";
 
 export type CutProblem = Pick<
@@ -35,7 +35,7 @@ export function cutProblems(
     solutions: files.solutions.strips.length,
   });
   const runOf = ({ file, at, end }: Span): Run => ({ file, strips: files[file].strips.slice(at, end) });
-  const solutionOf = (...solved: Span[]) =>
+  const spansSolving = (...solved: Span[]) =>
     spans
       .filter(({ kind, solves }) => kind === "solution" && solved.some(({ markId }) => markId === solves))
       .map(runOf);
@@ -49,7 +49,7 @@ export function cutProblems(
           inside
             .map(({ text }) => text)
             .join(" ")
-            .slice(0, 1_000)
+            .slice(0, 5_000)
             .toWellFormed(),
         )}](image:${pictureOf(file, area)})`;
       }),
@@ -77,19 +77,19 @@ export function cutProblems(
       // A solution that isn't divided would give later parts away, so such a problem is worked as a whole.
       const isWhole =
         parts.length === 0 ||
-        (solutionOf(...parts).length === 0 &&
-          solutionOf(problem).length > 0 &&
+        (spansSolving(...parts).length === 0 &&
+          spansSolving(problem).length > 0 &&
           parts.every(({ answer }) => answer === ""));
       const hint = [problem, ...parts].flatMap((each) => each.hint || []).join("\n\n");
-      const isDivided = solutionOf(...parts).length > 0;
+      const isDivided = spansSolving(...parts).length > 0;
       const made = isWhole
-        ? [partOf({ ...problem, hint }, parts, solutionOf(problem), problem)]
+        ? [partOf({ ...problem, hint }, parts, spansSolving(problem), problem)]
         : parts.map((part, at) => {
             const hasCommon = at === (isDivided ? 0 : parts.length - 1);
             return partOf(
               { ...part, hint: part.hint || problem.hint },
               [part],
-              hasCommon ? solutionOf(problem, part) : solutionOf(part),
+              hasCommon ? spansSolving(problem, part) : spansSolving(part),
               problem,
             );
           });

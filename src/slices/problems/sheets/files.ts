@@ -9,8 +9,8 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
-import { FileRole } from "../marks/marks.ts";
-import { ProblemImage } from "../schema.ts";
+import type { FileRole } from "../marks/marks.ts";
+import type { ProblemImage } from "../schema.ts";
 import type { ProblemFilesTable, ProblemSheetsTable, ProblemsTables } from "../tables.ts";
 
 export const sheetFiles = attachments<ProblemsTables, ProblemFilesTable>({

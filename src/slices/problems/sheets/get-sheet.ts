@@ -5,7 +5,7 @@ import { StrippedFile } from "#engines/documents/cutting/cut.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
-import { FileRole, Mark } from "../marks/marks.ts";
+import { type FileRole, Mark } from "../marks/marks.ts";
 import { editsSheet } from "../policy.ts";
 import { ProblemImage, SheetState, sheetIdField } from "../schema.ts";
 import type { ProblemSheetsTable } from "../tables.ts";

@@ -11,6 +11,7 @@ import { editsSheet, sheetRows } from "../policy.ts";
 import { courseProblemsMax, partsMax, problemsMax, sheetIdField } from "../schema.ts";
 import type { ProblemSheetsTable } from "../tables.ts";
 import { operation } from "../tables.ts";
+import { confirmedProblems } from "../work/open-problems.ts";
 import { requireIdle } from "./add-sheet.ts";
 import { cutSheet } from "./sheet-jobs.ts";
 
@@ -47,6 +48,18 @@ export const saveSheet = operation({
       throw invalidField("moduleId", "Choose a module of this course.");
     if (activityId !== null && !(await activitiesIn(tx, [courseId])).some(({ id }) => id === activityId))
       throw invalidField("activityId", "Choose work of this course.");
+    const isReleased =
+      (row.module_id !== "" && moduleId !== row.module_id) ||
+      (row.activity_id !== null && activityId !== row.activity_id);
+    if (
+      isReleased &&
+      !isConfirmed &&
+      (await confirmedProblems(tx, courseId)).some(({ sheet }) => sheet.id === row.id)
+    )
+      throw invalidField(
+        "isConfirmed",
+        "This change could show hidden problems to students. Confirm the sheet to make it.",
+      );
     const others = await tx
       .selectFrom("problems")
       .select("id")

@@ -10,7 +10,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { problemsChanged } from "../events.ts";
 import { findMarks, withSolutions } from "../marks/find-marks.ts";
-import { FileRole, Mark, marksMax } from "../marks/marks.ts";
+import { FileRole, type Mark, marksMax } from "../marks/marks.ts";
 import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
 import { job } from "../tables.ts";
 import type { CutProblem } from "./cut-problems.ts";

@@ -7,8 +7,8 @@ import { dayMs, hourMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { problemPartFinished } from "../events.ts";
-import { ProblemState } from "../schema.ts";
-import { Part, PartWork } from "../stored-values.ts";
+import type { ProblemState } from "../schema.ts";
+import type { Part, PartWork } from "../stored-values.ts";
 import type { ProblemAttemptsTable, ProblemsTables } from "../tables.ts";
 
 /** After a shorter break, they still remember the solution. */

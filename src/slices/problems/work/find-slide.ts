@@ -35,6 +35,7 @@ export const findSlide = operation({
           .meta({ id: "TeachingPassage" }),
       )
       .meta({ description: "The best first. Empty if the materials have nothing close." }),
+    isSure: z.boolean().meta({ description: "If not, they are only the closest that there is." }),
   }),
   policy: worksInCourse,
   async prepare(context) {
@@ -59,7 +60,9 @@ export const findSlide = operation({
     const teaching = found.passages.filter(
       ({ version }) => !sources.some(({ sha256 }) => sha256 === version),
     );
-    return (await stillReadable(context, teaching))
+    const { relevance, gate } = found;
+    const isSure = relevance !== null && gate !== null && relevance >= gate.answer;
+    const passages = (await stillReadable(context, teaching))
       .slice(0, 3)
       .map(({ sourceId, title, heading, place, markdown }) => ({
         materialId: sourceId,
@@ -69,6 +72,7 @@ export const findSlide = operation({
         markdown: withImagesFrom(sourceId, markdown),
         path: placeAddress(materialSubject.path({ courseId, id: sourceId }), place),
       }));
+    return { passages, isSure };
   },
-  handle: async ({ facts }) => ({ passages: facts }),
+  handle: async ({ facts }) => facts,
 });

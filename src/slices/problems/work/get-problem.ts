@@ -4,7 +4,7 @@ import { courseIdField } from "#slices/courses/api.ts";
 import { worksInCourse } from "../policy.ts";
 import { ProblemImage, ProblemState, problemIdField } from "../schema.ts";
 import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
-import { Part, PartWork } from "../stored-values.ts";
+import type { Part, PartWork } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { dueAtOf, latestAttempt, shownWork, stateOf, stepCountOf, workOn } from "./attempts.ts";
 import { requireOpenProblem } from "./open-problems.ts";

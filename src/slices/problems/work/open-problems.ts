@@ -69,11 +69,13 @@ export async function gradedTasks(
 }
 
 /** Graded work that someone can still submit or has yet to get, or that is open to this student. */
-async function unfinishedWork(asking: Asking, courseId: string): Promise<Activity[]> {
+async function unfinishedWork(asking: Asking, courseId: string) {
   const graded = await gradedTasks(asking, courseId);
   const datesOf = await loadDatesOfAll(asking, graded);
-  const own = new Set((await workOpenTo(asking, courseId, (work) => work.graded)).map(({ id }) => id));
-  return graded.filter((work) => {
+  const own = new Map(
+    (await workOpenTo(asking, courseId, (work) => work.graded)).map((work) => [work.id, work]),
+  );
+  const unfinished = graded.filter((work) => {
     const ends = datesOf(work).map(
       ({ closesAt, dueAt }) => closesAt ?? dueAt ?? work.released_at ?? Infinity,
     );
@@ -84,6 +86,12 @@ async function unfinishedWork(asking: Asking, courseId: string): Promise<Activit
       !ends.every((end) => hasCome(end, asking.now))
     );
   });
+  // Of a quiz, only the questions that this student has seen: a problem that vanished earlier would say what it asks.
+  return unfinished.map((work) => ({
+    work,
+    loadText: async () =>
+      (await (own.get(work.id)?.loadText() ?? work.declared.loadText?.(asking.database, work))) ?? "",
+  }));
 }
 
 /**
@@ -98,12 +106,12 @@ export async function courseProblems(asking: Asking, courseId: string) {
     course_id: courseId,
     name: "source",
   });
-  const tasks = await gather(await unfinishedWork(asking, courseId), async (work) => {
+  const tasks = await gather(await unfinishedWork(asking, courseId), async ({ work, loadText }) => {
     const files = await gather(taskFiles.of(slices), (list) => list(database, { courseId, id: work.id }));
     const sheetIds = sources
       .filter((row) => files.some(({ sha256 }) => sha256 === row.sha256))
       .map((row) => row.sheet_id);
-    return [{ work, sheetIds, runs: runsOf((await work.declared.loadText?.(database, work)) ?? "") }];
+    return [{ work, sheetIds, runs: runsOf(await loadText()) }];
   });
   return problems.map((problem) => {
     const { sheet } = problem;

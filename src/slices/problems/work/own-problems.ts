@@ -6,7 +6,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { skillByTask } from "#slices/skills/api.ts";
-import { ListedProblem } from "../schema.ts";
+import type { ListedProblem } from "../schema.ts";
 import type { ProblemsTable, ProblemsTables } from "../tables.ts";
 import { stateOf } from "./attempts.ts";
 import { openProblems } from "./open-problems.ts";

@@ -9,7 +9,7 @@ import { isSameResult } from "#slices/question-bank/api.ts";
 import { answerLengthMax } from "../marks/marks.ts";
 import { worksInCourse } from "../policy.ts";
 import { partIdField } from "../schema.ts";
-import { PartWork } from "../stored-values.ts";
+import type { PartWork } from "../stored-values.ts";
 import type { ProblemsTables } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { changePart, latestAttempt, nextAttempt, saveAttempt, stepCountOf } from "./attempts.ts";
@@ -163,12 +163,13 @@ export const ratePart = operation({
   prepare,
   async handle(context) {
     const { rating, wrongStep } = context.input;
-    await change(context, (work) => {
+    await change(context, (work, part) => {
       requireTry(work);
       if (work.credit !== null) return {};
+      const wasWrong = part.answer !== "" && work.answers.length > 0;
       const credit = Math.min(
         credits[rating],
-        work.isStuck || work.hasHint || work.hasCoaching ? helpedCredit : 1,
+        wasWrong || work.isStuck || work.hasHint || work.hasCoaching ? helpedCredit : 1,
       );
       return {
         credit,

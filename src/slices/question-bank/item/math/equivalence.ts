@@ -13,35 +13,39 @@ const realPointsMin = 4;
 const tolerance = { rough: 1e-6, close: 1e-11 };
 
 const flipped: Readonly<Record<string, string>> = { Greater: "Less", GreaterEqual: "LessEqual" };
-const relations = ["Equal", "NotEqual", "Less", "LessEqual", "Greater", "GreaterEqual"];
-const collections = ["Tuple", "List", "Interval", "Open", "Matrix"];
+export const relations = ["Equal", "NotEqual", "Less", "LessEqual", "Greater", "GreaterEqual"];
+export const collections = ["Tuple", "List", "Interval", "Open", "Matrix"];
 
 export const isVariable = (leaf: Tree): leaf is string => typeof leaf === "string" && !constants.has(leaf);
 
-/** The first two thirds are positive. Sizes vary, so that sqrt(x - 9) and arcsin(x) both have points. */
-function variableAt(point: number): (name: string) => number {
+/** The first two thirds are positive. Sizes vary, so that sqrt(x - 9) and arcsin(x) both have points. The last reach past `largest`. */
+function variableAt(point: number, largest: number): (name: string) => number {
   return (name) => {
     const [size = 0, sign = 0] = [0, 4].map((at) =>
       hash("sha256", `${point} ${name}`, "buffer").readUInt32BE(at),
     );
     const value = (0.2 + (0.8 * size) / 2 ** 32) * ([1, 3, 24][point % 3] ?? 1);
+    if (point >= pointCount - 2) return (point % 2 === 0 ? -1 : 1) * (value + Math.min(largest, 1e4));
     return point >= (2 * pointCount) / 3 && sign % 2 === 0 ? -value : value;
   };
 }
 
-/** Both values at each point that can tell. Where only one is real, the key's domain isn't held against the answer. */
+/** Both values at each point that can tell. Where only one is real, that isn't held against the answer. */
 function valuesOf(one: Tree, other: Tree): (readonly [Complex, Complex])[] {
   const leaves = [one, other].flatMap(leavesOf);
   const count = leaves.some(isVariable) ? pointCount : 1;
+  const largest = Math.max(0, ...leaves.map((leaf) => (typeof leaf === "number" ? Math.abs(leaf) : 0)));
   const hasFactorial = /Factorial|Binomial/.test(JSON.stringify([one, other]));
   const pairs = Array.from({ length: count }, (_, point) => {
-    const drawn = variableAt(point);
+    const drawn = variableAt(point, largest);
     const variable = hasFactorial ? (name: string) => Math.ceil(drawn(name)) : drawn;
     return [evaluate(one, variable), evaluate(other, variable)] as const;
   });
   const isDefined = (pair: readonly Complex[]) =>
     pair.every((value) => (count === 1 ? !Number.isNaN(value.re) : magnitude(value) < Infinity));
-  const real = pairs.filter((pair) => isDefined(pair) && pair.every(({ isReal }) => isReal));
+  // A key with an absolute value is about negative numbers too: ln(x) isn't ln|x|.
+  const isStrict = JSON.stringify(one).includes('"Abs"');
+  const real = pairs.filter((pair) => isDefined(pair) && pair[0].isReal && (isStrict || pair[1].isReal));
   return real.length >= Math.min(count, realPointsMin)
     ? real
     : pairs.slice(0, Math.ceil((2 * count) / 3)).filter(isDefined);
@@ -144,5 +148,8 @@ function isSameMember(key: Tree, answer: Tree, within: number): boolean {
       one.operands.length === other.operands.length &&
       one.operands.every((each, at) => isEquivalent(each, other.operands[at] ?? Number.NaN, within))
     );
-  return agree(valuesOf(one, other), within);
+  const pairs = valuesOf(one, other);
+  const isWhole =
+    pairs.length === 1 && pairs.flat().every(({ re, im }) => Number.isSafeInteger(re) && im === 0);
+  return isWhole && within === 0 ? pairs[0]?.[0].re === pairs[0]?.[1].re : agree(pairs, within);
 }

@@ -114,10 +114,10 @@ export function evaluate(
   variable: (name: string) => number,
 ): Complex & { readonly isReal: boolean } {
   let isReal = true;
-  function valueOf(each: Tree): Complex {
+  function numberOf(each: Tree): Complex {
     if (typeof each === "number") return real(each);
     if (typeof each === "string") return constants.get(each) ?? real(variable(each));
-    const operands = each.operands.map(valueOf);
+    const operands = each.operands.map(numberOf);
     const [simple, general] = [ofReals, ofComplex].map((table) => Object.hasOwn(table, each.operator));
     if ((!simple && !general) || operands.length === 0) throw new UnknownOperator(each.operator);
     const value = simple
@@ -130,6 +130,6 @@ export function evaluate(
     isReal &&= value.im === 0;
     return value;
   }
-  const value = valueOf(tree);
+  const value = numberOf(tree);
   return { ...value, isReal: isReal && value.im === 0 };
 }

@@ -1,7 +1,8 @@
 /** Whether an answer with the right value also has the form that a question asks for. The key is the example of that form. */
 import type { MathForm } from "../parts.ts";
-import { isVariable, withoutName } from "./equivalence.ts";
-import { isA, leavesOf, type Tree } from "./read.ts";
+import { collections, isEquivalent, isVariable, relations, withoutName } from "./equivalence.ts";
+import { evaluate } from "./evaluate.ts";
+import { isA, leavesOf, node, type Tree } from "./read.ts";
 
 const hasVariable = (tree: Tree) => leavesOf(tree).some(isVariable);
 
@@ -11,15 +12,23 @@ function bare(tree: Tree): Tree {
   return isA(tree, "Negate") || (isA(tree, "Divide") && !hasVariable(second)) ? bare(first) : tree;
 }
 
-/** Each as often as its exponent says, and without 1. */
-function factorsOf(whole: Tree): Tree[] {
-  const tree = bare(whole);
-  if (isA(tree, "Multiply", "Divide")) return tree.operands.flatMap(factorsOf);
-  const [base = 0, exponent] = isA(tree, "Power") ? tree.operands : [];
-  if (typeof exponent === "number" && Number.isInteger(exponent) && exponent > 0 && exponent < 100)
-    return Array.from({ length: exponent }, () => factorsOf(base)).flat();
-  return tree === 1 || tree === -1 ? [] : [tree];
+interface Factor {
+  readonly base: Tree;
+  readonly times: number;
 }
+
+/** Without 1. Exponents are multiplied, never written out: nested ones would make that endless. */
+function factorsOf(whole: Tree, times = 1): Factor[] {
+  const tree = bare(whole);
+  if (isA(tree, "Multiply", "Divide")) return tree.operands.flatMap((each) => factorsOf(each, times));
+  const [base = 0, exponent = "x"] = isA(tree, "Power") ? tree.operands : [];
+  const power = hasVariable(exponent) ? Number.NaN : evaluate(exponent, () => 0).re;
+  if (Number.isInteger(power) && power >= 0) return power === 0 ? [] : factorsOf(base, times * power);
+  return tree === 1 || tree === -1 ? [] : [{ base: tree, times }];
+}
+
+const operatorsOf = (tree: Tree): string[] =>
+  typeof tree === "object" ? [tree.operator, ...tree.operands.flatMap(operatorsOf)] : [];
 
 function termsOf(tree: Tree): Tree[] {
   const inner = bare(tree);
@@ -29,29 +38,44 @@ function termsOf(tree: Tree): Tree[] {
 const checks: Readonly<Record<MathForm, (key: Tree, answer: Tree) => boolean>> = {
   any: () => true,
   factored(key, answer) {
-    const [wanted, given] = [key, answer].map((tree) =>
-      Object.groupBy(factorsOf(tree), (each) => (hasVariable(each) ? "sums" : "numbers")),
+    // Next to variables, 6 is as good as 2 · 3.
+    const [wanted = [], given = []] = [key, answer].map((tree) =>
+      factorsOf(tree).filter(({ base }) => hasVariable(base) || !hasVariable(key)),
     );
-    return (
-      given?.sums?.length === wanted?.sums?.length &&
-      (wanted?.numbers === undefined || given?.numbers !== undefined)
-    );
+    const countOf = (factors: readonly Factor[]) => factors.reduce((sum, { times }) => sum + times, 0);
+    const isWanted = ({ base }: Factor) =>
+      wanted.some((each) => [base, node("Negate", base)].some((signed) => isEquivalent(each.base, signed)));
+    return countOf(given) === countOf(wanted) && given.every(isWanted);
   },
   expanded: (key, answer) =>
     termsOf(answer).length <= termsOf(key).length &&
     termsOf(answer).every(
-      (term) => !factorsOf(term).some((factor) => isA(factor, "Add") && hasVariable(factor)),
+      (term) => !factorsOf(term).some(({ base }) => isA(base, "Add") && hasVariable(base)),
     ),
   // 4/6 has as many parts as 2/3, but larger numbers.
   simplified(key, answer) {
     const [wanted = [], given = []] = [key, answer].map(leavesOf);
     const size = (leaves: readonly Tree[]) =>
       leaves.reduce<number>((sum, leaf) => sum + (typeof leaf === "number" ? Math.abs(leaf) : 0), 0);
-    return given.length <= wanted.length && size(given) <= size(wanted);
+    const allowed = new Set(["Add", "Negate", "Multiply", "Divide", ...operatorsOf(key)]);
+    return (
+      given.length <= wanted.length &&
+      size(given) <= size(wanted) &&
+      operatorsOf(answer).every((each) => allowed.has(each))
+    );
   },
 };
 
-/** Of an equation such as y = …, only the right side counts. */
+/** The sides of an equation, or the members of a list. Of an equation such as y = …, only the right side counts. */
+function expressionsOf(whole: Tree): readonly Tree[] {
+  const tree = withoutName(whole);
+  return isA(tree, ...relations, ...collections, "Set", "Or", "And")
+    ? tree.operands.flatMap(expressionsOf)
+    : [tree];
+}
+
+/** For an answer that is equivalent to the key. */
 export function hasForm(form: MathForm, key: Tree, answer: Tree): boolean {
-  return checks[form](withoutName(key), withoutName(answer));
+  const wanted = expressionsOf(key);
+  return expressionsOf(answer).every((given) => wanted.some((each) => checks[form](each, given)));
 }

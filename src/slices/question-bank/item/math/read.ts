@@ -96,7 +96,12 @@ function treeOf(json: unknown): Tree {
   if (operator === "Subtract")
     return node("Add", first, ...operands.slice(1).map((each) => node("Negate", each)));
   if (operator === "Subscript") return `${first}_${leavesOf(second).join("")}`;
-  if (operator === "InvisibleOperator" && operands.length === 2 && isMixedNumber(first, second))
+  if (
+    operator === "InvisibleOperator" &&
+    operands.length === 2 &&
+    !JSON.stringify(rest[1]).startsWith('["Delimiter"') &&
+    isMixedNumber(first, second)
+  )
     return node("Add", first, second);
   if (
     operator === "Power" &&

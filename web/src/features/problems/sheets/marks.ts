@@ -31,7 +31,7 @@ export function targetsOf(marks: readonly Mark[]): Target[] {
 
 /** 4 after 3, and c after b. */
 function following(label: string): string {
-  return label.replace(/\d+$|[a-y]$/i, (last) =>
+  return label.replace(/\d{1,6}$|[a-y]$/i, (last) =>
     /\d/.test(last) ? String(Number(last) + 1) : String.fromCharCode(last.charCodeAt(0) + 1),
   );
 }

@@ -15,7 +15,7 @@ export function TeachingSlide({ address }: { readonly address: PartAddress }) {
   const [at, setAt] = useState(0);
   return (
     <Loaded of={useRead("problems.findSlide", address, { live: false })}>
-      {({ passages }) => {
+      {({ passages, isSure }) => {
         const passage = passages[at];
         if (passage === undefined) return <p className="soft">{text("problem.noSlide")}</p>;
         const { materialId, place, markdown, title, heading, path } = passage;
@@ -27,6 +27,7 @@ export function TeachingSlide({ address }: { readonly address: PartAddress }) {
         );
         return (
           <div className="stack-tight">
+            {!isSure && <p className="soft">{text("problem.closest")}</p>}
             {hasOriginal("material", place) ? (
               <Original
                 key={at}

@@ -19,6 +19,9 @@ import "../problems.css";
 type Problem = ReadOutput<"problems.getProblem">;
 type Address = Readonly<Record<"courseId" | "problemId", string>>;
 
+/** A picture of a page is small on a phone. Its description has its words, and those wrap. A figure without words stays. */
+const asText = (source: string) => source.replaceAll(/^!\[(.{40,})\]\(image:[\w-]+\)$/gm, "$1");
+
 export function ProblemPage() {
   const { courseId = "", problemId = "" } = useParams({ strict: false });
   const { data: problem, error, refetch } = useRead("problems.getProblem", { courseId, problemId });
@@ -43,12 +46,13 @@ function Work({ address, problem }: { readonly address: Address; readonly proble
   const { parts, images } = problem;
   const [chosen, setChosen] = useState<ReadonlySet<number>>(new Set());
   const [isLarge, setLarge] = useState(false);
+  const [isText, setText] = useState(false);
   const current = parts.find(({ credit }) => credit === null);
   const imageUrl = imageUrlOf(images);
   const original = (source: string) =>
     source !== "" && (
       <div className="problem-original" dir="auto" tabIndex={isLarge ? 0 : undefined}>
-        <Markdown source={source} imageUrl={imageUrl} />
+        <Markdown source={isText ? asText(source) : source} imageUrl={imageUrl} />
       </div>
     );
   return (
@@ -60,6 +64,11 @@ function Work({ address, problem }: { readonly address: Address; readonly proble
           </StepHeading>
           {problem.state === "due" && <Badge tone="warm">{text("problem.again")}</Badge>}
           {images.length > 0 && (
+            <Button look="quiet" onPress={() => setText(!isText)}>
+              {text(isText ? "problem.asOriginal" : "problem.asText")}
+            </Button>
+          )}
+          {images.length > 0 && !isText && (
             <IconButton
               icon={isLarge ? "zoomOut" : "zoomIn"}
               label={text(isLarge ? "problem.smaller" : "problem.larger")}
@@ -67,6 +76,7 @@ function Work({ address, problem }: { readonly address: Address; readonly proble
             />
           )}
         </div>
+        {isText && <p className="faint">{text("problem.textHint")}</p>}
         {original(problem.statement)}
         {parts.map((part) => (
           <section
