@@ -6,7 +6,7 @@
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
-import { availableParallelism } from "node:os";
+import { availableParallelism, networkInterfaces } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ChildNode } from "#app/cluster/local/child-node.ts";
 import { openChannel } from "#app/processes/channel.ts";
@@ -73,6 +73,11 @@ export async function bench(options: BenchOptions): Promise<void> {
 
 async function testRunningSchool(url: string, options: BenchOptions): Promise<void> {
   const { players, sample, from, print } = options;
+  if (!/^https?:\/\//.test(url))
+    throw new SchoolRefused("Give the whole address, such as https://test.example.edu.");
+  const own = Object.values(networkInterfaces()).flatMap((each = []) => each.map(({ address }) => address));
+  const foreign = from.find((address) => !own.includes(address) && !address.startsWith("127."));
+  if (foreign !== undefined) throw new SchoolRefused(`${foreign} isn't an address of this machine.`);
   const school = await openSeededSchool(url);
   const usersMax = players ?? school.studentCount;
   if (usersMax > school.studentCount)
@@ -85,6 +90,7 @@ async function testRunningSchool(url: string, options: BenchOptions): Promise<vo
   const addresses = from.length === 0 && new URL(url).hostname === "127.0.0.1" ? loopbackAddresses : from;
   const stepMs = sample ? 1_000 : 60_000;
   const held = await raise({ url, usersMax, stepMs, addresses, node: null, users }, options);
+  if (sample) return print("A sample only shows that the test runs. Leave out --sample to measure.");
   print(`The most users within a second at p99: ${held}${held === usersMax ? ", all that were tried" : ""}`);
 }
 
@@ -128,7 +134,7 @@ async function raise(target: Target, { sample, against, print }: BenchOptions): 
   let present = 0;
   for (const count of new Set(stepShares.map((share) => Math.ceil(usersMax * share)))) {
     const newcomers = await target.users(present, count).catch((error: unknown) => {
-      if (steps.length === 0 || !(error instanceof Error)) throw error;
+      if (steps.length === 0 || error instanceof SchoolRefused || !(error instanceof Error)) throw error;
       print(`${count} users: they couldn't all sign in. ${error.message}`);
       return null;
     });

@@ -1,7 +1,6 @@
 /** The users of a running school from `npm run seed`. Everything goes through its API, so it can be a fleet. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { schoolClient } from "#app/cluster/school-client.ts";
-import { present } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
 import type { JsonObject } from "#base/json.ts";
 import { addressOf } from "../school/people.ts";
@@ -75,7 +74,10 @@ export async function openSeededSchool(url: string): Promise<SeededSchool> {
       "courses.listCourses",
       {},
     );
-    const { courseId, code } = present(items[nth % items.length], "each student has a course");
+    const own = items[nth % items.length];
+    if (own === undefined)
+      throw new SchoolRefused("A student of this school has no course. Seed one with at least 50 people.");
+    const { courseId, code } = own;
     const course = courses.get(courseId) ?? prepare(courseId, code);
     courses.set(courseId, course);
     return { ms, user: { token, course: await course } };

@@ -4,7 +4,7 @@
  */
 
 import type { IncomingMessage } from "node:http";
-import type { AddressInfo, Server } from "node:net";
+import type { AddressInfo, Server, Socket } from "node:net";
 import { Server as TlsServer } from "node:tls";
 import compress from "@fastify/compress";
 import Fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
@@ -142,6 +142,10 @@ export async function createHttpTransport(options: HttpTransportOptions): Promis
   const app = openFastify(options, headers.data);
   app.decorate("publicUrl", () => publicUrl());
   const silent = silentConnections(app.server, clock);
+  const sockets = new Set<Socket>();
+  app.server.on("connection", (socket: Socket) =>
+    sockets.add(socket.once("close", () => sockets.delete(socket))),
+  );
   for (const event of ["request", "upgrade"])
     app.server.on(event, ({ socket }: IncomingMessage) => silent.heard(socket));
   const sisters = sisterNodes(kernel.store);
@@ -225,6 +229,10 @@ export async function createHttpTransport(options: HttpTransportOptions): Promis
       sweep();
       try {
         await app.close();
+        // It only waits for the connections that it has accepted itself, not for those that another process passed on.
+        await Promise.all(
+          [...sockets].map((socket) => new Promise((resolve) => socket.once("close", resolve))),
+        );
       } finally {
         stop();
         stopSilent();

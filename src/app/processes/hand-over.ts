@@ -13,16 +13,33 @@ export function handOverConnections(
   choose: () => ChildProcess | undefined,
 ): void {
   const own = server.listeners("connection");
+  // Node queues a socket until the child has acknowledged the last one, and forgets the queue if the child dies.
+  const queued = new WeakMap<ChildProcess, Set<Socket>>();
+
+  function queueOf(child: ChildProcess): Set<Socket> {
+    const known = queued.get(child);
+    if (known !== undefined) return known;
+    const sockets = new Set<Socket>();
+    queued.set(child, sockets);
+    child.once("exit", () => {
+      for (const socket of sockets) socket.destroy();
+    });
+    return sockets;
+  }
+
   // Otherwise the first bytes of a request could be read here.
   Object.assign(server, { pauseOnConnect: true });
   server.removeAllListeners("connection").on("connection", (socket: Socket) => {
     const child = choose();
     if (child === undefined) {
       for (const listener of own) listener.call(server, socket);
-      socket.resume();
-    } else
-      child.send({ type: "connection", transport } satisfies PortMessage, socket, (error) => {
-        if (error !== null) socket.destroy();
-      });
+      return void socket.resume();
+    }
+    const sockets = queueOf(child).add(socket);
+    // We close our copy ourselves. Node would wait for an acknowledgment that may never come.
+    child.send({ type: "connection", transport } satisfies PortMessage, socket, { keepOpen: true }, () => {
+      sockets.delete(socket);
+      socket.destroy();
+    });
   });
 }

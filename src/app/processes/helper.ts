@@ -152,7 +152,7 @@ const services: HelperServices = {
     },
     async close() {
       await transports.close();
-      // A server only waits for the connections that it has accepted itself.
+      // The gRPC server only waits for the connections that it has accepted itself.
       await Promise.all(handedOver);
       await kernel.close();
       await store.close();

@@ -95,7 +95,7 @@ export function MathField({
               key={name}
               type="button"
               tabIndex={-1}
-              aria-label={text(`math.key.${name}`)}
+              aria-label={`${shown} ${text(`math.key.${name}`)}`}
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => insert(before, after)}
             >

@@ -68,7 +68,7 @@ export function withType(content: ItemContent, type: ItemType): ItemContent {
     (option) => content.prompts.find(({ optionId }) => optionId === option.id) ?? newPrompt(option),
   );
   const first: Gap = { ...newKey(), id: "1", kind: "math", weight: 1 };
-  // Steps and the gaps of a text can't stand in for each other.
+  // Steps and the gaps of a text can't replace each other.
   const gaps = type === "steps" ? [first] : content.type === "steps" ? [] : content.gaps;
   return { ...content, type, options, prompts, gaps, scoring: "partial" };
 }
