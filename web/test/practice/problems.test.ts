@@ -1,6 +1,8 @@
 /** An instructor confirms a sheet, and a student works on it on a phone. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
 
@@ -22,7 +24,7 @@ before(async () => {
 });
 after(() => demo?.close());
 
-test("a confirmed sheet is checked by its final answer, or rated against its solution", async () => {
+test("a confirmed sheet is checked by its final answer, or coached and rated against its solution", async () => {
   const at = `/courses/${demo.courseId}`;
   const instructor = await demo.openAs("ines", `${at}/problems`);
   await instructor
@@ -34,6 +36,14 @@ test("a confirmed sheet is checked by its final answer, or rated against its sol
   assert.deepEqual(await findings(instructor), []);
   await instructor.getByRole("button", { name: "Confirm for students" }).click();
 
+  // This reply is written by hand.
+  const reply = "What makes a shadow long?";
+  const server = await startModelServer(() => ({ json: { verdict: "wrong", step: "It is warmest", reply } }));
+  await using _closing = { [Symbol.asyncDispose]: server.close };
+  const model = { url: server.url, name: "test-model" };
+  await passTrials(demo.kernel, model);
+  await demo.call("rowan", "language-models.setServer", { kind: "chat", ...model, seesImages: true });
+
   const page = await demo.openAs("mira", `${at}/practice`, { width: 390, height: 844 });
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByRole("link", { name: "Shadows, problem 1: New" }).click();
@@ -43,9 +53,14 @@ test("a confirmed sheet is checked by its final answer, or rated against its sol
   await page.getByText("Solved on your own").waitFor();
 
   await page.getByRole("link", { name: "Next problem" }).click();
-  await button("Compare with the solution").waitFor();
+  await button("Ask the coach").click();
+  await page.getByLabel("Your steps so far").fill("It is warmest at noon.");
+  await button("Check my steps").click();
+  await page.getByText(reply).waitFor();
+
+  assert.deepEqual(await findings(page), []);
   assert.equal(await page.getByText("The Sun is highest").count(), 0);
-  await button("Compare with the solution").click();
+  await button("Reveal the first step").click();
   await page.getByText("The Sun is highest").waitFor();
   await button("Missed it").click();
   await page.getByText("This one comes back").waitFor();

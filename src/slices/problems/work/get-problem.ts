@@ -6,7 +6,7 @@ import { ProblemImage, ProblemState, problemIdField } from "../schema.ts";
 import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
 import type { Part, PartWork } from "../stored-values.ts";
 import { operation } from "../tables.ts";
-import { dueAtOf, latestAttempt, shownWork, stateOf, stepCountOf, workOn } from "./attempts.ts";
+import { dueAtOf, isInWords, latestAttempt, shownWork, stateOf, stepCountOf, workOn } from "./attempts.ts";
 import { requireOpenProblem } from "./open-problems.ts";
 
 /** Names one problem. */
@@ -18,6 +18,7 @@ const ShownPart = z
     label: z.string(),
     statement: z.string().meta({ description: "Markdown, like the hint and the steps." }),
     hasKey: z.boolean().meta({ description: "Whether an answer is checked." }),
+    isKeyInWords: z.boolean(),
     offersHint: z.boolean(),
     hint: z.string().meta({ description: "Empty until you take it." }),
     answers: z.array(z.string()).meta({ description: "Yours, oldest first." }),
@@ -42,6 +43,7 @@ function shownPart(part: Part, work: PartWork): z.output<typeof ShownPart> {
     label: part.label,
     statement: part.statement,
     hasKey: part.answer !== "",
+    isKeyInWords: isInWords(part.answer),
     offersHint: part.hint !== "",
     hint: work.hasHint ? part.hint : "",
     answers: work.answers,

@@ -12,7 +12,7 @@ import { partIdField } from "../schema.ts";
 import type { PartWork } from "../stored-values.ts";
 import type { ProblemsTables } from "../tables.ts";
 import { operation } from "../tables.ts";
-import { changePart, latestAttempt, nextAttempt, saveAttempt, stepCountOf } from "./attempts.ts";
+import { changePart, isInWords, latestAttempt, nextAttempt, saveAttempt, stepCountOf } from "./attempts.ts";
 import { problemFields } from "./get-problem.ts";
 import { requireOpenProblem } from "./open-problems.ts";
 
@@ -57,13 +57,13 @@ function requireTry({ hasTried }: PartWork): void {
 
 const plain = (typed: string) => foldText(typed).replaceAll(/\s|\.$/g, "");
 
-/** A unit after the number can be left out. Words must be the same, because "no" and "on" are equal as products. */
+/** A unit after the number can be left out. */
 function isRightAnswer(key: string, typed: string): boolean {
   if (plain(key) === plain(typed)) return true;
   const [, number, unit] = /^([-−]?[\d.,/]+) +([\p{L}°€$][\p{L}\d/^²³]{0,9})$/u.exec(key) ?? [];
   if (number !== undefined && unit !== undefined)
     return isSameResult(number, typed.endsWith(unit) ? typed.slice(0, -unit.length) : typed);
-  return !/^[\p{L} ]{2,}$/u.test(key) && isSameResult(key, typed);
+  return !isInWords(key) && isSameResult(key, typed);
 }
 
 export const answerPart = operation({

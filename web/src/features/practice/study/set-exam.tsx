@@ -97,8 +97,10 @@ export function ExamPlan({
     );
   return (
     <section className="card stack" aria-labelledby="plan">
-      <div className="row row-apart">
-        <h2 id="plan">{text("study.examOn", { day: dayName(examAt) })}</h2>
+      <div className="row study-plan-head">
+        <h2 id="plan" className="grow">
+          {text("study.examOn", { day: dayName(examAt) })}
+        </h2>
         <Menu
           label={text("study.planActions")}
           actions={[

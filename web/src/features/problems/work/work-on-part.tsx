@@ -8,6 +8,7 @@ import { MathField } from "../../../shared/math/math-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -179,26 +180,30 @@ export function PartWork({ address, part, original }: PartWorkProps) {
 }
 
 function AnswerForm({
-  part: { answers },
+  part: { answers, isKeyInWords },
   onCheck,
 }: {
   readonly part: Part;
   readonly onCheck: (typed: string) => Promise<void>;
 }) {
   const [typed, setTyped] = useState(answers.at(-1) ?? "");
+  const field = {
+    label: text("problem.answer"),
+    maxLength: limitOf("problems.answerPart", "answer"),
+    value: typed,
+    onChange: setTyped,
+  };
   function submit(event: FormEvent) {
     event.preventDefault();
     if (typed.trim() !== "") void onCheck(typed);
   }
   return (
     <form className="stack-tight" data-unkept="" onSubmit={submit}>
-      <MathField
-        label={text("problem.answer")}
-        maxLength={limitOf("problems.answerPart", "answer")}
-        takesWords
-        value={typed}
-        onChange={setTyped}
-      />
+      {isKeyInWords ? (
+        <TextField {...field} isRequired isKept={false} />
+      ) : (
+        <MathField {...field} takesWords />
+      )}
       {answers.at(-1) === typed.trim() && (
         <Notice tone="warm" title={text("problem.wrong")}>
           <p>{text("problem.wrongLead")}</p>
