@@ -15,47 +15,53 @@ const icons = { reading: "book", recording: "play", questions: "task" } as const
 
 /** A part of Study. It only loads once it's opened, because each answer asks the embedding model. */
 export function Recommended() {
-  const { courseId } = useCourse();
   const [isOpen, setOpen] = useState(false);
-  // A list that reorders itself is hard to use.
-  const list = useRead("recommendations.listRecommendations", { courseId }, { enabled: isOpen, live: false });
   return (
     <details className="recommended" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{text("recommended.title")}</summary>
-      <Loaded of={list}>
-        {({ items, isPersonalized }) => (
-          <>
-            {items.length === 0 ? (
-              <EmptyState icon="check" title={text("recommended.none")} hint={text("recommended.noneHint")} />
-            ) : (
-              <ul className="list recommendations">
-                {items.map(({ id, title, path, medium, moduleTitle, reason }) => (
-                  <li key={id}>
-                    <span className="recommendation-icon">
-                      <Icon name={icons[medium]} />
-                    </span>
-                    <div className="grow">
-                      <PlaceLink className="item-title" href={path}>
-                        {title}
-                      </PlaceLink>
-                      <p className="faint">
-                        {[text(`recommended.medium.${medium}`), moduleTitle].filter(Boolean).join(" · ")}
-                      </p>
-                      <p className="recommendation-reason">
-                        {text(`recommended.reason.${reason.kind}`, { about: reason.about ?? "" })}
-                      </p>
-                    </div>
-                  </li>
-                ))}
-              </ul>
-            )}
-            <p className="faint">
-              {text(isPersonalized ? "recommended.personal" : "recommended.notPersonal")}{" "}
-              <PlaceLink href="/privacy">{text("recommended.settings")}</PlaceLink>
-            </p>
-          </>
-        )}
-      </Loaded>
+      {isOpen && <Recommendations />}
     </details>
+  );
+}
+
+function Recommendations() {
+  const { courseId } = useCourse();
+  // A list that reorders itself is hard to use.
+  const list = useRead("recommendations.listRecommendations", { courseId }, { live: false });
+  return (
+    <Loaded of={list}>
+      {({ items, isPersonalized }) => (
+        <>
+          {items.length === 0 ? (
+            <EmptyState icon="check" title={text("recommended.none")} hint={text("recommended.noneHint")} />
+          ) : (
+            <ul className="list recommendations">
+              {items.map(({ id, title, path, medium, moduleTitle, reason }) => (
+                <li key={id}>
+                  <span className="recommendation-icon">
+                    <Icon name={icons[medium]} />
+                  </span>
+                  <div className="grow">
+                    <PlaceLink className="item-title" href={path}>
+                      {title}
+                    </PlaceLink>
+                    <p className="faint">
+                      {[text(`recommended.medium.${medium}`), moduleTitle].filter(Boolean).join(" · ")}
+                    </p>
+                    <p className="recommendation-reason">
+                      {text(`recommended.reason.${reason.kind}`, { about: reason.about ?? "" })}
+                    </p>
+                  </div>
+                </li>
+              ))}
+            </ul>
+          )}
+          <p className="faint">
+            {text(isPersonalized ? "recommended.personal" : "recommended.notPersonal")}{" "}
+            <PlaceLink href="/privacy">{text("recommended.settings")}</PlaceLink>
+          </p>
+        </>
+      )}
+    </Loaded>
   );
 }
