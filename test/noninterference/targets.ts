@@ -49,6 +49,7 @@ export function targetsOf(
     version: [1],
     position: [0],
     part: [0],
+    problemId: cells("id", "problems"),
     partId: [1],
     wait: [],
     "access.explainAccess.personId": [people.student.id],

@@ -50,14 +50,17 @@ export const personalSecrets = [
   ),
   secret(
     "what a student typed for a problem",
-    ["student"],
+    ["admin", "student"],
     async ({ teacher, student, test, courseId, text }) => {
       const { problemId, partId } = await buildProblem(test, courseId, teacher.id);
       await student.does("problems.answerPart", { problemId, partId, answer: text() });
     },
   ),
   secret("a sheet that isn't confirmed", staff, async ({ teacher, text }) => {
-    const uploadId = await teacher.uploads(`## Problem 1\n\nWhy?\n\n## Solution\n\n${text()}`, "sheet.md");
+    const uploadId = await teacher.uploads(
+      `## Problem 1\n\nWhy?\n\n## Solution\n\n${text()}`,
+      `${text()}.md`,
+    );
     await teacher.does("problems.uploadSheet", { uploadId });
   }),
   secret("whether a draft is organizational", staff, async ({ teacher, either }) => {
