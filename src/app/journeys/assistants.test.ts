@@ -255,6 +255,7 @@ test("its token can call its tools in its courses, and nothing else on any trans
     "question_bank_read_questions",
     "question_bank_draft_questions",
     "slides_draft_deck",
+    "practice_list_study_topics",
     "practice_draft_cards",
     "assistants_list_taught_courses",
     "assistants_list_materials",
