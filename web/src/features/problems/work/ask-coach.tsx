@@ -102,7 +102,12 @@ export function Coach({
         onChange={setWork}
       />
       {photos === "yes" && photo === null && (
-        <FileDrop label={text("coach.photo")} accept={["image/*"]} onFiles={(files) => void choose(files)} />
+        <FileDrop
+          label={text("coach.photo")}
+          hint={text("coach.photoHint")}
+          accept={["image/*"]}
+          onFiles={(files) => void choose(files)}
+        />
       )}
       {photo !== null && (
         <div className="row">
