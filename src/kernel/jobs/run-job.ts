@@ -2,8 +2,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, Serializable } from "#base/json.ts";
-import { tablesOf } from "#engines/store/port.ts";
 import type { Store } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import type { AnyNodeRun, Job, JobRun } from "../declare/job.ts";
 import type { Services } from "../declare/services.ts";
 import type { Claim } from "./messages.ts";

@@ -94,6 +94,6 @@ export {
 export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
 export { dueFor, dueSoon, loadDatesOfAll } from "./standing/reminders.ts";
-export { type Reader, type Standing } from "./standing/standing.ts";
+export type { Reader, Standing } from "./standing/standing.ts";
 export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";
-export { type ActivityRow, type ExtensionRow, type Facts } from "./tables.ts";
+export type { ActivityRow, ExtensionRow, Facts } from "./tables.ts";
