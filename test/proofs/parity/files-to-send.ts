@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JsonObject } from "#base/json.ts";
-import { samplePdf } from "#engines/documents/sample-pdfs.ts";
+import { printedPdf, samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
 import type { Asker, SchoolBehindTransport } from "./schools.ts";
 import type { SentFile } from "./transport.ts";
@@ -40,6 +40,7 @@ export interface Things {
   readonly assignmentId: string;
   /** Shows the quiz's image. */
   readonly gameId: string;
+  readonly sheet: Readonly<Record<"courseId" | "sheetId" | "problemId", string>>;
   readonly quiz: Readonly<Record<"imageId" | "itemId" | "quizId" | "attemptId", string>>;
 }
 
@@ -71,6 +72,7 @@ export async function makeThings(school: SchoolBehindTransport): Promise<Things>
     itemIds: [itemId],
   });
   return {
+    sheet: await workOnSheet(school),
     assignmentId,
     quiz,
     gameId,
@@ -79,6 +81,44 @@ export async function makeThings(school: SchoolBehindTransport): Promise<Things>
     exportId,
     feedToken: new URL(link).searchParams.get("token") ?? "",
   };
+}
+
+/** A problem from a PDF that three students got stuck on. It has a course of its own, so that the outsider stays one. */
+async function workOnSheet(school: SchoolBehindTransport): Promise<Things["sheet"]> {
+  const teach = <Output = Things["sheet"]>(name: string, input: JsonObject) =>
+    school.must<Output>("teacher", name, input);
+  const { courseId } = await teach("courses.createCourse", {
+    code: "SHEET",
+    term: "Autumn",
+    title: "Sheets",
+  });
+  await teach("courses.publishCourse", { courseId });
+  const lines = [
+    "Problem 1",
+    "Why is the sky blue?",
+    "Solution",
+    "Air scatters blue light.",
+    "Problem 2",
+    "And at dusk?",
+  ];
+  const file = printedPdf([lines.map((line, at) => [60, 100 + 40 * at, line])]);
+  const { sheetId } = await teach("problems.uploadSheet", {
+    courseId,
+    uploadId: await school.upload("teacher", "sky.pdf", file),
+  });
+  const { version = 0, marks = [] } = await teach<JsonObject>("problems.getSheet", { sheetId });
+  await teach("problems.saveSheet", { sheetId, version, marks, title: "Sky", isConfirmed: true });
+  const { sheets } = await teach<{ sheets: { problemIds: string[] }[] }>("practice.getStudy", { courseId });
+  const problemId = sheets[0]?.problemIds[0] ?? "";
+  const part = { courseId, problemId, partId: 1 };
+  for (const student of ["student", "classmate", "outsider"] as const) {
+    const { person } = await school.must<{ person: { email: string } }>(student, "identity.whoAmI", {});
+    await teach("courses.enrollPerson", { courseId, email: person.email, role: "student" });
+    await school.must(student, "problems.answerPart", { ...part, isStuck: true });
+    await school.must(student, "problems.revealSteps", { ...part, upTo: 1 });
+    await school.must(student, "problems.ratePart", { ...part, rating: "missed", wrongStep: 1 });
+  }
+  return { courseId, sheetId, problemId };
 }
 
 /** An open attempt at a question that shows an image and takes a file. */
@@ -208,6 +248,9 @@ export function preferencesOfPeople(
       imageIds: [things.quiz.imageId],
     },
     "games.getGameImage": { gameId: things.gameId, imageId: things.quiz.imageId },
+    "problems.getSheetStrips": { sheetId: things.sheet.sheetId },
+    "problems.getProblem": { courseId: things.sheet.courseId, problemId: things.sheet.problemId },
+    "problems.listStuckParts": { courseId: things.sheet.courseId },
     "question-bank.getItem": { itemId: things.quiz.itemId },
     "quizzes.getAttempt": { attemptId: things.quiz.attemptId },
     "quizzes.reviewAttempt": { attemptId: things.quiz.attemptId },

@@ -45,7 +45,7 @@ export async function keepFiles(
   for (const { role, name, ...file } of files) {
     const key = { ...ofSheet(sheet), role, name };
     const [row] = await sheetFiles.list(step.tx, key);
-    const columns = { file_name: file.media_type.replace("/", "."), ...file };
+    const columns = { file_name: `${name}.${file.media_type.split("/")[1]}`, ...file };
     if (row === undefined) await sheetFiles.insert(step, { ...key, ...columns });
     else await sheetFiles.update(step, row, columns);
   }
