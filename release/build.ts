@@ -57,7 +57,7 @@ export async function buildRelease(folder: string, print: (line: string) => void
   for (const path of copied) await cp(join(root, path), join(out, path), { recursive: true });
 
   const libraries = productionLibraries(packages);
-  const refused = libraries.filter(({ license }) => !isAllowed(license));
+  const refused = libraries.filter(({ license, name }) => !isAllowed(license, name));
   assert(
     refused.length === 0,
     `We may not distribute ${refused.map((each) => `${each.name} (${each.license})`).join(", ")}`,

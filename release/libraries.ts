@@ -36,6 +36,8 @@ const otherProcessors = ["@node-llama-cpp/linux-armv7l", "@node-llama-cpp/linux-
 /** Licenses that let us distribute a library with Lyceum, as SPDX identifiers. */
 const allowedLicenses =
   /^(0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD(-[23]-Clause)?|ISC|MIT(-0)?|MPL-2\.0|OFL-1\.1|Unlicense|Zlib)$/;
+/** The LGPL lets us use libvips and libheif, because they stay unchanged packages that a school can replace. */
+const replaceable = /^(@img\/sharp-|libheif-js$)/;
 /** Packages that only name their license in their README. */
 const undeclaredLicenses: Versions = { "combine-errors": "MIT" };
 /** Large files that the server never loads. */
@@ -76,9 +78,11 @@ export function productionLibraries(packages: Readonly<Record<string, LockEntry>
 }
 
 /** Whether an SPDX expression such as `(MIT OR GPL-3.0-or-later)` lets us distribute the library. */
-export function isAllowed(license: string): boolean {
+export function isAllowed(license: string, name = ""): boolean {
   const choices = license.replaceAll(/[()]/g, "").split(" OR ");
-  return choices.some((choice) => choice.split(" AND ").every((each) => allowedLicenses.test(each)));
+  const fits = (each: string) =>
+    allowedLicenses.test(each) || (each.startsWith("LGPL-3.0") && replaceable.test(name));
+  return choices.some((choice) => choice.split(" AND ").every(fits));
 }
 
 /** Looks for a package as Node does: in the nearest `node_modules` that has it. */

@@ -25,6 +25,7 @@ import { materialsSlice } from "#slices/materials/slice.ts";
 import { moderationSlice } from "#slices/moderation/slice.ts";
 import { notificationsSlice } from "#slices/notifications/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
+import { paperExamsSlice } from "#slices/paper-exams/slice.ts";
 import { practiceSlice } from "#slices/practice/slice.ts";
 import { predictionsSlice } from "#slices/predictions/slice.ts";
 import { problemsSlice } from "#slices/problems/slice.ts";
@@ -76,6 +77,7 @@ const owners = [
   predictionsSlice,
   skillsSlice,
   problemsSlice,
+  paperExamsSlice,
   practiceSlice,
   recommendationsSlice,
   chatSlice,

@@ -29,6 +29,7 @@ import { interventionInputs, recommendationInputs } from "./matrix/help.ts";
 import { itemFileInputs } from "./matrix/item-files.ts";
 import { classInputs } from "./matrix/live-classes.ts";
 import { ltiInputs } from "./matrix/lti.ts";
+import { paperExamInputs } from "./matrix/paper-exams.ts";
 import { practiceInputs } from "./matrix/practice.ts";
 import { predictionInputs } from "./matrix/predictions.ts";
 import { problemInputs } from "./matrix/problems.ts";
@@ -732,6 +733,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     "live-classes": await classInputs(kernel, school, courseId),
     practice: { ...(await practiceInputs(kernel, school, { courseId, materialId })), ...drafting.practice },
     problems: await problemInputs(kernel, school, { courseId, materialId }),
+    "paper-exams": await paperExamInputs(kernel, school, courseId),
     skills: await skillInputs(kernel, school, { courseId, materialId }),
     // Last, because a student who turns off personalization stops the exports so far.
     predictions: await predictionInputs(kernel, school.admin.id),

@@ -87,6 +87,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
     "predictions",
     "consent",
   ],
+  "paper-exams": ["identity", "courses", "activities", "assignments", "problems"],
   problems: [
     "courses",
     "activities",

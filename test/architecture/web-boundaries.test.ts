@@ -35,6 +35,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   lti: ["activities", "identity"],
   practice: ["question-bank", "recommendations", "skills", "tutor"],
   problems: ["practice"],
+  "paper-exams": ["activities"],
   surveys: ["activities", "question-bank"],
   quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials"],
 };

@@ -47,6 +47,10 @@ export const uncoveredTables: Excuses = {
   "A confirmed problem is for the whole class. `problems.test.ts` checks when its solution is shown.": [
     "problems",
   ],
+  "Where an exam's pages and scans lie. What is on them is in `paper_files`, which is covered.": [
+    "paper_exams",
+    "paper_pages",
+  ],
   "Only says when peer reviews are next allocated. No read uses it.": ["review_checks"],
   "They need another LMS, and only repeat grades that are covered.": [
     "lti_contexts",
@@ -121,6 +125,7 @@ export const unansweredReads: Excuses = {
     "course-import.listCourseImportLines",
   ],
   "They need a chat model, which these schools don't have.": ["tutor.measureModel", "problems.askCoach"],
+  "It needs real scans to make PDFs of.": ["paper-exams.downloadPaperPdfs"],
   "Only Lyceum itself calls them.": [
     "quizzes.getExamConfig",
     "lti.listKeys",

@@ -3,6 +3,7 @@ import type { Pair } from "./pair.ts";
 import { assignedSecrets } from "./secrets/assigned.ts";
 import { examSecrets, roomSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
+import { paperSecrets } from "./secrets/papers.ts";
 import { participationSecrets } from "./secrets/participation.ts";
 import { personalSecrets } from "./secrets/personal.ts";
 import { reviewSecrets } from "./secrets/reviews.ts";
@@ -22,6 +23,7 @@ const all = {
     ...participationSecrets,
     // Last, because one of them mutes `friend`.
     ...personalSecrets,
+    ...paperSecrets,
   ],
   variesTexts: true,
 };

@@ -4,6 +4,7 @@ import type { PersonKey } from "../../src/app/demo/school.ts";
 import { buildSurvey } from "../../src/slices/surveys/fixtures.ts";
 import { addSampleWebsite } from "../../src/slices/websites/fixtures.ts";
 import type { Demo } from "./demo.ts";
+import { paperExamPagesOf } from "./paper-exam-pages.ts";
 import { quizPagesOf } from "./quiz-pages.ts";
 
 /** The paths of all pages, by name, with who looks at it. */
@@ -204,6 +205,7 @@ export async function pagesOf(
     { name: "guide-instructor", who: "ines", path: `${at}/guide` },
     { name: "practice", who: "mira", path: `${at}/practice` },
     { name: "problem-sheets", who: "ines", path: `${at}/problems` },
+    ...(await paperExamPagesOf(demo, courseId)),
     { name: "practice-round", who: "mira", path: `${at}/practice/rounds/${roundId}` },
     { name: "practice-cards", who: "mira", path: `${at}/practice/cards` },
     { name: "practice-setup", who: "ines", path: `${at}/practice/setup` },

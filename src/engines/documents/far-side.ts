@@ -37,10 +37,19 @@ export async function handOver(passages: readonly IndexEntry[]): Promise<boolean
   return true;
 }
 
-async function sendAndWait(message: SomePassages | OneChunk): Promise<void> {
-  const wantsMore = once(process, "message");
+async function sendAndWait(message: SomePassages | OneChunk | InputWanted): Promise<unknown> {
+  const reply = once(process, "message");
   process.send?.(message);
-  await wantsMore;
+  return (await reply)[0];
+}
+
+export interface InputWanted {
+  readonly kind: "input";
+}
+
+/** Asks the reader's `nextInput`. Null when there is no more. */
+export async function nextInput<Input>(): Promise<Input | null> {
+  return ((await sendAndWait({ kind: "input" })) as { input: Input | null }).input;
 }
 
 /** What a slice's own program has found. */

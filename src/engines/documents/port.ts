@@ -63,6 +63,10 @@ export interface OwnReader<Chunk> {
   readonly args?: readonly string[];
   /** Gets what the program yields. The program waits until this is done. */
   onChunk(chunk: Chunk): Promise<void>;
+  /** Answers the program's `nextInput`, for what is too large for `args`. */
+  nextInput?(): Promise<object | null>;
+  /** Whether it may load native libraries. */
+  readonly usesAddons?: true;
 }
 
 export interface ReadDocument {

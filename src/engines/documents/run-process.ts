@@ -10,7 +10,7 @@ import { type StartedProcess, startProcess } from "#base/workers/process.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { DocumentFinding } from "./document-process.ts";
 import type { ReaderLimits } from "./document-reader.ts";
-import type { OneChunk, SomePassages } from "./far-side.ts";
+import type { InputWanted, OneChunk, SomePassages } from "./far-side.ts";
 import type { Finding as PdfFinding } from "./pdf-process.ts";
 import type { OwnReader, ReadOptions } from "./port.ts";
 
@@ -78,6 +78,7 @@ export async function runProcess(
         `--max-old-space-size=${limits.heapMebibytesMax}`,
         "--permission",
         "--allow-worker",
+        ...(task.reader?.usesAddons ? ["--allow-addons"] : []),
         ...[...readable, ...(task.reader ? [sourceFolder] : [])].map((path) => `--allow-fs-read=${path}`),
       ],
     });
@@ -112,7 +113,9 @@ function outcomeOf(
         unwatch = clock.after(watchEveryMs, () => void watch());
     };
     unwatch = clock.after(watchEveryMs, () => void watch());
-    const handOver = async (message: SomePassages | OneChunk) => {
+    const handOver = async (message: SomePassages | OneChunk | InputWanted) => {
+      if (message.kind === "input")
+        return void child.send({ input: (await task.reader?.nextInput?.()) ?? null }, () => {});
       if (message.kind === "chunk") await task.reader?.onChunk(message.chunk);
       // If the process was stopped in the meantime, its exit says why.
       if (message.kind === "chunk" || (await task.onPassages?.(message.passages)))
@@ -122,8 +125,8 @@ function outcomeOf(
         child.kill("SIGKILL");
       }
     };
-    child.on("message", (message: Finding | SomePassages | OneChunk) => {
-      if (message.kind === "passages" || message.kind === "chunk") {
+    child.on("message", (message: Finding | SomePassages | OneChunk | InputWanted) => {
+      if (message.kind === "passages" || message.kind === "chunk" || message.kind === "input") {
         handOver(message).catch((error: unknown) => {
           reject(error);
           child.kill("SIGKILL");

@@ -18,6 +18,7 @@ export {
   deduct,
   deductionFields,
   shownDeductions,
+  startOf,
 } from "./deductions/deducted.ts";
 export { deductionsPart } from "./deductions/deduction-life.ts";
 export { applyDeductions, deductionIdsField } from "./deductions/deductions.ts";
@@ -62,6 +63,7 @@ export {
 } from "./regrade-requests/regrade-rules.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
+export { safeName } from "./submissions/archive-names.ts";
 export { recordSeenWork, setAllowsRevision } from "./submissions/others-work.ts";
 export {
   loadAttempt,

@@ -6,6 +6,7 @@ import JSZip from "jszip";
 import { present } from "#base/assert.ts";
 import { plainShortText } from "#base/short-text.ts";
 import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { visualRuns } from "#engines/documents/writing/visual-order.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "../courses/testing.ts";
@@ -22,7 +23,6 @@ import { heightOf, paragraphsIn, textOf } from "./layout/page.ts";
 import { trimSpans, widthOfSpans } from "./layout/text.ts";
 import { notesOf } from "./render/notes.ts";
 import { render } from "./render/render.ts";
-import { visualRuns } from "./render/visual-order.ts";
 import type { SlidesTables } from "./tables.ts";
 import { instructorOf, slicesForSlides } from "./testing.ts";
 

@@ -9,6 +9,7 @@ import { doEveryKind, doing } from "#app/releases/term/do-work.ts";
 import { day, type Student } from "#app/releases/term/term.ts";
 import { slices } from "#app/slices.ts";
 import { activityKind } from "#slices/activities/api.ts";
+import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { agreedStates, ask, requireFactsRecorded, termFor } from "./pages.ts";
 
 /** A row for each activity: the state at first, once it's done, after its deadline without any work, and with an extension. */
@@ -24,6 +25,8 @@ const table = {
   "Lesson 1": ["to_do", "graded", "missing", "to_do"],
   "Lab 1": ["to_do", "submitted", "to_do", "to_do"],
   "Lab score 1": ["to_do", "graded", "to_do", "to_do"],
+  "Midterm 1": ["to_do", "submitted", "to_do", "to_do"],
+  "Sheet 1": ["to_do", "submitted", "missing", "to_do"],
   "Oral 1": ["to_do", "graded", "to_do", "to_do"],
 } as const;
 const column = (at: number) =>
@@ -35,7 +38,22 @@ test("every kind of work", async (t) => {
   const course = await addCourse(term, { code: "ALL", title: "Everything", teams });
   const { courseId, idOf } = course;
   await addEveryKind(course, 1, { classAt: day(0, 9), dueAt: day(7) });
-  await term.teach("activities.updateActivity", { activityId: idOf("Lesson 1"), dueAt: day(7) });
+  const builder = () => ({ ...term.school(), must: term.school().call });
+  const onPaper = ["Midterm 1", "Sheet 1"];
+  for (const title of onPaper) {
+    const input = { courseId, title, isHomework: title === "Sheet 1" };
+    course.note(
+      "column",
+      title,
+      (await buildPaperExam(builder(), await term.tokenOf("grace"), input)).examId,
+    );
+  }
+  async function doAll(who: Student) {
+    await doEveryKind(course, 1, who, 80);
+    for (const title of onPaper) await buildPaper(builder(), idOf(title), term.person(who).id);
+  }
+  for (const title of ["Lesson 1", "Sheet 1"])
+    await term.teach("activities.updateActivity", { activityId: idOf(title), dueAt: day(7) });
   const list = async (input = {}) => (await ask(course, "grace", "activities.listActivities", input)).items;
   const all = await list();
   const work = doing(course);
@@ -81,7 +99,7 @@ test("every kind of work", async (t) => {
       "Lesson 1": "draft",
     });
     assert.equal((await agreedStates(course, "fay"))["Quiz 1"], "draft");
-    await doEveryKind(course, 1, "ada", 80);
+    await doAll("ada");
     await work.submit("ada", "Project 1");
     await work.submit("fay", "Essay 1");
     for (const { activityId, groupSetId, can } of all) {
@@ -101,7 +119,7 @@ test("every kind of work", async (t) => {
   });
 
   await t.test("can be done during an extension, and late if it has a due date", async () => {
-    await doEveryKind(course, 1, "dev", 80);
+    await doAll("dev");
     const { "Review 1": _review, "Project 1": _project, ...alone } = column(1);
     assert.partialDeepStrictEqual(await agreedStates(course, "dev"), alone);
     await work.submit("fay", "Debate 1");

@@ -1,9 +1,12 @@
 /** What to send to each operation that accepts a file: a valid one, and every kind of wrong one. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JsonObject } from "#base/json.ts";
 import { printedPdf, samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
+import type { ScannedExam } from "./paper-exam.ts";
+import { looseSheet, scanExam } from "./paper-exam.ts";
 import type { Asker, SchoolBehindTransport } from "./schools.ts";
 import type { SentFile } from "./transport.ts";
 
@@ -41,6 +44,7 @@ export interface Things {
   /** Shows the quiz's image. */
   readonly gameId: string;
   readonly sheet: Readonly<Record<"courseId" | "sheetId" | "problemId", string>>;
+  readonly exam: ScannedExam;
   readonly quiz: Readonly<Record<"imageId" | "itemId" | "quizId" | "attemptId", string>>;
 }
 
@@ -71,8 +75,10 @@ export async function makeThings(school: SchoolBehindTransport): Promise<Things>
     courseId,
     itemIds: [itemId],
   });
+  const sheet = await workOnSheet(school);
   return {
-    sheet: await workOnSheet(school),
+    sheet,
+    exam: await scanExam(school, sheet.courseId),
     assignmentId,
     quiz,
     gameId,
@@ -143,7 +149,7 @@ async function startQuiz(school: SchoolBehindTransport, courseId: string): Promi
 }
 
 /** By operation. If one is missing here, it is not tested, and the proof says so. */
-export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<Record<string, Hand>> {
+export function handsOf({ exam, assignmentId, quiz, recordingId }: Things): Readonly<Record<string, Hand>> {
   const people = [
     "name,email,roles",
     "Ada Byron,ada@lindenhof.example,student",
@@ -190,6 +196,18 @@ export function handsOf({ assignmentId, quiz, recordingId }: Things): Readonly<R
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
     "problems.uploadSheet": { by: "teacher", file: pdf },
+    "paper-exams.uploadBlankExam": { by: "teacher", file: pdf, input: { examId: exam.homeworkId } },
+    "paper-exams.uploadScans": {
+      by: "teacher",
+      file: { fileName: "stack.pdf", content: looseSheet },
+      input: { examId: exam.examId },
+      refusal: "already_uploaded",
+    },
+    "paper-exams.uploadHomeworkPages": {
+      by: "student",
+      file: fromDemo("04-orion.png"),
+      input: { examId: exam.homeworkId },
+    },
     "live-classes.uploadClassFile": { by: "teacher", file: pdf },
     "slides.addDeckImage": { by: "teacher", file: fromDemo("04-orion.png") },
     "forum.addAttachment": { by: "student", file: fromDemo("04-orion.png") },
@@ -248,6 +266,14 @@ export function preferencesOfPeople(
       imageIds: [things.quiz.imageId],
     },
     "games.getGameImage": { gameId: things.gameId, imageId: things.quiz.imageId },
+    "paper-exams.getPaperExamLayout": { examId: things.exam.examId },
+    "paper-exams.downloadPaperExamFile": { examId: things.exam.examId },
+    "paper-exams.listScans": { examId: things.exam.examId },
+    "paper-exams.listPapersToMatch": { examId: things.exam.examId, show: "unknown" },
+    "paper-exams.getPaperAnswer": { answerId: things.exam.answerId },
+    "paper-exams.getPaper": { paperId: things.exam.paperId },
+    "paper-exams.downloadPaperPdfs": { examId: things.exam.examId },
+    "paper-exams.getMyPaper": { examId: things.exam.homeworkId },
     "problems.getSheetStrips": { sheetId: things.sheet.sheetId },
     "problems.getProblem": { courseId: things.sheet.courseId, problemId: things.sheet.problemId },
     "problems.listStuckParts": { courseId: things.sheet.courseId },

@@ -1,8 +1,8 @@
 /** A chart as paths and labels, for PDFs and the browser. PowerPoint draws its own from the same numbers. */
 import { sum } from "simple-statistics";
+import { widthOf } from "#engines/documents/writing/fonts.ts";
 import type { SlideChart } from "../content/slide.ts";
 import { accents, type Color } from "../content/themes.ts";
-import { widthOf } from "./fonts.ts";
 import { type Box, type Shape, shape, type TextBlock } from "./page.ts";
 import { fitted, sizeThatFits, usableWidth, wordsOf } from "./text.ts";
 

@@ -1,7 +1,8 @@
 /** A slide with code, and the points that the code illustrates. The code gets as large as it can. */
+
+import { widthOf } from "#engines/documents/writing/fonts.ts";
 import type { Slide } from "../content/slide.ts";
 import { type Body, bodyBox, bulletsBody, fitLists, listOf, withCaption } from "./bodies.ts";
-import { widthOf } from "./fonts.ts";
 import { highlight } from "./highlight.ts";
 import { type Block, type Box, heightOf, inset, lineHeight, shape, type TextBlock } from "./page.ts";
 import { fitted, paragraph, sizeThatFits, usableWidth } from "./text.ts";

@@ -1,6 +1,6 @@
 /** A page with nothing left to decide: paths, lines of text and images. PDFs and the browser only paint it. */
 import { z } from "zod";
-import { faces } from "./page.ts";
+import { faces } from "#engines/documents/writing/line.ts";
 
 const position = { x: z.number(), y: z.number() };
 

@@ -1,5 +1,6 @@
 /** The one layout. PowerPoint files, PDFs and the browser all show the pages that it makes of a slide. */
 import { present } from "#base/assert.ts";
+import { missingIn } from "#engines/documents/writing/fonts.ts";
 import type { Slide, SlideChart, SlideRepair } from "../content/slide.ts";
 import {
   type Body,
@@ -11,7 +12,6 @@ import {
   quoteBlocks,
 } from "./bodies.ts";
 import { codeBody } from "./code.ts";
-import { missingIn } from "./fonts.ts";
 import { type Block, type Page, pageSize, paragraphsIn, type Size, shape, textOf } from "./page.ts";
 import { tableBody } from "./table.ts";
 import { fitted, isRightToLeft } from "./text.ts";

@@ -1,4 +1,6 @@
 /** What the layout makes of a slide: pages of measured blocks. All lengths are points, from the top left. */
+
+import type { Face } from "#engines/documents/writing/line.ts";
 import type { SlideChart } from "../content/slide.ts";
 import type { Color } from "../content/themes.ts";
 
@@ -10,8 +12,6 @@ export const numberSize = 12;
 export const lineHeight = 1.25;
 export const cellPadding = { x: 10, y: 6 } as const;
 
-export const faces = ["regular", "bold", "code"] as const;
-export type Face = (typeof faces)[number];
 export type Align = "left" | "center" | "right";
 
 export interface Size {

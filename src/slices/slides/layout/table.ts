@@ -1,9 +1,9 @@
 /** Lays out a table. Long ones continue on more pages, each with the header. */
 import { sum } from "simple-statistics";
+import { widthOf } from "#engines/documents/writing/fonts.ts";
 import { readMarks } from "../content/marks.ts";
 import type { Slide } from "../content/slide.ts";
 import { type Body, bodyBox } from "./bodies.ts";
-import { widthOf } from "./fonts.ts";
 import { cellPadding, heightOf, type TableRow } from "./page.ts";
 import { paginate, paragraph, sizeThatFits, usableWidth, wordsOf } from "./text.ts";
 

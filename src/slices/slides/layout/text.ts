@@ -1,12 +1,13 @@
 /** Breaks text into lines (Unicode's UAX #14), and makes it fit: first smaller, then on more pages. */
+
 import { LineBreaker } from "linebreak";
 import { batchesOf } from "#base/batches.ts";
 import { plainShortText } from "#base/short-text.ts";
+import { widthOf } from "#engines/documents/writing/fonts.ts";
+import type { Face } from "#engines/documents/writing/line.ts";
 import { readMarks } from "../content/marks.ts";
-import { widthOf } from "./fonts.ts";
 import {
   type Box,
-  type Face,
   heightOf,
   joinSpans,
   lineHeight,

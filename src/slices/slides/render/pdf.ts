@@ -1,17 +1,13 @@
 /** Paints pages into a tagged PDF with bookmarks. It never has notes or sources. */
 import { buffer } from "node:stream/consumers";
-import type { Font } from "fontkit";
-import PDFDocument from "pdfkit";
+
 import { present } from "#base/assert.ts";
+import { newPdf, type Pdf, writeLine } from "#engines/documents/writing/pdf-text.ts";
 import type { Theme } from "../content/themes.ts";
 import { draw } from "../layout/draw.ts";
 import type { DrawnLine, DrawnPart } from "../layout/drawing.ts";
 import { numberBox, numberSize, pageSize } from "../layout/page.ts";
 import type { RenderTask, SlidePages } from "./render.ts";
-import { visualRuns } from "./visual-order.ts";
-
-/** pdfkit also takes open fonts, which its types leave out. */
-type Pdf = PDFKit.PDFDocument & { font(font: Font): Pdf };
 
 const tags = { title: "H1", text: "P", figure: "Figure" };
 
@@ -20,13 +16,12 @@ export function writePdf(
   theme: Theme,
   { title, images, now }: RenderTask,
 ): Promise<Uint8Array> {
-  const pdf = new PDFDocument({
-    autoFirstPage: false,
+  const pdf = newPdf({
     pdfVersion: "1.7",
     tagged: true,
     displayTitle: true,
     info: { Title: title, Creator: "Lyceum", CreationDate: new Date(now) },
-  }) as Pdf;
+  });
   let number = 0;
   for (const { slide, pages } of slides)
     for (const [at, page] of pages.entries()) {
@@ -44,7 +39,7 @@ export function writePdf(
       }
       section.end();
       number++;
-      if (slide.cover === undefined) unspoken(pdf, () => paintLine(pdf, pageNumber(number, theme)));
+      if (slide.cover === undefined) unspoken(pdf, () => writeLine(pdf, pageNumber(number, theme)));
     }
   pdf.end();
   return buffer(pdf);
@@ -75,19 +70,8 @@ function paint(pdf: Pdf, { paths, lines, image }: DrawnPart, images: RenderTask[
     if (stroke === 0) pdf.fillColor(color).path(path).fill();
     else pdf.strokeColor(color).lineWidth(stroke).lineJoin("round").path(path).stroke();
   }
-  for (const line of lines) paintLine(pdf, line);
+  for (const line of lines) writeLine(pdf, line);
   if (image === null) return;
   const { path } = present(images.get(image.imageId), "the deck has the image");
   pdf.image(path, image.x, image.y, { width: image.width, height: image.height });
-}
-
-function paintLine(pdf: Pdf, line: DrawnLine): void {
-  pdf.fontSize(line.size).fillColor(line.color);
-  const runs = visualRuns(line).map((run) => ({ ...run, width: pdf.font(run.font).widthOfString(run.text) }));
-  let x =
-    line.x - runs.reduce((sum, run) => sum + run.width, 0) * { left: 0, center: 0.5, right: 1 }[line.align];
-  for (const { font, text, width } of runs) {
-    pdf.font(font).text(text, x, line.y, { lineBreak: false, baseline: "alphabetic" });
-    x += width;
-  }
 }

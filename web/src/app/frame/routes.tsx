@@ -23,6 +23,7 @@ import { moderationRoutes } from "../../features/moderation/routes.ts";
 import { notificationsRoutes } from "../../features/notifications/routes.ts";
 import { observersRoutes } from "../../features/observers/routes.ts";
 import { offlineRoutes } from "../../features/offline/routes.ts";
+import { paperExamsRoutes } from "../../features/paper-exams/routes.ts";
 import { practiceRoutes } from "../../features/practice/routes.ts";
 import { predictionsRoutes } from "../../features/predictions/routes.ts";
 import { problemsRoutes } from "../../features/problems/routes.ts";
@@ -102,6 +103,7 @@ const routes = [
   ...liveClassesRoutes,
   ...practiceRoutes,
   ...problemsRoutes,
+  ...paperExamsRoutes,
 ] as const;
 
 // The types of links only need the list. The router needs each route below its parent.

@@ -15,7 +15,16 @@ import { LevelBadge, type StudentSkill } from "./level.tsx";
 
 type Session = ReadOutput<"skills.explainMastery">["sessions"][number];
 
-const knownKinds = ["quiz", "game", "assignment", "practice", "reading"] as const;
+const knownKinds = [
+  "quiz",
+  "game",
+  "assignment",
+  "practice",
+  "reading",
+  "problem",
+  "paper_exam",
+  "handwritten_homework",
+] as const;
 
 export function MasteryExplanation({
   skillId,

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { create, type Font } from "fontkit";
 import { LRUCache } from "lru-cache";
 import { assert } from "#base/assert.ts";
-import type { Face } from "./page.ts";
+import type { Face } from "./line.ts";
 
 // fontkit can't take a subset of this font's WOFF2 files.
 const dejaVu = (weight: number) => `@fontsource/dejavu-sans/files/dejavu-sans-latin-${weight}-normal.woff`;

@@ -1,14 +1,18 @@
 /** A PDF paints from left to right, so lines with Hebrew or Arabic are put in that order first (Unicode's UAX #9). */
 import { createRequire } from "node:module";
 import type { Bidi } from "bidi-js";
-import type { DrawnLine } from "../layout/drawing.ts";
-import { type FontRun, runsOf } from "../layout/fonts.ts";
+import { type FontRun, runsOf } from "./fonts.ts";
+import type { Line } from "./line.ts";
 
 // Its types describe an ES module, but Node loads it as CommonJS.
 const bidi: Bidi = createRequire(import.meta.url)("bidi-js")();
 
 /** The runs of a line from left to right, each as fontkit must get it. */
-export function visualRuns({ text, face, isRtl }: Pick<DrawnLine, "text" | "face" | "isRtl">): FontRun[] {
+export function visualRuns({
+  text,
+  face = "regular",
+  isRtl,
+}: Pick<Line, "text" | "face" | "isRtl">): FontRun[] {
   if (!isRtl && !/[\p{Script=Hebrew}\p{Script=Arabic}]/u.test(text)) return runsOf(text, face);
   const embedding = bidi.getEmbeddingLevels(text, isRtl ? "rtl" : "ltr");
   const spans: { level: number; from: number; to: number }[] = [];

@@ -1,0 +1,63 @@
+/** Opens a stack of scans or a photo, and draws its pages one at a time. */
+import type { Sharp } from "sharp";
+import { imageOf, openImage, type Pixels, pixelsOf } from "./pixels.ts";
+
+/** About 160 dpi on A4: enough for small handwriting and for codes. */
+const longSide = 1_850;
+
+export interface Pages {
+  readonly count: number;
+  /** From 0. The pixels are RGB. The size is in points if the file has one, and otherwise in pixels. */
+  draw(index: number): Promise<{ readonly pixels: Pixels; readonly width: number; readonly height: number }>;
+}
+
+/** `type` is the file's media type. Throws if it's damaged. */
+export function openPages(bytes: Buffer, type: string): Promise<Pages> {
+  if (type === "application/pdf") return openPdf(bytes);
+  return type.startsWith("image/hei") ? openHeic(bytes) : openPictures(bytes, type);
+}
+
+async function openPdf(bytes: Buffer): Promise<Pages> {
+  const { PDFiumLibrary } = await import("@hyzyla/pdfium");
+  const document = await (await PDFiumLibrary.init()).loadDocument(bytes);
+  return {
+    count: document.getPageCount(),
+    async draw(index) {
+      const page = document.getPage(index);
+      const { originalWidth: width, originalHeight: height } = page.getOriginalSize();
+      const drawn = await page.render({
+        scale: longSide / Math.max(width, height),
+        colorSpace: "RGBA",
+        transparent: false,
+      });
+      page.close();
+      return { pixels: await pixelsOf(imageOf({ ...drawn, channels: 4 }).removeAlpha()), width, height };
+    },
+  };
+}
+
+async function fitted(image: Sharp) {
+  const pixels = await pixelsOf(
+    image.resize(longSide, longSide, { fit: "inside" }).flatten({ background: "white" }).toColorspace("srgb"),
+  );
+  return { pixels, width: pixels.width, height: pixels.height };
+}
+
+/** A copier's TIFF has many pages. */
+async function openPictures(bytes: Buffer, type: string): Promise<Pages> {
+  const { pages = 1 } = await openImage(bytes).metadata();
+  return { count: type === "image/tiff" ? pages : 1, draw: (index) => fitted(openImage(bytes, index)) };
+}
+
+/** The photos of iPhones. sharp's own build can't read them. */
+async function openHeic(buffer: Buffer): Promise<Pages> {
+  const { default: heic } = await import("heic-decode");
+
+  return {
+    count: 1,
+    async draw() {
+      const { data, width, height } = await heic({ buffer });
+      return fitted(imageOf({ data: new Uint8Array(data.buffer), width, height, channels: 4 }));
+    },
+  };
+}

@@ -1,0 +1,41 @@
+import { z } from "zod";
+import { categoryIdField, newActivity, saveCategory } from "#slices/activities/api.ts";
+import { courseIdField, teachesCourse, titleField } from "#slices/courses/api.ts";
+import { examRows, examSubject, homeworkSubject } from "../policy.ts";
+import { operation } from "../tables.ts";
+
+export const createExam = operation({
+  name: "paper-exams.createPaperExam",
+  summary: "Creates a paper exam or handwritten homework as a draft, without questions.",
+  kind: "command",
+  input: z.strictObject({
+    courseId: courseIdField,
+    title: titleField,
+    isHomework: z.boolean().default(false).meta({ description: "Whether students upload their own pages." }),
+    categoryId: categoryIdField,
+  }),
+  output: z.object({ examId: z.string() }),
+  policy: teachesCourse,
+  async handle(context) {
+    const { input, tx, newId } = context;
+    const row = newActivity(context, {
+      id: newId(),
+      course_id: input.courseId,
+      kind: (input.isHomework ? homeworkSubject : examSubject).kind,
+      title: input.title,
+      graded: true,
+      pages: [],
+      found_boxes: [],
+      name_box: null,
+      number_grid: null,
+      layout: 1,
+      last_number: 0,
+      job_token: null,
+      failure: "",
+      regrade_request_days: 7,
+    });
+    await examRows.insert(tx, row);
+    await saveCategory(context, row, input.categoryId);
+    return { examId: row.id };
+  },
+});

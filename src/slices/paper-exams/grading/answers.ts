@@ -1,0 +1,77 @@
+/** An answer as graders and students see it: its pictures and its grade. */
+
+import { z } from "zod";
+import type { Time } from "#base/time.ts";
+import type { MayRequestRegrade } from "#slices/assignments/api.ts";
+import {
+  deductionFields,
+  fromHundredths,
+  mayRequestRegrade,
+  shownDeductions,
+} from "#slices/assignments/api.ts";
+import { fileReader } from "../files.ts";
+import { isReturned } from "../papers/papers.ts";
+import { regionPrefix } from "../scans/cut-pages.ts";
+import type { PaperPicture } from "../schema.ts";
+import { PageNote } from "../stored-values.ts";
+import type { AnswerRow, Db, ExamRow, PageRow, PaperExamsTables, PaperRow, QuestionRow } from "../tables.ts";
+
+export const gradeFields = {
+  points: z.number().nullable().meta({ description: "Null until it's graded." }),
+  ...deductionFields,
+  comment: z.string().meta({ description: "Markdown." }),
+  notes: z.array(PageNote),
+} as const;
+
+export function shownGrade(answer: AnswerRow | undefined) {
+  const { hundredths = null, deductions = null, comment = "", notes = [] } = answer ?? {};
+  const points = hundredths === null ? null : fromHundredths(hundredths);
+  return { points, ...shownDeductions({ hundredths: hundredths ?? 0, deductions }), comment, notes };
+}
+
+/** Loads the pictures of a paper's placed pages. They never include an original or a name. */
+export async function pictureReader(db: Db, pages: readonly PageRow[]) {
+  const fileOf = await fileReader(db, pages);
+  const named = (page: PageRow, fits: (name: string) => boolean): PaperPicture[] =>
+    page.pictures.flatMap(({ name, box }) => {
+      const file = fits(name) ? fileOf(page, name) : null;
+      return file === null ? [] : { pageId: page.id, box, file };
+    });
+  const whole = (page: PageRow) => named(page, (name) => name === "page");
+  return {
+    page: whole,
+    /** Its regions, and the extra pages that answer it. */
+    answer: (question: QuestionRow) =>
+      pages.flatMap((page) =>
+        page.question_ids.includes(question.id)
+          ? whole(page)
+          : named(page, (name) => name.startsWith(regionPrefix(question))),
+      ),
+  };
+}
+
+/** The regrade requests about a paper, the latest first. */
+export function requestsAbout(db: Db, { id }: Pick<PaperRow, "id">) {
+  return db
+    .selectFrom("paper_regrade_requests")
+    .selectAll()
+    .where("paper_id", "=", id)
+    .orderBy("id", "desc")
+    .execute();
+}
+
+/** `earlier` is the latest request about the same answer. */
+export function mayRequest(
+  exam: ExamRow,
+  paper: PaperRow,
+  earlier: PaperExamsTables["paper_regrade_requests"] | undefined,
+  now: Time,
+): MayRequestRegrade {
+  const releasedAt = isReturned(exam, paper) ? paper.returned_at : null;
+  return mayRequestRegrade({
+    releasedAt,
+    regradeRequestDays: exam.regrade_request_days,
+    earlier: earlier ?? null,
+    now,
+  });
+}

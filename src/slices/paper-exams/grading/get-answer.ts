@@ -1,0 +1,215 @@
+/** Hands out answers to graders, and shows them one. */
+
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { minuteMs } from "#base/time-units.ts";
+import { Box } from "#engines/documents/scans/geometry.ts";
+import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { fromHundredths, RegradeThread, threadReader } from "#slices/assignments/api.ts";
+import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
+import { namesOf } from "#slices/identity/api.ts";
+import { isPlaced, isReturned, pagesOfPaper, paperById } from "../papers/papers.ts";
+import { showsAnswer } from "../papers/settle.ts";
+import { teachesAnswer, teachesExam } from "../policy.ts";
+import { answerIdField, examIdField, PaperPicture, questionIdField } from "../schema.ts";
+import type { AnswerRow, Db, QuestionRow } from "../tables.ts";
+import { operation } from "../tables.ts";
+import { gradeFields, pictureReader, requestsAbout, shownGrade } from "./answers.ts";
+
+/** A grader who walks away holds up nothing for longer. */
+const claimMs = 5 * minuteMs;
+/** The one on the screen, and two that load behind it. */
+const claimedMax = 3;
+
+/** The answers to a question that this grader may see, with their papers' numbers. */
+function answersTo(db: Db, questionId: string, among: ReadonlySet<string> | undefined) {
+  return db
+    .selectFrom("paper_answers as answer")
+    .innerJoin("papers", "papers.id", "answer.paper_id")
+    .select("answer.id")
+    .where("question_id", "=", questionId)
+    .where("is_ready", "=", true)
+    .where(isAmong("student_id", among));
+}
+
+/** A claim only decides who is offered an answer. The version in `gradePaperAnswer` keeps graders from overwriting each other. */
+export const claimAnswers = operation({
+  name: "paper-exams.claimPaperAnswers",
+  summary: "Gives you the next answers to a question that aren't graded. Other graders get different ones.",
+  kind: "command",
+  leavesWorkAlone: true,
+  input: z.strictObject({
+    examId: examIdField,
+    questionId: questionIdField,
+    after: z
+      .int()
+      .min(0)
+      .default(0)
+      .meta({ description: "Begins after the paper with this number, and comes around to it last." }),
+  }),
+  output: z.object({
+    answerIds: z.array(z.string()),
+    withOthers: z.int().meta({ description: "How many answers other graders have open." }),
+  }),
+  policy: teachesExam,
+  async handle({ input: { questionId, after }, found, actor, tx, now, skipAudit }) {
+    skipAudit();
+    const me = changedBy(actor);
+    const waiting = await answersTo(tx, questionId, await visibleStudents(tx, found))
+      .select(["number", "student_id", "claimed_by", "claim_ends_at"])
+      .where("answer.exam_id", "=", found.row.id)
+      .where("answer.hundredths", "is", null)
+      .orderBy("number")
+      .execute();
+    const isTaken = (row: (typeof waiting)[number]) => row.claimed_by !== me && row.claim_ends_at > now;
+    const free = waiting.filter((row) => !isTaken(row) && row.student_id !== me);
+    const answerIds = [
+      ...free.filter(({ number }) => number > after),
+      ...free.filter(({ number }) => number <= after),
+    ]
+      .slice(0, claimedMax)
+      .map(({ id }) => id);
+    const skipped = waiting.flatMap((row) =>
+      row.claimed_by === me && !answerIds.includes(row.id) ? row.id : [],
+    );
+    for (const [ids, claim] of [
+      [answerIds, { claimed_by: me, claim_ends_at: now + claimMs }],
+      [skipped, { claimed_by: null, claim_ends_at: 0 }],
+    ] as const)
+      if (ids.length > 0) await tx.updateTable("paper_answers").set(claim).where("id", "in", ids).execute();
+    return { answerIds, withOthers: waiting.filter(isTaken).length };
+  },
+});
+
+export const listAnswers = operation({
+  name: "paper-exams.listPaperAnswers",
+  summary: "Lists the answers to a question with their points, by the number of their paper.",
+  kind: "read",
+  input: z.strictObject({ examId: examIdField, questionId: questionIdField }),
+  output: z.object({
+    answers: z.array(
+      z
+        .object({ answerId: z.string(), paperNumber: z.int(), points: z.number().nullable() })
+        .meta({ id: "ListedPaperAnswer" }),
+    ),
+  }),
+  policy: teachesExam,
+  async handle({ input, found, db }) {
+    const rows = await answersTo(db, input.questionId, await visibleStudents(db, found))
+      .select(["number", "answer.hundredths"])
+      .where("answer.exam_id", "=", found.row.id)
+      .orderBy("number")
+      .execute();
+    return {
+      answers: rows.map(({ id, number, hundredths }) => ({
+        answerId: id,
+        paperNumber: number,
+        points: hundredths === null ? null : fromHundredths(hundredths),
+      })),
+    };
+  },
+});
+
+export const getAnswer = operation({
+  name: "paper-exams.getPaperAnswer",
+  summary: "Gets one answer to grade, without the student's name.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({ answerId: answerIdField }),
+  output: z.object({
+    answerId: z.string(),
+    questionId: z.string(),
+    label: z.string(),
+    pointsMax: z.number(),
+    paperId: z.string(),
+    paperNumber: z.int(),
+    pictures: z.array(PaperPicture),
+    missingPages: z.array(z.int()).meta({ description: "Of those that the question is on." }),
+    otherPages: z.int().meta({ description: "Extra pages that aren't assigned to any question." }),
+    boxes: z
+      .array(
+        z.object({ box: Box, isCorrect: z.boolean(), isMarked: z.boolean() }).meta({ id: "PaperChoiceBox" }),
+      )
+      .meta({ description: "Of a choice question, in the first picture." }),
+    ...gradeFields,
+    isAutomatic: z.boolean(),
+    isReturned: z.boolean(),
+    version: z.int(),
+    history: z
+      .array(
+        z
+          .object({ points: z.number().nullable(), graderName: z.string(), changedAt: z.int() })
+          .meta({ id: "PaperGradeChange" }),
+      )
+      .meta({ description: "The latest first. The name is empty for what Lyceum did." }),
+    regradeRequests: z.array(RegradeThread),
+  }),
+  policy: teachesAnswer,
+  async handle({ found: { row: answer, parent: exam }, db }) {
+    const paper = present(await paperById(db, answer.paper_id), "an answer has a paper");
+    const question = await questionOf(db, answer);
+    const pages = (await pagesOfPaper(db, paper)).filter(isPlaced);
+    const reading = pages
+      .flatMap(({ readings }) => readings)
+      .find(({ questionId }) => questionId === question.id);
+    const changes = await db
+      .selectFrom("paper_grade_changes")
+      .selectAll()
+      .where("answer_id", "=", answer.id)
+      .orderBy("version", "desc")
+      .limit(20)
+      .execute();
+    const nameOf = await namesOf(
+      db,
+      changes.flatMap((row) => row.changed_by ?? []),
+    );
+    const requests = (await requestsAbout(db, paper)).filter((row) => row.answer_id === answer.id);
+    return {
+      answerId: answer.id,
+      questionId: question.id,
+      label: question.label,
+      pointsMax: fromHundredths(question.hundredths_max),
+      paperId: paper.id,
+      paperNumber: paper.number,
+      pictures: (
+        await pictureReader(
+          db,
+          pages.filter((page) => showsAnswer(page, question)),
+        )
+      ).answer(question),
+      missingPages: paper.missing_pages.filter((number) =>
+        question.areas.some(({ page }) => page === number),
+      ),
+      otherPages: pages.filter((page) => page.number === 0 && page.question_ids.length === 0).length,
+      boxes:
+        reading && question.correct.length > 0
+          ? question.boxes.map((box, at) => ({
+              box,
+              isCorrect: question.correct.includes(at),
+              isMarked: reading.marked.includes(at),
+            }))
+          : [],
+      ...shownGrade(answer),
+      isAutomatic: answer.hundredths !== null && answer.graded_by === null,
+      isReturned: isReturned(exam, paper),
+      version: answer.version,
+      history: changes.map(({ hundredths, changed_by, changed_at }) => ({
+        points: hundredths === null ? null : fromHundredths(hundredths),
+        graderName: nameOf(changed_by ?? ""),
+        changedAt: changed_at,
+      })),
+      regradeRequests: requests.map(await threadReader(db, requests)),
+    };
+  },
+});
+
+/** Refuses an answer whose question was just removed. */
+export async function questionOf(db: Db, { question_id }: AnswerRow): Promise<QuestionRow> {
+  const question = await db
+    .selectFrom("paper_questions")
+    .selectAll()
+    .where("id", "=", question_id)
+    .executeTakeFirst();
+  if (question === undefined) throw refusalOfDecision(denyNotFound("answer"));
+  return question;
+}

@@ -1,0 +1,197 @@
+/** Students upload photos of their pages, and say which page answers which question. The rest is like an exam. */
+
+import { z } from "zod";
+import { present } from "#base/assert.ts";
+import { translatable } from "#base/languages.ts";
+import type { Time } from "#base/time.ts";
+import { hasCome, hasPassed } from "#base/time.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import type { CommandContext } from "#kernel/declare/operation.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { uploadIdField } from "#kernel/files/held-blobs.ts";
+import { loadDates, recordFacts } from "#slices/activities/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
+import { questionsOf } from "./exam/exams.ts";
+import {
+  homeworkTiming,
+  isPlaced,
+  pagesOfPaper,
+  paperFacts,
+  paperNumbered,
+  papersByStudent,
+  setPaper,
+} from "./papers/papers.ts";
+import { answersOf, settlePaper } from "./papers/settle.ts";
+import { isHomework, takesExam } from "./policy.ts";
+import { cutPagesJob } from "./scans/cut-pages.ts";
+import { deletePage, takeOut } from "./scans/pages.ts";
+import { addStack, requireScans, stackRefusals, stacksOfPaper } from "./scans/upload-scans.ts";
+import {
+  examIdField,
+  homeworkPagesMax,
+  pageIdField,
+  photoBytesMax,
+  questionIdField,
+  questionsMax,
+  turnsField,
+} from "./schema.ts";
+import type { Db, ExamRow, PageRow, PaperExamsTables, PaperRow, Writing } from "./tables.ts";
+import { operation } from "./tables.ts";
+
+type Own = { readonly studentId: string; readonly paper: PaperRow | undefined };
+
+/** Why the student can't change their homework now, or null if they can. */
+export async function whyClosed(
+  db: Db,
+  exam: ExamRow,
+  { studentId, paper }: Own,
+  now: Time,
+): Promise<string | null> {
+  if (!isHomework(exam))
+    return translatable("Your instructor scans this exam. You don't have to upload anything.");
+  const { opensAt, closesAt } = await loadDates(db, homeworkTiming, exam, studentId);
+  if ((opensAt !== null && !hasCome(opensAt, now)) || (await questionsOf(db, exam)).length === 0)
+    return translatable("This homework isn't open yet.");
+  if (closesAt !== null && hasPassed(closesAt, now))
+    return translatable("This homework is closed. Ask your instructor for an extension.");
+  const isGraded =
+    paper !== undefined && (await answersOf(db, paper)).some(({ hundredths }) => hundredths !== null);
+  return isGraded ? translatable("Your homework is being graded, so you can't change it anymore.") : null;
+}
+
+const closedRefusals = { homework_closed: "failed_precondition" } as const;
+
+/** The student's paper, if they have begun one. Refuses if they can't change it. */
+async function openPaper({
+  tx,
+  actor,
+  now,
+  found,
+}: CommandContext<PaperExamsTables, unknown, unknown, FoundRow<ExamRow>>): Promise<Own> {
+  const { personId: studentId } = personOf(actor);
+  const own = { studentId, paper: (await papersByStudent(tx, found.row.id, [studentId])).get(studentId) };
+  const why = await whyClosed(tx, found.row, own, now);
+  if (why !== null) throw new Refusal("homework_closed", why);
+  return own;
+}
+
+export const uploadHomework = operation({
+  name: "paper-exams.uploadHomeworkPages",
+  summary: "Adds a photo or PDF to your handwritten homework. No one else sees it until you submit.",
+  kind: "command",
+  accepts: "blob",
+  input: z.strictObject({ examId: examIdField, uploadId: uploadIdField }),
+  output: z.object({}),
+  policy: takesExam,
+  refusals: { ...stackRefusals, ...closedRefusals },
+  prepare: (context) => requireScans(context, photoBytesMax),
+  async handle(context) {
+    const {
+      tx,
+      found: { row: exam },
+    } = context;
+    const own = await openPaper(context);
+    const paper = own.paper ?? (await paperNumbered(context, exam, null));
+    await setPaper(tx, paper, { student_id: own.studentId });
+    await addStack(context, exam, paper);
+    await recordFacts(tx, paperFacts, exam.id, [own.studentId]);
+    return {};
+  },
+});
+
+/** Forgets the files that have no pages left, so that they can be uploaded again. */
+async function removePages(step: Writing, paper: PaperRow, pages: readonly PageRow[]): Promise<void> {
+  for (const page of pages) await deletePage(step, page);
+  const used = new Set((await pagesOfPaper(step.tx, paper)).map((page) => page.stack_id));
+  for (const { id, state } of await stacksOfPaper(step.tx, paper))
+    if (state === "done" && !used.has(id))
+      await step.tx.deleteFrom("paper_stacks").where("id", "=", id).execute();
+}
+
+export const removeHomeworkPage = operation({
+  name: "paper-exams.removeHomeworkPage",
+  summary: "Deletes a page of your handwritten homework that you haven't submitted.",
+  kind: "command",
+  input: z.strictObject({ examId: examIdField, pageId: pageIdField }),
+  output: z.object({}),
+  policy: takesExam,
+  refusals: closedRefusals,
+  async handle(context) {
+    const { paper } = await openPaper(context);
+    const page =
+      paper && (await pagesOfPaper(context.tx, paper)).find(({ id }) => id === context.input.pageId);
+    if (paper === undefined || page === undefined || isPlaced(page))
+      throw invalidField("pageId", "You have no such page that isn't submitted.");
+    await removePages(context, paper, [page]);
+    return {};
+  },
+});
+
+export const submitHomework = operation({
+  name: "paper-exams.submitHomework",
+  summary:
+    "Submits pages of your handwritten homework, with the questions that each answers. It replaces what you submitted before.",
+  kind: "command",
+  input: z.strictObject({
+    examId: examIdField,
+    pages: z
+      .array(
+        z
+          .strictObject({
+            pageId: pageIdField,
+            questionIds: z.array(questionIdField).max(questionsMax).default([]),
+            turns: turnsField,
+          })
+          .meta({ id: "SubmittedHomeworkPage" }),
+      )
+      .min(1)
+      .max(homeworkPagesMax)
+      .meta({ description: "In order. Submitted pages that you leave out are deleted." }),
+  }),
+  output: z.object({ submittedAt: z.int() }),
+  policy: takesExam,
+  refusals: closedRefusals,
+  async handle(context) {
+    const {
+      input,
+      tx,
+      now,
+      enqueue,
+      found: { row: exam },
+    } = context;
+    const { paper } = await openPaper(context);
+    const left = new Map((paper ? await pagesOfPaper(tx, paper) : []).map((page) => [page.id, page]));
+    const known = (await questionsOf(tx, exam)).map(({ id }) => id);
+    for (const [position, { pageId, questionIds, turns }] of input.pages.entries()) {
+      const page = left.get(pageId);
+      if (page === undefined)
+        throw invalidField(`pages.${position}.pageId`, "You have no such page, or it's in the list twice.");
+      if (questionIds.some((id) => !known.includes(id)))
+        throw invalidField(`pages.${position}.questionIds`, "The questions have changed. Check your pages.");
+      left.delete(pageId);
+      await takeOut(context, page, {
+        state: "placed",
+        position,
+        turns,
+        question_ids: [...new Set(questionIds)],
+      });
+    }
+    const own = present(paper, "it has pages");
+    await removePages(context, own, [...left.values()].filter(isPlaced));
+    // A grader who has the earlier pages open must not grade these.
+    await tx
+      .updateTable("paper_answers")
+      .set((row) => ({ version: row("version", "+", 1) }))
+      .where("paper_id", "=", own.id)
+      .execute();
+    await setPaper(tx, own, { submitted_at: now });
+    await settlePaper(context, own.id);
+    await enqueue(cutPagesJob, {
+      courseId: exam.course_id,
+      examId: exam.id,
+      stackId: null,
+      paperIds: [own.id],
+    });
+    return { submittedAt: now };
+  },
+});

@@ -1,0 +1,206 @@
+/** A whole paper with its grades, for staff and for its student. Names are covered in both. */
+
+import { z } from "zod";
+import type { Time } from "#base/time.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { loadStandings } from "#slices/activities/api.ts";
+import { fromHundredths, RegradeThread, threadReader } from "#slices/assignments/api.ts";
+import { PersonName, visibleStudents } from "#slices/courses/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
+import { questionsOf } from "../exam/exams.ts";
+import { fileReader } from "../files.ts";
+import { gradeFields, mayRequest, pictureReader, requestsAbout, shownGrade } from "../grading/answers.ts";
+import { whyClosed } from "../homework.ts";
+import { isHomework, takesExam, teachesExam, teachesPaper } from "../policy.ts";
+import { stacksOfPaper } from "../scans/upload-scans.ts";
+import { examIdField, PaperPicture, paperIdField } from "../schema.ts";
+import type { Db, ExamRow, PaperRow } from "../tables.ts";
+import { operation } from "../tables.ts";
+import { isPlaced, isReturned, pagesOfPaper, papersByStudent, papersOf } from "./papers.ts";
+import { answersOf } from "./settle.ts";
+
+const GradedQuestion = z
+  .object({
+    questionId: z.string(),
+    answerId: z.string().nullable().meta({ description: "Null until the paper can be graded." }),
+    label: z.string(),
+    pointsMax: z.number(),
+    ...gradeFields,
+    pictures: z.array(PaperPicture),
+    regradeRequests: z.array(RegradeThread),
+    regradeEndsAt: z
+      .int()
+      .nullable()
+      .meta({ description: "Until when the student can request a regrade. Null if they can't." }),
+  })
+  .meta({ id: "GradedPaperQuestion" });
+
+const Paper = z
+  .object({
+    paperId: z.string(),
+    number: z.int(),
+    points: z.number().nullable(),
+    pointsMax: z.number(),
+    missingPages: z.array(z.int()),
+    pages: z.array(
+      z
+        .object({ number: z.int().meta({ description: "0 for an extra page." }), picture: PaperPicture })
+        .meta({ id: "PaperPage" }),
+    ),
+    questions: z.array(GradedQuestion),
+  })
+  .meta({ id: "Paper" });
+export type Paper = z.output<typeof Paper>;
+
+/** The caller decides who gets it. */
+export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Time): Promise<Paper> {
+  const pages = (await pagesOfPaper(db, paper)).filter(isPlaced);
+  const picturesOf = await pictureReader(db, pages);
+  const answers = await answersOf(db, paper);
+  const requests = await requestsAbout(db, paper);
+  const threadOf = await threadReader(db, requests);
+  return {
+    paperId: paper.id,
+    number: paper.number,
+    points: paper.hundredths === null ? null : fromHundredths(paper.hundredths),
+    pointsMax: fromHundredths(exam.points_max_hundredths),
+    missingPages: paper.missing_pages,
+    pages: pages.flatMap((page) =>
+      picturesOf.page(page).map((picture) => ({ number: page.number, picture })),
+    ),
+    questions: (await questionsOf(db, exam)).map((question) => {
+      const answer = answers.find((row) => row.question_id === question.id);
+      const own = requests.filter((row) => row.answer_id === answer?.id);
+      const may = mayRequest(exam, paper, own[0], now);
+      return {
+        questionId: question.id,
+        answerId: answer?.id ?? null,
+        label: question.label,
+        pointsMax: fromHundredths(question.hundredths_max),
+        ...shownGrade(answer),
+        pictures: picturesOf.answer(question),
+        regradeRequests: own.map(threadOf),
+        regradeEndsAt: may.may ? may.until : null,
+      };
+    }),
+  };
+}
+
+export const getPaper = operation({
+  name: "paper-exams.getPaper",
+  summary: "Gets a whole paper with its grades, without the student's name.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({ paperId: paperIdField }),
+  output: Paper,
+  policy: teachesPaper,
+  handle: ({ found: { row, parent }, db, now }) => loadPaper(db, parent, row, now),
+});
+
+const OwnPage = z
+  .object({
+    pageId: z.string(),
+    isSubmitted: z.boolean(),
+    turns: z.int(),
+    questionIds: z.array(z.string()),
+    file: FileReference,
+  })
+  .meta({ id: "HomeworkPage" });
+
+const Homework = z
+  .object({
+    pages: z.array(OwnPage),
+    uploads: z.array(
+      z
+        .object({
+          title: z.string(),
+          failure: serverText.nullable().meta({ description: "Null while it's being read." }),
+        })
+        .meta({ id: "HomeworkUpload" }),
+    ),
+    submittedAt: z.int().nullable(),
+    closedBecause: serverText.nullable().meta({ description: "Why you can't submit now. Null if you can." }),
+  })
+  .meta({ id: "OwnHomework" });
+
+export const getMyPaper = operation({
+  name: "paper-exams.getMyPaper",
+  summary: "Gets your paper once it's returned, and the pages that you have uploaded for homework.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({ examId: examIdField }),
+  output: z.object({ paper: Paper.nullable(), homework: Homework.nullable() }),
+  policy: takesExam,
+  async handle({ found: { row: exam }, db, actor, now }) {
+    const { personId } = personOf(actor);
+    const paper = (await papersByStudent(db, exam.id, [personId])).get(personId);
+    if (paper && isReturned(exam, paper))
+      return { paper: await loadPaper(db, exam, paper, now), homework: null };
+    if (!isHomework(exam)) return { paper: null, homework: null };
+    const pages = paper ? await pagesOfPaper(db, paper) : [];
+    const fileOf = await fileReader(db, pages, ["original"]);
+    const homework = {
+      pages: pages.flatMap((page) => {
+        const file = fileOf(page, "original");
+        return file === null
+          ? []
+          : {
+              pageId: page.id,
+              isSubmitted: isPlaced(page),
+              turns: page.turns,
+              questionIds: page.question_ids,
+              file,
+            };
+      }),
+      uploads: (paper ? await stacksOfPaper(db, paper) : []).flatMap(({ title, state, failure }) =>
+        state === "done" && failure === "" ? [] : { title, failure: state === "done" ? failure : null },
+      ),
+      submittedAt: paper?.submitted_at ?? null,
+      closedBecause: await whyClosed(db, exam, { studentId: personId, paper }, now),
+    };
+    return { paper: null, homework };
+  },
+});
+
+export const listPapers = operation({
+  name: "paper-exams.listPapers",
+  summary: "Lists the papers of an exam with their students and points.",
+  kind: "read",
+  input: z.strictObject({ examId: examIdField }),
+  output: z.object({
+    papers: z.array(
+      z
+        .object({
+          paperId: z.string(),
+          number: z.int(),
+          student: PersonName.nullable(),
+          points: z.number().nullable(),
+          isReturned: z.boolean(),
+          isLate: z.boolean(),
+        })
+        .meta({ id: "ListedPaper" }),
+    ),
+  }),
+  policy: teachesExam,
+  async handle({ found, db, slices, now }) {
+    const papers = await papersOf(db, found.row, await visibleStudents(db, found));
+    const studentIds = papers.flatMap((paper) => paper.student_id ?? []);
+    const nameOf = await namesForStaff(db, studentIds);
+    const standingOf = await loadStandings({ database: db, slices, now }, [found.row], {
+      studentIds,
+      reader: "staff",
+    });
+    return {
+      papers: papers.map(({ id, number, student_id: personId, hundredths, returned_at }) => ({
+        paperId: id,
+        number,
+        student: personId === null ? null : { personId, name: nameOf(personId) },
+        points: hundredths === null ? null : fromHundredths(hundredths),
+        isReturned: returned_at !== null,
+        isLate: personId !== null && standingOf(found.row, personId).isLate,
+      })),
+    };
+  },
+});

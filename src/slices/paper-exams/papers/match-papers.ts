@@ -1,0 +1,216 @@
+/** Whose paper is it? Lyceum only proposes, because one wrong digit can be a classmate's number. A person confirms. */
+
+import { z } from "zod";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { recordFacts } from "#slices/activities/api.ts";
+import { assignedStudents, idField } from "#slices/courses/api.ts";
+import { nameForStaff, peopleByIds } from "#slices/identity/api.ts";
+import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
+import { fileReader } from "../files.ts";
+import { teachesExam, teachesPaper } from "../policy.ts";
+import { examIdField, paperIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { paperById, paperFacts, papersByStudent, papersOf, setPaper } from "./papers.ts";
+import { settlePaper, takeBack } from "./settle.ts";
+
+const Student = z
+  .object({ personId: z.string(), name: z.string(), studentNumber: z.string() })
+  .meta({ id: "PaperStudent" });
+type Student = z.output<typeof Student>;
+
+const papersPerPage = 20;
+
+/** A grid has no letters, and students pad short numbers with zeros. */
+const digitsOf = (number: string) => number.replaceAll(/\D/g, "").replace(/^0+/, "");
+
+/** The student for each paper whose printed name and filled-in number agree, and name no one that another paper names. */
+export function proposeStudents(
+  papers: readonly { readonly id: string; readonly printedFor: string | null; readonly digits: string }[],
+  students: readonly Student[],
+): Map<string, string> {
+  const byDigits = Map.groupBy(students, ({ studentNumber }) => digitsOf(studentNumber));
+  const named = papers.map(({ id, printedFor, digits }) => {
+    const numbered = digitsOf(digits) === "" ? [] : (byDigits.get(digitsOf(digits)) ?? []);
+    return {
+      id,
+      studentIds: [...new Set([printedFor ?? [], numbered.map(({ personId }) => personId)].flat())],
+    };
+  });
+  const claims = Map.groupBy(
+    named.flatMap(({ studentIds }) => studentIds),
+    (id) => id,
+  );
+  return new Map(
+    named.flatMap(({ id, studentIds: [only, other] }) =>
+      only !== undefined && other === undefined && claims.get(only)?.length === 1 ? [[id, only]] : [],
+    ),
+  );
+}
+
+export const listToMatch = operation({
+  name: "paper-exams.listPapersToMatch",
+  summary:
+    "Lists papers with the handwritten name and the student it may be, and the students who have no paper.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({
+    examId: examIdField,
+    show: z.enum(["proposed", "unknown", "matched"]).default("proposed").meta({ id: "PaperMatchFilter" }),
+    after: z.int().min(0).default(0).meta({ description: "Only papers with a higher number." }),
+  }),
+  output: z.object({
+    papers: z
+      .array(
+        z
+          .object({
+            paperId: z.string(),
+            number: z.int(),
+            file: FileReference.nullable().meta({
+              description: "The name, or the top of the first page. Null if that page is missing.",
+            }),
+            digits: z
+              .string()
+              .meta({ description: "What is filled in on the grid. Empty if that isn't clear." }),
+            student: Student.nullable().meta({ description: "The one who is matched or proposed." }),
+          })
+          .meta({ id: "PaperToMatch" }),
+      )
+      .meta({ description: `At most ${papersPerPage}, by number.` }),
+    hasMore: z.boolean(),
+    counts: z
+      .object({ proposed: z.int(), unknown: z.int(), matched: z.int() })
+      .meta({ id: "PaperMatchCounts" }),
+    withoutPaper: z.array(Student).meta({ description: "By name." }),
+  }),
+  policy: teachesExam,
+  async handle({ input: { show, after }, found: { row: exam }, db }) {
+    const [all, enrolled] = [await papersOf(db, exam), await assignedStudents(db, exam.course_id, exam.id)];
+    const matchedIds = new Set(all.flatMap((paper) => paper.student_id ?? []));
+    const people = await peopleByIds(db, enrolled.union(matchedIds));
+    const students = new Map(
+      [...people].map(([personId, person]) => [
+        personId,
+        { personId, name: nameForStaff(person), studentNumber: person.studentNumber ?? "" },
+      ]),
+    );
+    const firstPages = await db
+      .selectFrom("paper_pages")
+      .select(["id", "course_id", "paper_id", "grid_digits"])
+      .where("exam_id", "=", exam.id)
+      .where("state", "=", "placed")
+      .where("number", "=", 1)
+      .execute();
+    const firstPageOf = new Map(firstPages.map((page) => [page.paper_id, page]));
+    const unmatched = all.filter((paper) => paper.student_id === null);
+    const proposals = proposeStudents(
+      unmatched.map(({ id, printed_for }) => ({
+        id,
+        printedFor: printed_for,
+        digits: firstPageOf.get(id)?.grid_digits ?? "",
+      })),
+      [...students.values()],
+    );
+    for (const [id, studentId] of proposals)
+      if (matchedIds.has(studentId) || !enrolled.has(studentId)) proposals.delete(id);
+    const groups = Object.groupBy(all, ({ id, student_id }) =>
+      student_id !== null ? "matched" : proposals.has(id) ? "proposed" : "unknown",
+    );
+    const rest = (groups[show] ?? []).filter(({ number }) => number > after);
+    const shown = rest.slice(0, papersPerPage);
+    const fileOf = await fileReader(
+      db,
+      shown.flatMap(({ id }) => firstPageOf.get(id) ?? []),
+      ["name", "original"],
+    );
+    return {
+      papers: shown.map(({ id, number, student_id }) => {
+        const page = firstPageOf.get(id);
+        const file = page ? (fileOf(page, "name") ?? fileOf(page, "original")) : null;
+        return {
+          paperId: id,
+          number,
+          file,
+          digits: page?.grid_digits ?? "",
+          student: students.get(student_id ?? proposals.get(id) ?? "") ?? null,
+        };
+      }),
+      hasMore: rest.length > shown.length,
+      counts: {
+        proposed: groups.proposed?.length ?? 0,
+        unknown: groups.unknown?.length ?? 0,
+        matched: groups.matched?.length ?? 0,
+      },
+      withoutPaper: [...enrolled.difference(matchedIds)]
+        .flatMap((id) => students.get(id) ?? [])
+        .sort((one, other) => one.name.localeCompare(other.name)),
+    };
+  },
+});
+
+export const matchPapers = operation({
+  name: "paper-exams.matchPapers",
+  summary: "Says whose papers these are. Changes all of them or none.",
+  kind: "command",
+  input: z.strictObject({
+    examId: examIdField,
+    matches: z
+      .array(
+        z
+          .strictObject({ paperId: paperIdField, studentId: idField("the student") })
+          .meta({ id: "PaperMatch" }),
+      )
+      .min(1)
+      .max(papersPerPage),
+  }),
+  output: z.object({}),
+  policy: teachesExam,
+  refusals: { already_matched: "conflict", ...notReadyRefusals },
+  async handle(context) {
+    const {
+      input,
+      tx,
+      found: { row: exam },
+    } = context;
+    requireBlank(exam);
+    const enrolled = await assignedStudents(tx, exam.course_id, exam.id);
+    for (const [at, { paperId, studentId }] of input.matches.entries()) {
+      const paper = await paperById(tx, paperId);
+      if (paper?.exam_id !== exam.id || paper.page_count === 0)
+        throw invalidField(`matches.${at}.paperId`, "This exam has no such paper.");
+      if (paper.student_id === studentId) continue;
+      if (!enrolled.has(studentId))
+        throw invalidField(`matches.${at}.studentId`, "Choose a student that this exam is for.");
+      const { number } = (await papersByStudent(tx, exam.id, [studentId])).get(studentId) ?? paper;
+      if (paper.student_id !== null || number !== paper.number)
+        throw new Refusal("already_matched", `Paper ${number} is already matched. Remove that match first.`);
+      await setPaper(tx, paper, { student_id: studentId });
+      await settlePaper(context, paperId);
+    }
+    return {};
+  },
+});
+
+/** The grades stay with the paper. The student loses it immediately, with their regrade requests, which quote it. */
+export const unmatchPaper = operation({
+  name: "paper-exams.unmatchPaper",
+  summary: "Takes a paper from the student it was matched with by mistake.",
+  kind: "command",
+  input: z.strictObject({ paperId: paperIdField }),
+  output: z.object({}),
+  policy: teachesPaper,
+  refusals: notReadyRefusals,
+  async handle(context) {
+    const {
+      tx,
+      found: { row: paper, parent: exam },
+    } = context;
+    requireBlank(exam);
+    await takeBack(context, paper);
+    await tx.deleteFrom("paper_regrade_requests").where("paper_id", "=", paper.id).execute();
+    await setPaper(tx, paper, { student_id: null });
+    await settlePaper(context, paper.id);
+    await recordFacts(tx, paperFacts, exam.id, paper.student_id === null ? [] : [paper.student_id]);
+    return {};
+  },
+});

@@ -1,0 +1,171 @@
+/** Keeps a paper in line with its pages, its answers and the questions. Every change to one of those ends with `settlePaper`. */
+
+import { present } from "#base/assert.ts";
+import { isSameJson } from "#base/json.ts";
+import { recordFacts } from "#slices/activities/api.ts";
+import { deduct, startOf } from "#slices/assignments/api.ts";
+import { paperChanged } from "../events.ts";
+import { examById, questionsOf } from "../exam/exams.ts";
+import { ofOwner, paperFiles } from "../files.ts";
+import { isHomework } from "../policy.ts";
+import type { AnswerRow, Db, PageRow, PaperRow, QuestionRow, Writing } from "../tables.ts";
+import { isIncomplete, isPlaced, pagesOfPaper, paperById, paperFacts, setPaper } from "./papers.ts";
+
+/** Whether a page shows some of the answer to a question. */
+export const showsAnswer = (page: PageRow, question: QuestionRow) =>
+  page.question_ids.includes(question.id) || question.areas.some((area) => area.page === page.number);
+
+export function answersOf(db: Db, { id }: Pick<PaperRow, "id">): Promise<AnswerRow[]> {
+  return db.selectFrom("paper_answers").selectAll().where("paper_id", "=", id).execute();
+}
+
+/** Saves the next version of an answer, and adds its points to the history. `by` is null for what Lyceum does. */
+export async function writeAnswer(
+  { tx, now }: Writing,
+  row: AnswerRow,
+  changes: Partial<AnswerRow>,
+  by: string | null,
+): Promise<AnswerRow> {
+  const version = row.version + 1;
+  const saved = { ...row, ...changes, version };
+  await tx
+    .updateTable("paper_answers")
+    .set({ ...changes, version })
+    .where("id", "=", row.id)
+    .execute();
+  const { id: answer_id, course_id, paper_id, hundredths } = saved;
+  await tx
+    .insertInto("paper_grade_changes")
+    .values({ answer_id, version, course_id, paper_id, hundredths, changed_by: by, changed_at: now })
+    .execute();
+  return saved;
+}
+
+const ungraded = {
+  hundredths: null,
+  deductions: null,
+  comment: "",
+  notes: [],
+  graded_by: null,
+} satisfies Partial<AnswerRow>;
+
+/** Its student doesn't see it anymore, until it's returned again. */
+export async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
+  if (paper.returned_at === null) return;
+  await setPaper(tx, paper, { returned_at: null });
+  if (paper.student_id !== null)
+    emit(paperChanged, { courseId: paper.course_id, examId: paper.exam_id, studentId: paper.student_id });
+}
+
+/** For a page that joins or leaves a paper. The grades of its questions were given for other work. */
+export async function reopenAnswers(step: Writing, paperId: string, page: PageRow): Promise<void> {
+  const paper = present(await paperById(step.tx, paperId), "a page's paper exists");
+  await takeBack(step, paper);
+  const graded = (await answersOf(step.tx, paper)).filter(({ hundredths }) => hundredths !== null);
+  if (graded.length === 0) return;
+  const shown = (await questionsOf(step.tx, { id: paper.exam_id })).filter((question) =>
+    showsAnswer(page, question),
+  );
+  for (const answer of graded)
+    if (shown.some(({ id }) => id === answer.question_id)) await writeAnswer(step, answer, ungraded, null);
+}
+
+/** What the boxes earn. Null if a person has to look. */
+function automaticPoints(question: QuestionRow, pages: readonly PageRow[]): number | null {
+  const reading = pages
+    .flatMap(({ readings }) => readings)
+    .find(({ questionId }) => questionId === question.id);
+  const { correct } = question;
+  if (
+    correct.length === 0 ||
+    !reading?.isSure ||
+    pages.some((page) => page.question_ids.includes(question.id))
+  )
+    return null;
+  // With one right box, two marks are usually a correction.
+  if (correct.length === 1 && reading.marked.length > 1) return null;
+  return isSameJson(reading.marked, correct) ? question.hundredths_max : 0;
+}
+
+/** Deductions from the full points stay that when the points change. Other grades stay, up to the new points. */
+function withPoints(answer: AnswerRow, hundredths_max: number): Partial<AnswerRow> {
+  const start = startOf({ hundredths: answer.hundredths ?? 0, deductions: answer.deductions });
+  const wasFull = start === answer.hundredths_max;
+  return {
+    hundredths_max,
+    ...deduct(wasFull ? hundredths_max : Math.min(start, hundredths_max), answer.deductions?.applied ?? []),
+  };
+}
+
+/** Adds, updates and removes answers. Returns the points of each question, or null where there are none. */
+async function settleAnswers(
+  step: Writing,
+  paper: PaperRow,
+  pages: readonly PageRow[],
+): Promise<(number | null)[]> {
+  const { tx, newId } = step;
+  const stale = new Map((await answersOf(tx, paper)).map((row) => [row.question_id, row]));
+  const points: (number | null)[] = [];
+  for (const question of await questionsOf(tx, { id: paper.exam_id })) {
+    const { id: question_id, course_id, exam_id, hundredths_max } = question;
+    const hundredths = automaticPoints(question, pages);
+    let answer = stale.get(question_id);
+    stale.delete(question_id);
+    if (answer === undefined) {
+      const ids = { id: newId(), course_id, exam_id, question_id, paper_id: paper.id };
+      answer = {
+        ...ids,
+        ...ungraded,
+        hundredths,
+        hundredths_max,
+        claimed_by: null,
+        claim_ends_at: 0,
+        version: 1,
+      };
+      await tx.insertInto("paper_answers").values(answer).execute();
+    } else if (answer.graded_by !== null) {
+      if (answer.hundredths_max !== hundredths_max)
+        answer = await writeAnswer(step, answer, withPoints(answer, hundredths_max), null);
+    } else if (answer.hundredths !== hundredths || answer.hundredths_max !== hundredths_max)
+      answer = await writeAnswer(step, answer, { hundredths, hundredths_max }, null);
+    points.push(answer.hundredths);
+  }
+  for (const { id } of stale.values()) {
+    for (const table of ["paper_grade_changes", "paper_regrade_requests"] as const)
+      await tx.deleteFrom(table).where("paper_id", "=", paper.id).where("answer_id", "=", id).execute();
+    await tx.deleteFrom("paper_answers").where("id", "=", id).execute();
+  }
+  return points;
+}
+
+/** Safe to repeat. Does nothing for a paper that was erased. */
+export async function settlePaper(step: Writing, paperId: string): Promise<void> {
+  const { tx, emit } = step;
+  const paper = await paperById(tx, paperId);
+  const exam = paper && (await examById(tx, paper.exam_id));
+  if (paper === undefined || exam === undefined) return;
+  const all = await pagesOfPaper(tx, paper);
+  const pages = all.filter(isPlaced);
+  const numbers = isHomework(exam) || pages.length === 0 ? [] : exam.pages.map((_, at) => at + 1);
+  const missing_pages = numbers.filter((number) => !pages.some((page) => page.number === number));
+  // If two students wrote on photocopies of one copy, a doubled page is the only sign.
+  const hasDoubles = paper.returned_at === null && all.some(({ state }) => state === "unplaced");
+  const is_ready =
+    pages.length > 0 &&
+    pages.every(({ cut_for }) => cut_for > 0) &&
+    !hasDoubles &&
+    !isIncomplete({ ...paper, missing_pages });
+  const points = is_ready ? await settleAnswers(step, paper, pages) : [];
+  const hundredths =
+    points.length === 0 || points.includes(null)
+      ? null
+      : points.reduce<number>((sum, each) => sum + (each ?? 0), 0);
+  const student_id = pages.length === 0 && !isHomework(exam) ? null : paper.student_id;
+  const columns = { page_count: pages.length, missing_pages, is_ready, hundredths, student_id };
+  if (!isSameJson(paper, { ...paper, ...columns })) await setPaper(tx, paper, columns);
+  await paperFiles.drop(step, ofOwner(paper));
+  if (paper.student_id === null) return;
+  await recordFacts(tx, paperFacts, exam.id, [paper.student_id]);
+  if (paper.returned_at !== null && hundredths !== paper.hundredths)
+    emit(paperChanged, { courseId: exam.course_id, examId: exam.id, studentId: paper.student_id });
+}

@@ -1,0 +1,62 @@
+/** Decides where the pages of one stack go. It never guesses: what isn't certain is left to a person, with a suggestion. Pure. */
+import type { PageRow } from "../tables.ts";
+
+export type Scanned = Pick<PageRow, "paper_number" | "candidates">;
+
+/** `paper` is the number of a printed copy, or a group of pages without codes. It's null if there is no suggestion. */
+export interface Sorted {
+  readonly isCertain: boolean;
+  readonly paper: { readonly copy: number } | { readonly group: number } | null;
+  /** 0 for an extra page. */
+  readonly number: number;
+}
+
+/** A feeder that takes two sheets loses one, which has up to two pages. */
+const missingMax = 2;
+
+/** Without codes, a paper is a row of pages whose numbers go up. So a missing page never shifts the papers after it. */
+function byOrder(pages: readonly Scanned[], pageCount: number): (Sorted | null)[] {
+  const known = pages.filter(({ candidates }) => candidates.length > 0);
+  const isReversed =
+    known[0]?.candidates.includes(1) === false && known.at(-1)?.candidates.includes(1) === true;
+  let [group, last] = [0, Infinity];
+  const sorted = (isReversed ? pages.toReversed() : pages).map(({ candidates }): Sorted | null => {
+    if (candidates.length === 0) return null;
+    const ascending = candidates.toSorted((one, other) => one - other);
+    // Any other page that comes twice could be the next student's, with those after it.
+    const isAgain = last > 1 && last === pageCount && ascending.length === 1 && ascending[0] === last;
+    const next = isAgain
+      ? last
+      : ascending.find((number) => number > last && number <= Math.min(pageCount, last + 1 + missingMax));
+    // A page that could be a first page might be the next student's, unless it's the very one that is due.
+    const continues = next !== undefined && (next === last + 1 || !candidates.includes(1));
+    if (!continues) group++;
+    last = continues ? next : (ascending[0] ?? 0);
+    return { isCertain: true, paper: { group }, number: last };
+  });
+  return isReversed ? sorted.reverse() : sorted;
+}
+
+/** `pages` are in the order of scanning, without the blank ones. */
+export function sortStack(pages: readonly Scanned[], pageCount: number): Sorted[] {
+  const certain = pages.some((page) => page.paper_number !== null)
+    ? pages.map(({ paper_number: copy, candidates: [number = 0] }) =>
+        copy === null ? null : { isCertain: true, paper: { copy }, number },
+      )
+    : byOrder(pages, pageCount);
+  const taken = new Set(certain.map((each) => JSON.stringify([each?.paper, each?.number])));
+  return pages.map(({ candidates }, at) => {
+    const own = certain[at];
+    if (own) return own;
+    const before = certain.findLast((each, index) => index < at && each !== null);
+    const after = certain.find((each, index) => index > at && each !== null);
+    const gaps = [before, after].flatMap((near) =>
+      near
+        ? candidates
+            .filter((number) => !taken.has(JSON.stringify([near.paper, number])))
+            .map((number) => ({ paper: near.paper, number }))
+        : [],
+    );
+    return { isCertain: false, ...(gaps[0] ?? { paper: before?.paper ?? null, number: 0 }) };
+  });
+}

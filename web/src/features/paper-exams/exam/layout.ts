@@ -1,0 +1,80 @@
+/** The questions and regions of an exam while they are edited. Pure. */
+import type { ReadOutput } from "../../../client/contract.ts";
+import { pointsOf } from "../../../shared/grading/chosen-levels.ts";
+import type { Box } from "../exam-page.tsx";
+
+export type Layout = ReadOutput<"paper-exams.getPaperExamLayout">;
+type Saved = Layout["questions"][number];
+export type Area = Saved["areas"][number];
+
+/** `key` is its id, or a temporary one. `points` is what was typed. */
+export type Question = Omit<Saved, "questionId" | "points"> & {
+  readonly key: string;
+  readonly isNew: boolean;
+  readonly points: string;
+};
+export type Edited = Pick<Layout, "nameBox" | "numberGrid" | "regradeRequestDays"> & {
+  readonly questions: readonly Question[];
+};
+
+export function editedOf({ questions, nameBox, numberGrid, regradeRequestDays }: Layout): Edited {
+  const edited = questions.map(({ questionId, points, ...rest }) => ({
+    ...rest,
+    key: questionId,
+    isNew: false,
+    points: points === 0 ? "" : String(points),
+  }));
+  return { questions: edited, nameBox, numberGrid, regradeRequestDays };
+}
+
+export const pointsIn = ({ points }: Question) => (points.trim() === "" ? 0 : pointsOf(points, 1_000));
+
+export function inputOf({ questions, ...rest }: Edited) {
+  const given = questions.map((question) => {
+    const { key, isNew, ...fields } = question;
+    return { ...fields, ...(!isNew && { questionId: key }), points: pointsIn(question) ?? -1 };
+  });
+  return { ...rest, questions: given };
+}
+
+export const withQuestion = (edited: Edited, key: string, changes: Partial<Question>): Edited => ({
+  ...edited,
+  questions: edited.questions.map((each) => (each.key === key ? { ...each, ...changes } : each)),
+});
+
+/** It goes before the first question that begins on a later page. */
+export function withNewQuestion(edited: Edited, key: string, area: Area | null): Edited {
+  const { questions } = edited;
+  const label = String(1 + Math.max(0, ...questions.map((each) => Number.parseInt(each.label, 10) || 0)));
+  const later = questions.findIndex(({ areas }) => (areas[0]?.page ?? 0) > (area?.page ?? Infinity));
+  const question = {
+    key,
+    isNew: true,
+    label,
+    text: "",
+    points: "",
+    areas: area ? [area] : [],
+    boxes: [],
+    correct: [],
+  };
+  return { ...edited, questions: questions.toSpliced(later < 0 ? questions.length : later, 0, question) };
+}
+
+/** The boxes that were found in its first region. Without any, two to move into place. */
+export function boxesFor({ areas: [area] }: Question, found: readonly Area[]): Box[] {
+  if (area === undefined) return [];
+  const inside = found.filter(
+    ({ page, left, top, right, bottom }) =>
+      page === area.page &&
+      left >= area.left &&
+      right <= area.right &&
+      top >= area.top - 2 &&
+      bottom <= area.bottom + 2,
+  );
+  const first = { left: area.left + 40, top: area.top, right: area.left + 51, bottom: area.top + 11 };
+  return inside.length > 1 ? inside.slice(0, 12).map(({ page: _, ...box }) => box) : [first, nextBox(first)];
+}
+
+export const nextBox = (box: Box): Box => ({ ...box, left: box.left + 30, right: box.right + 30 });
+
+export const letterOfBox = (at: number) => String.fromCharCode(65 + at);

@@ -1,0 +1,20 @@
+/** What this feature adds to shared pages. */
+import type { Feature } from "../../shared/feature.ts";
+
+const opens = async () => (await import("./exam/create-paper-exam.tsx")).CreateExam;
+const forStudents = { icon: "grade", role: "student" } as const;
+
+export const feature: Feature = {
+  coursePaths: { "/papers": "work" },
+  newWork: {
+    paper_exam: { order: 24, icon: "file", needsWholeCourse: true, opens },
+    handwritten_homework: { order: 25, icon: "camera", needsWholeCourse: true, opens },
+  },
+  things: { paper_exam: { icon: "file" }, handwritten_homework: { icon: "camera" } },
+  notifications: {
+    paper_exam_returned: forStudents,
+    paper_exam_regraded: forStudents,
+    handwritten_homework_returned: forStudents,
+    handwritten_homework_regraded: forStudents,
+  },
+};

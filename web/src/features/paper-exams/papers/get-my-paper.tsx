@@ -1,0 +1,40 @@
+/** A student's returned paper, or their homework until then. */
+
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { runCommand, useRead } from "../../../client/data.ts";
+import { MyRegradeRequests } from "../../../shared/grading/regrade-requests.tsx";
+import { EmptyState } from "../../../ui/elements.tsx";
+import { text } from "../../../ui/text.ts";
+import type { Exam } from "../exam-page.tsx";
+import { useExam } from "../exam-page.tsx";
+import { GradedPaper } from "./graded-paper.tsx";
+import { Homework } from "./submit-homework.tsx";
+
+export function MyPaper({ exam }: { readonly exam: Exam }) {
+  const { examId } = useExam();
+  return (
+    <Loaded of={useRead("paper-exams.getMyPaper", { examId })}>
+      {({ paper, homework }) =>
+        paper !== null ? (
+          <GradedPaper
+            paper={paper}
+            actionOf={({ questionId, regradeRequests, regradeEndsAt }) => (
+              <MyRegradeRequests
+                id={questionId}
+                requests={regradeRequests}
+                until={regradeEndsAt}
+                onRequest={(reason, key) =>
+                  runCommand("paper-exams.requestPaperRegrade", { examId, questionId, reason }, key)
+                }
+              />
+            )}
+          />
+        ) : homework !== null ? (
+          <Homework key={homework.submittedAt} exam={exam} homework={homework} />
+        ) : (
+          <EmptyState icon="file" title={text("paper.notReturned")} hint={text("paper.notReturnedHint")} />
+        )
+      }
+    </Loaded>
+  );
+}

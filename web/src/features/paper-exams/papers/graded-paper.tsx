@@ -1,0 +1,113 @@
+/** A paper with its grades: question by question, or as it was written. */
+
+import type { ReactNode } from "react";
+import { useState } from "react";
+import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
+import { pointsText } from "../../../shared/grading/points-text.ts";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { IconButton } from "../../../ui/button.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { Segments } from "../../../ui/segments.tsx";
+import { text } from "../../../ui/text.ts";
+import type { Paper } from "../exam-page.tsx";
+import { missingText, numbered, PaperPicture, pageName } from "../exam-page.tsx";
+
+type Question = Paper["questions"][number];
+
+export function WholePaper({
+  paper,
+  menuOf,
+}: {
+  readonly paper: Paper;
+  readonly menuOf?: (page: Paper["pages"][number]) => ReactNode;
+}) {
+  const notes = paper.questions.flatMap(({ label, notes }) => numbered(notes, `${label}.`));
+  return (
+    <div className="stack paper-sheets">
+      {paper.missingPages.length > 0 && <Notice tone="warm">{missingText(paper.missingPages)}</Notice>}
+      {paper.pages.map((page) => (
+        <div key={page.picture.pageId} className="stack-tight">
+          <div className="row row-apart">
+            <span className="faint">{pageName(page.number)}</span>
+            {menuOf?.(page)}
+          </div>
+          <PaperPicture picture={page.picture} alt={pageName(page.number)} notes={notes} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export const pointsOfText = ({ points, pointsMax }: Pick<Paper, "points" | "pointsMax">) =>
+  text("grading.pointsOf", {
+    points: points === null ? "–" : pointsText(points),
+    max: pointsText(pointsMax),
+  });
+
+interface GradedPaperProps {
+  readonly paper: Paper;
+  readonly actionOf: (question: Question) => ReactNode;
+  readonly menuOf?: Parameters<typeof WholePaper>[0]["menuOf"];
+}
+
+export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
+  const [view, setView] = useState<"questions" | "pages">(paper.points === null ? "pages" : "questions");
+  const [isLarge, setLarge] = useState(false);
+  return (
+    <div className="stack" {...(isLarge && { "data-large": "" })}>
+      <div className="row">
+        <p className="grow paper-total number">{pointsOfText(paper)}</p>
+        <Segments
+          label={text("paper.view")}
+          options={(["questions", "pages"] as const).map((value) => ({
+            value,
+            label: text(`paper.view.${value}`),
+          }))}
+          value={view}
+          onChange={setView}
+        />
+        <span className="paper-zoom">
+          <IconButton
+            icon={isLarge ? "zoomOut" : "zoomIn"}
+            label={text(isLarge ? "paper.zoomOut" : "paper.zoomIn")}
+            onPress={() => setLarge(!isLarge)}
+          />
+        </span>
+      </div>
+      {view === "pages" ? (
+        <div className="paper-scroll" tabIndex={isLarge ? 0 : undefined}>
+          <WholePaper paper={paper} {...(menuOf && { menuOf })} />
+        </div>
+      ) : (
+        paper.questions.map((question) => {
+          const { questionId, label, pictures, deductions, startPoints, pointsMax, comment } = question;
+          const [name, notes] = [text("paper.question", { label }), numbered(question.notes)];
+          return (
+            <section key={questionId} className="card paper-graded" aria-label={name}>
+              <div className="row row-apart">
+                <h2>{name}</h2>
+                <strong className="number">{pointsOfText(question)}</strong>
+              </div>
+              <div className="paper-scroll stack-tight" tabIndex={isLarge ? 0 : undefined}>
+                {pictures.map((picture) => (
+                  <PaperPicture key={picture.file.fileName} picture={picture} alt={name} notes={notes} />
+                ))}
+                {pictures.length === 0 && <p className="soft">{text("paper.noPicture")}</p>}
+              </div>
+              <div className="stack">
+                <DeductionList deductions={deductions} {...(startPoints !== pointsMax && { startPoints })} />
+                {notes.map((note) => (
+                  <p key={note.label}>
+                    <span className="paper-note">{note.label}</span> <bdi>{note.text}</bdi>
+                  </p>
+                ))}
+                {comment !== "" && <Markdown source={comment} />}
+                {actionOf(question)}
+              </div>
+            </section>
+          );
+        })
+      )}
+    </div>
+  );
+}

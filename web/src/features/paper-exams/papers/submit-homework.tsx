@@ -1,0 +1,163 @@
+/** A student adds photos of their pages, and says which questions each one answers. */
+
+import { useState } from "react";
+import type { ReadOutput } from "../../../client/contract.ts";
+import { runCommand, useCommand } from "../../../client/data.ts";
+import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
+import { UploadField } from "../../../shared/attachments/upload-field.tsx";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { isBusy, useUploads } from "../../../shared/files/upload-queue.ts";
+import { Button, IconButton } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { text } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import type { Exam } from "../exam-page.tsx";
+import { orToast, pageName, QuestionChoice, Scan, scanTypes, useExam } from "../exam-page.tsx";
+
+type Own = NonNullable<ReadOutput<"paper-exams.getMyPaper">["homework"]>;
+type Page = Own["pages"][number];
+type Choice = Partial<Pick<Page, "turns">> & {
+  readonly questionIds?: readonly string[];
+  readonly isLeftOut?: boolean;
+};
+
+export function Homework({ exam, homework }: { readonly exam: Exam; readonly homework: Own }) {
+  const { examId } = useExam();
+  const { submittedAt, closedBecause } = homework;
+  const draft = `homework:${examId}`;
+  const [choices, setChoices] = useState(
+    () => (draftOf(draft).choices ?? {}) as Readonly<Record<string, Choice>>,
+  );
+  const uploads = useUploads(
+    async (uploadId, _file, key) =>
+      void (await runCommand("paper-exams.uploadHomeworkPages", { examId, uploadId }, key)),
+  );
+  const submitting = useCommand("paper-exams.submitHomework");
+  const [isAsking, setAsking] = useState(false);
+  const isOpen = useIsOpen() && closedBecause === null;
+  const pages = homework.pages.flatMap((page) => {
+    const choice = isOpen ? choices[page.pageId] : {};
+    return choice?.isLeftOut || !(isOpen || page.isSubmitted) ? [] : { ...page, ...choice };
+  });
+  const isChanged = Object.keys(choices).length > 0 || pages.some((page) => !page.isSubmitted);
+  const isReading = homework.uploads.some(({ failure }) => failure === null) || uploads.items.some(isBusy);
+  const unanswered = exam.questions.filter(
+    ({ questionId }) => !pages.some((page) => page.questionIds.includes(questionId)),
+  );
+
+  function choose(pageId: string, choice: Choice) {
+    const next = { ...choices, [pageId]: { ...choices[pageId], ...choice } };
+    setChoices(next);
+    keepField(draft, "choices", next);
+  }
+
+  function remove({ pageId, isSubmitted }: Pick<Page, "pageId" | "isSubmitted">) {
+    if (!isSubmitted) return orToast(runCommand("paper-exams.removeHomeworkPage", { examId, pageId }));
+    choose(pageId, { isLeftOut: true });
+  }
+
+  async function submit(key?: string) {
+    await submitting.run(
+      {
+        examId,
+        pages: pages.map(({ pageId, turns, questionIds }) => ({
+          pageId,
+          turns,
+          questionIds: [...questionIds],
+        })),
+      },
+      key,
+    );
+    forgetDraft(draft);
+    toast(text("paper.submitted"));
+  }
+
+  return (
+    <div className="stack-wide">
+      {submittedAt !== null && (
+        <Notice tone={isOpen && isChanged ? "warm" : "good"}>
+          {text(isOpen && isChanged ? "paper.changedSince" : "paper.submittedAt", {
+            when: dateTimeText(submittedAt),
+          })}
+        </Notice>
+      )}
+      {closedBecause !== null && <Notice>{closedBecause}</Notice>}
+      {isOpen && (
+        <div className="stack-tight">
+          <UploadField
+            uploads={uploads}
+            label={text("paper.dropPhotos")}
+            hint={text("paper.dropPhotosHint")}
+            accept={scanTypes}
+          />
+          {homework.uploads.map(({ title, failure }) => (
+            <Notice key={title} tone={failure === null ? "accent" : "danger"} title={title}>
+              {failure ?? text("paper.readingPhoto")}
+            </Notice>
+          ))}
+        </div>
+      )}
+      <ol className="paper-photos">
+        {pages.map((page, at) => (
+          <li key={page.pageId} className="card">
+            <fieldset className="bare stack-tight" disabled={!isOpen} aria-label={pageName(at + 1)}>
+              <div className="row">
+                <h2 className="grow field-label">{pageName(at + 1)}</h2>
+                {isOpen && (
+                  <IconButton
+                    icon="again"
+                    label={text("paper.turn")}
+                    onPress={() => choose(page.pageId, { turns: (page.turns + 1) % 4 })}
+                  />
+                )}
+                {isOpen && (
+                  <IconButton icon="close" label={text("paper.removePage")} onPress={() => remove(page)} />
+                )}
+              </div>
+              <Scan file={page.file} alt={pageName(at + 1)} turns={page.turns} />
+              <QuestionChoice
+                questions={exam.questions}
+                chosen={page.questionIds}
+                onChange={(questionIds) => isOpen && choose(page.pageId, { questionIds })}
+              />
+            </fieldset>
+          </li>
+        ))}
+      </ol>
+      {isOpen && pages.length > 0 && isChanged && (
+        <div className="paper-footer stack-tight">
+          {!isAsking && <ErrorNotice error={submitting.error} />}
+          <div className="row">
+            <p className="grow" aria-live="polite">
+              {text("paper.answered", {
+                count: exam.questions.length - unanswered.length,
+                total: exam.questions.length,
+              })}
+            </p>
+            <Button
+              look="primary"
+              isDisabled={isReading}
+              isPending={submitting.isPending}
+              onPress={() => (unanswered.length > 0 ? setAsking(true) : void submit().catch(() => {}))}
+            >
+              {text("paper.submit")}
+            </Button>
+          </div>
+        </div>
+      )}
+      <ConfirmDialog
+        title={text("paper.unansweredTitle")}
+        isOpen={isAsking}
+        isLive
+        confirmLabel={text("paper.submit")}
+        cancelLabel={text("cancel")}
+        onClose={() => setAsking(false)}
+        onConfirm={submit}
+      >
+        <p>{text("paper.unansweredText", { labels: unanswered.map(({ label }) => label).join(", ") })}</p>
+      </ConfirmDialog>
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** The pages of a paper exam, which the demo school doesn't have. */
+import { systemClock } from "#base/clock.ts";
+import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
+import type { Demo } from "./demo.ts";
+
+export async function paperExamPagesOf(demo: Demo, courseId: string) {
+  const school = {
+    kernel: demo.kernel,
+    clock: systemClock,
+    must: <Output>(token: string | null, name: string, input: object) =>
+      demo.post<Output>(name, input, token ?? undefined),
+  };
+  const token = await demo.tokenOf("ines");
+  const { person } = await demo.call<{ person: { id: string } }>("mira", "identity.whoAmI", {});
+  const { examId } = await buildPaperExam(school, token, { courseId });
+  const homework = await buildPaperExam(school, token, { courseId, title: "Sheet 1", isHomework: true });
+  const returned = await buildPaper(school, examId, person.id);
+  await demo.call("ines", "paper-exams.gradePaperAnswer", {
+    answerId: returned.answerId,
+    version: 1,
+    points: 7,
+  });
+  await demo.call("ines", "paper-exams.returnPapers", { examId });
+  const { answerId } = await buildPaper(school, examId, null);
+  const path = `/courses/${courseId}/papers/${examId}`;
+  return [
+    { name: "paper-exam", who: "ines", path },
+    ...["questions", "scans", "names", "results"].map(
+      (step) => ({ name: `paper-${step}`, who: "ines", path: `${path}/${step}` }) as const,
+    ),
+    { name: "paper", who: "ines", path: `${path}/results/${returned.paperId}` },
+    { name: "paper-grader", who: "ines", path: `${path}/answers/${answerId}` },
+    { name: "paper-returned", who: "mira", path },
+    { name: "paper-homework", who: "mira", path: `/courses/${courseId}/papers/${homework.examId}` },
+  ] as const;
+}
