@@ -3,8 +3,8 @@
 import type { PersonKey } from "../../src/app/demo/school.ts";
 import { buildSurvey } from "../../src/slices/surveys/fixtures.ts";
 import { addSampleWebsite } from "../../src/slices/websites/fixtures.ts";
+import { paperExamPagesOf } from "./assignments/paper-exam-pages.ts";
 import type { Demo } from "./demo.ts";
-import { paperExamPagesOf } from "./paper-exam-pages.ts";
 import { quizPagesOf } from "./quiz-pages.ts";
 
 /** The paths of all pages, by name, with who looks at it. */

@@ -40,11 +40,21 @@ const ScannedPage = z
     paperNumber: z.int().nullable().meta({ description: "What its codes or its neighbors suggest." }),
     pageNumber: z.int().meta({ description: "0 for an extra page." }),
     file: FileReference,
+    turns: z
+      .int()
+      .meta({ description: "Quarter turns clockwise that make the scan upright, if we can tell." }),
+    otherTurns: z.int(),
     other: FileReference.nullable().meta({
       description: "For a `duplicate`: the page that is in its place.",
     }),
   })
   .meta({ id: "ScannedPage" });
+
+function turnsOf(page: PageRow | undefined): number {
+  return page?.map
+    ? (4 - Math.round(Math.atan2(page.map.c, page.map.a) / (Math.PI / 2))) % 4
+    : (page?.turns ?? 0);
+}
 
 export const listScans = operation({
   name: "paper-exams.listScans",
@@ -130,6 +140,8 @@ export const listScans = operation({
           paperNumber: page.paper_number,
           pageNumber: page.number,
           file,
+          turns: turnsOf(page),
+          otherTurns: turnsOf(other),
           other: other ? fileOf(other, "original") : null,
         };
       }),

@@ -123,6 +123,7 @@ export function BlankPage({
         {number === 1 && numberGrid !== null && (
           <Region
             {...own}
+            kind="grid"
             box={numberGrid.box}
             label={text("paper.gridShort")}
             name={text("paper.grid")}

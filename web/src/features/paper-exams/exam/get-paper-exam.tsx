@@ -17,7 +17,13 @@ export function ExamPage() {
     <Loaded of={found}>
       {(exam) => (
         <>
-          <ActivityHead courseId={courseId} activityId={examId} title={exam.title}>
+          <ActivityHead
+            courseId={courseId}
+            activityId={examId}
+            title={exam.title}
+            // Returning its papers publishes an exam.
+            {...(!exam.isHomework && { onPublish: null })}
+          >
             {exam.hasBlank && (
               <Button icon="download" onPress={() => downloadFile(examId, "blank")}>
                 {text(exam.isHomework ? "paper.downloadQuestions" : "paper.downloadBlank")}

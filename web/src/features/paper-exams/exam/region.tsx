@@ -10,7 +10,7 @@ interface RegionProps {
   readonly label: string;
   /** For screen readers. */
   readonly name: string;
-  readonly kind: "question" | "name" | "choice" | "correct";
+  readonly kind: "question" | "name" | "grid" | "choice" | "correct";
   readonly isSelected: boolean;
   readonly onSelect: () => void;
   readonly onChange: (box: Box) => void;

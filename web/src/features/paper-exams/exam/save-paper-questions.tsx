@@ -11,6 +11,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
@@ -231,7 +232,7 @@ function QuestionFields({
       <fieldset className="bare paper-question" aria-label={text("paper.question", { label })}>
         <TextField
           label={text("paper.label")}
-          maxLength={24}
+          maxLength={limitOf("paper-exams.savePaperQuestions", "questions.label")}
           isKept={false}
           isRequired
           value={label}
@@ -240,7 +241,7 @@ function QuestionFields({
         <NumberField
           label={text("grading.points")}
           min={0}
-          max={1_000}
+          max={limitOf("paper-exams.savePaperQuestions", "questions.points")}
           step={0.01}
           isKept={false}
           isRequired
@@ -252,7 +253,7 @@ function QuestionFields({
       {foundBoxes === null && (
         <TextField
           label={text("paper.topic")}
-          maxLength={300}
+          maxLength={limitOf("paper-exams.savePaperQuestions", "questions.text")}
           isKept={false}
           value={question.text}
           onChange={(next) => onChange({ text: next })}

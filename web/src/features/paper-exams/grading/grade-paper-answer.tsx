@@ -21,7 +21,7 @@ import { textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import type { ValuesOf } from "../../../ui/forms/form-for.ts";
-import { formFor } from "../../../ui/forms/form-for.ts";
+import { formFor, limitOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { text } from "../../../ui/text.ts";
@@ -171,7 +171,7 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
                   <div key={label} className="paper-note-field">
                     <TextField
                       label={text("paper.note", { number: label })}
-                      maxLength={300}
+                      maxLength={limitOf("paper-exams.gradePaperAnswer", "notes.text")}
                       isKept={false}
                       autoFocus={at === newNote}
                       value={note.text}

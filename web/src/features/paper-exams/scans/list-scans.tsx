@@ -177,7 +177,7 @@ function Unplaced({ page }: { readonly page: Page }) {
   const picture = (turns: number) => (
     <>
       <Scan file={file} alt={sourceOf(page)} turns={turns} />
-      {other !== null && <Scan file={other} alt={text("paper.inPlace")} />}
+      {other !== null && <Scan file={other} alt={text("paper.inPlace")} turns={page.otherTurns} />}
     </>
   );
   return (
@@ -205,7 +205,7 @@ function SetAside({ pages }: { readonly pages: readonly Page[] }) {
       <ul className="paper-thumbnails">
         {pages.map((page) => (
           <li key={page.pageId} className="stack-tight">
-            <Scan file={page.file} alt={sourceOf(page)} />
+            <Scan file={page.file} alt={sourceOf(page)} turns={page.turns} />
             <div className="row">
               <bdi className="grow faint">{sourceOf(page)}</bdi>
               <Menu

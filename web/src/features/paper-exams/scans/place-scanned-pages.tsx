@@ -16,6 +16,7 @@ export interface PageToPlace {
   readonly pageId: string;
   readonly paperNumber: number | null;
   readonly pageNumber: number;
+  readonly turns?: number;
 }
 
 interface PlacePageProps {
@@ -34,7 +35,7 @@ export function PlacePage({ page, picture, label, onDone, children }: PlacePageP
   const [paper, setPaper] = useState(String(page.paperNumber ?? ""));
   const [pageNumber, setPageNumber] = useState(page.pageNumber);
   const [questionIds, setQuestionIds] = useState<readonly string[]>([]);
-  const [turns, setTurns] = useState(0);
+  const [turns, setTurns] = useState(page.turns ?? 0);
   const numbers = Array.from({ length: (found.data?.progress?.pages ?? 0) + 1 }, (_, at) => at);
 
   async function place(paperNumber: number | null) {
@@ -55,7 +56,7 @@ export function PlacePage({ page, picture, label, onDone, children }: PlacePageP
     <div className="paper-placing">
       <div className="paper-pair">{picture(turns)}</div>
       <div className="stack">
-        <div className="field-row">
+        <div className="paper-question">
           <NumberField
             label={text("paper.paperNumber")}
             min={1}
@@ -70,6 +71,7 @@ export function PlacePage({ page, picture, label, onDone, children }: PlacePageP
             value={String(pageNumber)}
             onChange={(number) => setPageNumber(Number(number))}
           />
+          <IconButton icon="again" label={text("paper.turn")} onPress={() => setTurns((turns + 1) % 4)} />
         </div>
         {pageNumber === 0 && (
           <QuestionChoice
@@ -88,7 +90,7 @@ export function PlacePage({ page, picture, label, onDone, children }: PlacePageP
             {label}
           </Button>
           {children}
-          <IconButton icon="again" label={text("paper.turn")} onPress={() => setTurns((turns + 1) % 4)} />
+
           <Menu
             label={text("paper.otherPlaces")}
             actions={[

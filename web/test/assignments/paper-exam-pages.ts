@@ -1,7 +1,7 @@
 /** The pages of a paper exam, which the demo school doesn't have. */
 import { systemClock } from "#base/clock.ts";
 import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
-import type { Demo } from "./demo.ts";
+import type { Demo } from "../demo.ts";
 
 export async function paperExamPagesOf(demo: Demo, courseId: string) {
   const school = {
