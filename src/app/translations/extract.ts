@@ -17,7 +17,7 @@ const notSources = [
   "**/*.test.ts",
   "**/{testing,testdata,migrations,generated}/**",
   "**/migrations.ts",
-  "**/{testing,fixtures,*-fixtures}.ts",
+  "**/{testing,fixtures,*-fixtures,sample-scans}.ts",
   "api/http/**/test-*.ts",
   // Prompts.
   "**/{by-model,outline-by-model}.ts",

@@ -18,7 +18,6 @@ export {
   deduct,
   deductionFields,
   shownDeductions,
-  startOf,
 } from "./deductions/deducted.ts";
 export { deductionsPart } from "./deductions/deduction-life.ts";
 export { applyDeductions, deductionIdsField } from "./deductions/deductions.ts";

@@ -178,12 +178,7 @@ export const submitHomework = operation({
     }
     const own = present(paper, "it has pages");
     await removePages(context, own, [...left.values()].filter(isPlaced));
-    // A grader who has the earlier pages open must not grade these.
-    await tx
-      .updateTable("paper_answers")
-      .set((row) => ({ version: row("version", "+", 1) }))
-      .where("paper_id", "=", own.id)
-      .execute();
+
     await setPaper(tx, own, { submitted_at: now });
     await settlePaper(context, own.id);
     await enqueue(cutPagesJob, {

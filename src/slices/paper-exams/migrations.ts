@@ -1,5 +1,4 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-
 import { migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
@@ -135,6 +134,7 @@ export const migrations = [
         paper_id: "text not null",
         hundredths: "integer",
         hundredths_max: "integer not null",
+        start_hundredths: "integer",
         deductions: "json",
         comment: "text not null",
         notes: "json not null",
@@ -151,6 +151,7 @@ export const migrations = [
       columns: ["paper_id", "question_id"],
       isUnique: true,
     },
+    { createIndex: "paper_answers_by_claim", on: "paper_answers", columns: ["claimed_by"] },
     { createIndex: "paper_answers_by_question", on: "paper_answers", columns: ["question_id"] },
     { createIndex: "paper_answers_by_exam", on: "paper_answers", columns: ["exam_id"] },
     { createIndex: "paper_answers_by_course", on: "paper_answers", columns: ["course_id"] },

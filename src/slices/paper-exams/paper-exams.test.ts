@@ -194,7 +194,7 @@ eachCourse("paper exams", used, (built) => {
     const photo = await imageOf({ data: new Uint8Array(600).fill(200), width: 20, height: 30, channels: 1 })
       .jpeg()
       .toBuffer();
-    await upload("student", "uploadHomeworkPages", examId, photo.subarray(0, 200), "broken.jpg");
+    await upload("student", "uploadHomeworkPages", examId, photo.subarray(0, 60), "broken.jpg");
     await upload("student", "uploadHomeworkPages", examId, photo, "page.jpg");
     const { homework } = await send("student", "getMyPaper", { examId });
     assert.match(homework?.uploads[0]?.failure ?? "", /damaged/);
@@ -278,6 +278,18 @@ eachCourse("paper exams", used, (built) => {
       (await send("instructor", "getPaperAnswer", { answerId: papers[0]?.answerId ?? "" })).comment,
       "",
     );
+    await send("instructor", "placeScannedPages", {
+      examId,
+      pageIds: [papers[1]?.pageId ?? ""],
+      paperNumber: 1,
+    });
+    assert.deepEqual(
+      (await send("instructor", "listPapers", { examId })).papers.map(({ number, student }) => [
+        number,
+        student,
+      ]),
+      [[1, null]],
+    );
   });
 
   test("grades follow a changed deduction and changed points, and a regrade reaches the student", async () => {
@@ -298,14 +310,24 @@ eachCourse("paper exams", used, (built) => {
     await send("instructor", "gradePaperAnswer", { answerId, version: 1, deductionIds: [deductionId] });
     await send("instructor", "returnPapers", { examId });
     await teach("updateDeduction", { deductionId, version: 1, uses: 1, title: "Sign error", points: 3 });
-    const { version, questions } = await send("instructor", "getPaperExamLayout", { examId });
-    await send("instructor", "savePaperQuestions", {
-      examId,
-      version,
-      questions: questions.map((each) => ({ ...each, points: 12 })),
-    });
-    await settle();
-    assert.equal(await pointsOf("student", examId), 9);
+    const other = await buildPaper(built().test, examId, null);
+    await send("instructor", "gradePaperAnswer", { answerId: other.answerId, version: 1, points: 6 });
+    for (const points of [0, 12]) {
+      const { version, questions } = await send("instructor", "getPaperExamLayout", { examId });
+      await send("instructor", "savePaperQuestions", {
+        examId,
+        version,
+        questions: questions.map((each) => ({ ...each, points })),
+      });
+      await settle();
+    }
+    assert.deepEqual(
+      [
+        await pointsOf("student", examId),
+        (await send("instructor", "getPaper", { paperId: other.paperId })).points,
+      ],
+      [9, 6],
+    );
 
     const { regradeRequestId } = await send("student", "requestPaperRegrade", {
       examId,

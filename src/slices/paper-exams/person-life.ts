@@ -10,7 +10,7 @@ import { fileReader, paperFiles } from "./files.ts";
 import { loadPaper } from "./papers/get-paper.ts";
 import { isPlaced, isReturned, pagesOfPaper, paperById, setPaper } from "./papers/papers.ts";
 import { isHomework } from "./policy.ts";
-import { deletePage } from "./scans/pages.ts";
+import { deletePage, setPage } from "./scans/pages.ts";
 import { stacksOfPaper } from "./scans/upload-scans.ts";
 import type { PaperExamsTables } from "./tables.ts";
 
@@ -26,14 +26,17 @@ const erasePaper = rowErasureFor<PaperExamsTables>()(async (step, [id = ""], per
     await paperFiles.remove(step, prints);
     count({ files: prints.length });
   }
-  // Another student wrote on their copy.
-  if (paper.student_id !== null && paper.student_id !== personId) {
+  // Another student may have written on their copy.
+  if (paper.student_id !== personId) {
     await setPaper(tx, paper, { printed_for: null });
     return false;
   }
   const [page] = await pagesOfPaper(tx, paper);
   if (page !== undefined) {
-    if (await deletePage(step, page)) count({ rows: 1, files: page.pictures.length + 1 });
+    // What was only suggested for their paper may be a classmate's.
+    if (page.state === "unplaced" && page.reason !== "duplicate")
+      await setPage(tx, page, { paper_id: null, paper_number: null });
+    else if (await deletePage(step, page)) count({ rows: 1, files: page.pictures.length + 1 });
     return true;
   }
   const stacks = await stacksOfPaper(tx, paper);

@@ -19,7 +19,7 @@ export const copiesPerPrintMax = 400;
 export const stackBytesMax = 200_000_000;
 export const stackPagesMax = 2_500;
 /** In one paper, with its extra and doubled pages. */
-export const paperPagesMax = 100;
+export const paperPagesMax = 120;
 /** For each student. */
 export const homeworkPagesMax = 40;
 export const photoBytesMax = 50_000_000;

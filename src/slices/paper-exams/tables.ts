@@ -117,7 +117,7 @@ export const paperExamsTables = declareTables({
       position: integer,
       state: text.as<PageState>(),
       reason: text.as<UnplacedReason>().orNull,
-      /** Also for a page that is doubled or discarded, so that it's erased with its student. */
+      /** Also for a page that is only suggested for it, doubled, blank or discarded. */
       paper_id: text.orNull,
       /** The page of the exam, from 1. 0 for an extra page. For an unplaced one, it's a suggestion. */
       number: integer,
@@ -197,6 +197,8 @@ export const paperExamsTables = declareTables({
       hundredths: integer.orNull,
       /** The question's points at that time. */
       hundredths_max: integer,
+      /** What the grader gave before deductions. Null for full points. */
+      start_hundredths: integer.orNull,
       deductions: json(Deducted).orNull,
       comment: text,
       notes: json(z.array(PageNote)),
@@ -210,6 +212,7 @@ export const paperExamsTables = declareTables({
     key: ["id"],
     unique: { paper_answers_by_paper: ["paper_id", "question_id"] },
     indexes: {
+      paper_answers_by_claim: ["claimed_by"],
       paper_answers_by_question: ["question_id"],
       paper_answers_by_exam: ["exam_id"],
       paper_answers_by_course: ["course_id"],

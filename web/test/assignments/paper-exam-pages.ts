@@ -3,13 +3,16 @@ import { systemClock } from "#base/clock.ts";
 import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import type { Demo } from "../demo.ts";
 
+/** The demo school, for the fixtures of paper exams. */
+export const builderOf = (demo: Demo) => ({
+  kernel: demo.kernel,
+  clock: systemClock,
+  must: <Output>(token: string | null, name: string, input: object) =>
+    demo.post<Output>(name, input, token ?? undefined),
+});
+
 export async function paperExamPagesOf(demo: Demo, courseId: string) {
-  const school = {
-    kernel: demo.kernel,
-    clock: systemClock,
-    must: <Output>(token: string | null, name: string, input: object) =>
-      demo.post<Output>(name, input, token ?? undefined),
-  };
+  const school = builderOf(demo);
   const token = await demo.tokenOf("ines");
   const { person } = await demo.call<{ person: { id: string } }>("mira", "identity.whoAmI", {});
   const { examId } = await buildPaperExam(school, token, { courseId });

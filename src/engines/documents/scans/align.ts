@@ -3,12 +3,15 @@
  * cross-correlation is only taken near their print, so that handwriting elsewhere doesn't count.
  */
 import { type Affine, apply, compose, grow, type Point, scaling, turning } from "./geometry.ts";
-import { eachPixel, grayOf, imageOf, type Pixels, sizeOf } from "./pixels.ts";
+import { grayOf, imageOf, type Pixels } from "./pixels.ts";
 import type { BlankPage } from "./sheet.ts";
 
 /** The long side in pixels. Lines of text show in the first, and words in the second. */
 const levels = { coarse: { side: 400, samples: 300 }, fine: { side: 1_000, samples: 3_000 } } as const;
 type Level = keyof typeof levels;
+
+/** The contrast of light pencil, and about how many pixels one character has. */
+const [strokeMin, inkMin] = [11, 20];
 
 /** How much darker each pixel is than its surroundings. `scale` is in its pixels per pixel of the scan. */
 interface Contrast {
@@ -154,52 +157,60 @@ export interface Recognized {
   readonly map: Affine;
 }
 
-/** Null if the scan looks like no page of the exam. */
-export function recognize(scan: Scan, patterns: readonly Pattern[]): Recognized | null {
+/** Null if the scan looks like no page of the exam. The pattern at `expected` is tried first. */
+export function recognize(scan: Scan, patterns: readonly Pattern[], expected = 0): Recognized | null {
   const isSideways = ({ page }: Pattern) => page.width > page.height !== scan.fine.width > scan.fine.height;
   const skews = new Map(
     [...new Set(patterns.map(isSideways))].map((each) => [each, skewOf(scan.fine, each ? Math.PI / 2 : 0)]),
   );
   // A page with only a heading fits every other page, so what counts is how much of the print a page explains.
   const explained = (score: number, { total }: Samples) => Math.max(0, score) ** 2 * total;
-  const tried = patterns
-    .flatMap((pattern) =>
-      [0, Math.PI].map((turn) => ({
-        pattern,
-        ...search(scan, pattern, (skews.get(isSideways(pattern)) ?? 0) + turn),
-      })),
-    )
-    .sort((one, other) => other.score - one.score)
-    .slice(0, 6)
-    .map(({ pattern, map }) => refine(scan, pattern, map));
-  const fits = tried
-    .flatMap((map) =>
-      patterns.flatMap(({ fine }, at) => {
-        const score = correlation(scan.fine, fine, map);
-        return score < 0.6 ? [] : { page: at + 1, map, amount: explained(score, fine) };
-      }),
-    )
-    .sort((one, other) => other.amount - one.amount);
+  const fitsOf = (some: readonly Pattern[], count: number) =>
+    some
+      .flatMap((pattern) =>
+        [0, Math.PI].map((turn) => ({
+          pattern,
+          ...search(scan, pattern, (skews.get(isSideways(pattern)) ?? 0) + turn),
+        })),
+      )
+      .sort((one, other) => other.score - one.score)
+      .slice(0, count)
+      .map(({ pattern, map }) => refine(scan, pattern, map))
+      .flatMap((map) =>
+        patterns.flatMap(({ fine }, at) => {
+          const score = correlation(scan.fine, fine, map);
+          return score < 0.55 ? [] : { page: at + 1, map, amount: explained(score, fine) };
+        }),
+      )
+      .sort((one, other) => other.amount - one.amount);
+  const quick = fitsOf(patterns.slice(expected, expected + 1), 2);
+  const isClear =
+    quick[0]?.page === expected + 1 &&
+    quick[0].amount > 0.3 * Math.max(...patterns.map(({ fine }) => fine.total));
+  const fits = isClear ? quick : fitsOf(patterns, 6);
   const [best] = fits;
   if (best === undefined) return null;
   const alike = fits.filter(({ amount }) => amount > 0.85 * best.amount);
   return { pages: [...new Set(alike.map(({ page }) => page))], map: best.map };
 }
 
-/** Whether a page has no writing. Dust, faint show-through and the shadows at its edges don't count. */
-export async function isBlank(gray: Pixels): Promise<boolean> {
-  const { values, width, height } = await contrastOf(gray, "fine");
-  const inked = {
-    data: Uint8Array.from(values, (value) => (value > 22 ? 0 : 255)),
-    width,
-    height,
-    channels: 1,
-  } as const;
-  let count = 0;
-  // Only strokes have ink three pixels away as well.
-  eachPixel(inked, grow(sizeOf(inked), -35), (value, x, y) => {
-    const hasInk = (dx: number, dy: number) => inked.data[(y + dy) * width + x + dx] === 0;
-    if (value === 0 && (hasInk(4, 0) || hasInk(0, 4) || hasInk(3, 3) || hasInk(-3, 3))) count++;
-  });
-  return count < 40;
+/** Whether a page has no writing. Dust, the streaks of a dirty feeder and the shadows at its edges don't count. */
+export function isBlank({ fine: { values, width, height } }: Scan): boolean {
+  const edge = 35;
+  let ink = 0;
+  for (let x = edge; x < width - edge; x++) {
+    let [inColumn, darkRows] = [0, 0];
+    for (let at = edge * width + x; at < (height - edge) * width; at += width) {
+      const value = values[at] ?? 0;
+      if (value > strokeMin / 2) darkRows++;
+      // Only strokes have ink a few pixels away as well.
+      if (
+        value > strokeMin &&
+        [4, 4 * width, 3 * width + 3, 3 * width - 3].some((away) => (values[at + away] ?? 0) > strokeMin)
+      )
+        inColumn++;
+    }
+    if (darkRows < height / 2) ink += inColumn;
+  }
+  return ink < inkMin;
 }

@@ -109,10 +109,11 @@ export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box):
   }
   const shares = boxes.map((box) => {
     const { free, dark, faint } = added(grow(box, -0.12 * (box.right - box.left)));
-    return free < 12 ? { dark: 0, faint: 1 } : { dark: dark / free, faint: faint / free };
+    return free < 12 ? { dark: 0, faint: 0.1 } : { dark: dark / free, faint: faint / free };
   });
-  const marked = shares.flatMap(({ dark }, at) => (dark >= 0.14 ? at : []));
-  const weights = marked.map((at) => shares[at]?.dark ?? 0);
+  const marked = shares.flatMap(({ faint }, at) => (faint >= 0.12 ? at : []));
+  const marks = shares.filter((_, at) => marked.includes(at));
+  const [darks, faints] = [marks.map(({ dark }) => dark), marks.map(({ faint }) => faint)];
   // A tick runs out of its box. Ink around an empty box may be a circle that chooses it.
   const near = marked.flatMap((at) => (boxes[at] ? grow(boxes[at], 7 * point) : []));
   const elsewhere = added(rows, (x, y) =>
@@ -121,9 +122,13 @@ export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box):
   const isSure =
     marked.length > 0 &&
     shares.every(({ faint }, at) => marked.includes(at) || faint < 0.05) &&
-    // Students fill a box in to take its cross back.
-    Math.max(...weights) - Math.min(...weights) < 0.35 &&
-    elsewhere.dark < 12 * point ** 2 + 0.001 * elsewhere.free;
+    // Students fill a box in to take its cross back, and erasing leaves a smudge.
+    Math.max(...faints) - Math.min(...faints) < 0.35 &&
+    Math.max(...darks) < 3 * Math.min(...darks) + 0.1 &&
+    marks.every(({ dark, faint }) => faint < 0.5 || dark > 0.1) &&
+    // A faint mark could be a streak, which goes on outside its box.
+    (Math.min(...darks) < 0.14 ? elsewhere.faint : elsewhere.dark) <
+      20 * point ** 2 + 0.0005 * elsewhere.free;
   return { marked, isSure };
 }
 

@@ -1,6 +1,6 @@
 /** The process behind `cutScans`. Its file is the blank exam. */
 import { LRUCache } from "lru-cache";
-import { nextInput, serveReader } from "../far-side.ts";
+import { isTimeShort, nextInput, serveReader } from "../far-side.ts";
 import { patternOf, recognize, scanOf } from "./align.ts";
 import { readBoxes, readDigits } from "./boxes.ts";
 import { type Affine, type Box, compose, grow, invert, mapBox, scaling, turning } from "./geometry.ts";
@@ -8,12 +8,14 @@ import { openPages, type Pages } from "./open-pages.ts";
 import {
   cover,
   crop,
+  decodeJpeg,
   grayOf,
   imageOf,
   jpegOf,
   openImage,
   type Pixels,
   pixelsOf,
+  reduced,
   sizeOf,
   warp,
 } from "./pixels.ts";
@@ -30,7 +32,7 @@ const usualHeight = 842;
 const blanks = new LRUCache<number, Pixels>({ max: 16 });
 
 async function blankOf(pages: Pages, number: number): Promise<Pixels> {
-  const gray = blanks.get(number) ?? (await grayOf(imageOf((await pages.draw(number - 1)).pixels)));
+  const gray = blanks.get(number) ?? reduced((await pages.draw(number - 1)).pixels, true);
   blanks.set(number, gray);
   return gray;
 }
@@ -49,7 +51,7 @@ async function mapByLook(
   { page, hasCodes }: Layout,
   turns: number,
 ): Promise<Affine> {
-  const found = recognize(await scanOf(await grayOf(imageOf(scan))), [await patternOf(blank, page)]);
+  const found = recognize(await scanOf(reduced(scan, true)), [await patternOf(blank, page)]);
   if (found !== null) return found.map;
   const scale = Math.max(scan.width, scan.height) / Math.max(page.width, page.height);
   const asItLies = turning(
@@ -63,7 +65,7 @@ async function mapByLook(
 
 async function examPage(order: CutOrder, layout: Layout, blank: Pixels): Promise<CutPage> {
   const { page, hasCodes, nameBox, grid } = layout;
-  const scan = await pixelsOf(openImage(order.jpeg));
+  const scan = await decodeJpeg(order.jpeg);
   const map = layout.map ?? (await mapByLook(scan, blank, layout, order.turns));
   const [point, frame] = [blank.width / page.width, frameOf(page, hasCodes)];
   const toPixels = scaling(point, -Math.round(frame.left * point), -Math.round(frame.top * point));
@@ -75,7 +77,7 @@ async function examPage(order: CutOrder, layout: Layout, blank: Pixels): Promise
     jpeg: await jpegOf(crop(straight, inPixels(box))),
   });
 
-  const gray = layout.choices.length > 0 || grid !== null ? await grayOf(imageOf(straight)) : straight;
+  const gray = layout.choices.length > 0 || grid !== null ? reduced(straight, true) : straight;
   const choices: CutPage["choices"] = [];
   if (layout.choices.length > 0) {
     const printed = crop(blank, mapBox(scaling(1, -toPixels.x, -toPixels.y), sizeOf(gray)));
@@ -120,5 +122,6 @@ await serveReader(async function* (bytes): AsyncGenerator<CutPage> {
       pages ??= await openPages(bytes, "application/pdf");
       yield await examPage(order, layout, await blankOf(pages, layout.number));
     }
+    if (isTimeShort()) return;
   }
 });

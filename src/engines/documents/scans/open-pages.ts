@@ -1,14 +1,18 @@
 /** Opens a stack of scans or a photo, and draws its pages one at a time. */
 import type { Sharp } from "sharp";
-import { imageOf, openImage, type Pixels, pixelsOf } from "./pixels.ts";
+import { imageOf, openImage, type Pixels, pixelsOf, reduced } from "./pixels.ts";
 
 /** About 160 dpi on A4: enough for small handwriting and for codes. */
 const longSide = 1_850;
 
+const objectsMax = 2_000;
+
 export interface Pages {
   readonly count: number;
-  /** From 0. The pixels are RGB. The size is in points if the file has one, and otherwise in pixels. */
+  /** From 0. The pixels are gray or RGB. The size is in points if the file has one, and otherwise in pixels. */
   draw(index: number): Promise<{ readonly pixels: Pixels; readonly width: number; readonly height: number }>;
+  /** The JPEG file that is all that a page shows, as copiers make them. Null for any other page. */
+  jpegOn?(index: number): Promise<Uint8Array | null>;
 }
 
 /** `type` is the file's media type. Throws if it's damaged. */
@@ -22,6 +26,17 @@ async function openPdf(bytes: Buffer): Promise<Pages> {
   const document = await (await PDFiumLibrary.init()).loadDocument(bytes);
   return {
     count: document.getPageCount(),
+    async jpegOn(index) {
+      const page = document.getPage(index);
+      // Text on a scan is what the copier has recognized.
+      const [only, other] =
+        page.getObjectCount() > objectsMax ? [] : [...page.objects()].filter(({ type }) => type !== "text");
+      const raw = only?.type === "image" && other === undefined ? await only.getImageDataRaw() : null;
+      page.close();
+      return raw?.filters.join() === "DCTDecode" && Math.max(raw.width, raw.height) <= 2 * longSide
+        ? raw.data
+        : null;
+    },
     async draw(index) {
       const page = document.getPage(index);
       const { originalWidth: width, originalHeight: height } = page.getOriginalSize();
@@ -31,7 +46,12 @@ async function openPdf(bytes: Buffer): Promise<Pages> {
         transparent: false,
       });
       page.close();
-      return { pixels: await pixelsOf(imageOf({ ...drawn, channels: 4 }).removeAlpha()), width, height };
+      const pixels = reduced({ ...drawn, channels: 4 });
+      return {
+        pixels: pixels.channels === 1 ? pixels : await pixelsOf(imageOf(pixels).removeAlpha()),
+        width,
+        height,
+      };
     },
   };
 }
@@ -40,7 +60,7 @@ async function fitted(image: Sharp) {
   const pixels = await pixelsOf(
     image.resize(longSide, longSide, { fit: "inside" }).flatten({ background: "white" }).toColorspace("srgb"),
   );
-  return { pixels, width: pixels.width, height: pixels.height };
+  return { pixels: reduced(pixels), width: pixels.width, height: pixels.height };
 }
 
 /** A copier's TIFF has many pages. */

@@ -41,9 +41,16 @@ await serveChunks(async function* (): AsyncGenerator<Uint8Array> {
   for (let paper = await nextInput<MarkedPaper>(); paper !== null; paper = await nextInput<MarkedPaper>()) {
     const pdf = newPdf();
     writeGrades(pdf, paper.lines);
-    for (const { jpeg, box, notes } of paper.pages) {
+    for (const { jpeg, box, name, notes } of paper.pages) {
       const page = { width: box.right - box.left, height: box.bottom - box.top };
       pdf.addPage({ size: [page.width, page.height], margin: 0 }).image(Buffer.from(jpeg), 0, 0, page);
+      if (name !== null) {
+        const { left, top, right, bottom } = name.box;
+        pdf.image(Buffer.from(name.jpeg), left - box.left, top - box.top, {
+          width: right - left,
+          height: bottom - top,
+        });
+      }
       for (const { x, y, label } of notes) {
         pdf.circle(x - box.left, y - box.top, 3).fill(noteColor);
         writeLine(pdf, {

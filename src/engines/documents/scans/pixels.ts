@@ -18,8 +18,11 @@ export interface Pixels {
   readonly channels: 1 | 2 | 3 | 4;
 }
 
-export const imageOf = ({ data, width, height, channels }: Pixels): Sharp =>
-  sharp(data, { raw: { width, height, channels } });
+/** sharp would turn gray into RGB, which takes three times as long. */
+export function imageOf({ data, width, height, channels }: Pixels): Sharp {
+  const image = sharp(data, { raw: { width, height, channels } });
+  return channels === 1 ? image.toColorspace("b-w") : image;
+}
 
 /** More than any phone's camera has. */
 const pixelsMax = 60_000_000;
@@ -33,10 +36,33 @@ export async function pixelsOf(image: Sharp): Promise<Pixels> {
   return { data, width: info.width, height: info.height, channels: info.channels };
 }
 
-export const grayOf = (image: Sharp): Promise<Pixels> => pixelsOf(image.removeAlpha().greyscale());
+export const grayOf = (image: Sharp): Promise<Pixels> => pixelsOf(image.removeAlpha().toColorspace("b-w"));
+
+/** Gray if the file is. */
+export async function decodeJpeg(bytes: Uint8Array): Promise<Pixels> {
+  const { channels } = await openImage(bytes).metadata();
+  return pixelsOf(openImage(bytes).toColorspace(channels === 1 ? "b-w" : "srgb"));
+}
+
+/** Drops the channels of RGB or RGBA pixels that say nothing. With `evenIfColored`, the result is always gray. */
+export function reduced(pixels: Pixels, evenIfColored = false): Pixels {
+  const { data, width, height, channels } = pixels;
+  if (channels === 1) return pixels;
+  const gray = new Uint8Array(width * height);
+  let isColored = false;
+  for (let at = 0, from = 0; at < gray.length; at++, from += channels) {
+    const red = data[from] ?? 0;
+    const green = data[from + 1] ?? 0;
+    const blue = data[from + 2] ?? 0;
+    gray[at] = (77 * red + 150 * green + 29 * blue) >> 8;
+    isColored ||= Math.abs(red - green) + Math.abs(green - blue) > 12;
+  }
+  return isColored && !evenIfColored ? pixels : { data: gray, width, height, channels: 1 };
+}
 
 /** Without any metadata, such as where a photo was taken. */
-export const jpegOf = (pixels: Pixels): Promise<Buffer> => imageOf(pixels).jpeg({ quality: 78 }).toBuffer();
+export const jpegOf = (pixels: Pixels): Promise<Buffer> =>
+  imageOf(pixels).jpeg({ quality: 78, optimizeCoding: false }).toBuffer();
 
 export const sizeOf = ({ width, height }: Pixels): Box => ({ left: 0, top: 0, right: width, bottom: height });
 

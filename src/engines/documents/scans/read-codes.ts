@@ -21,37 +21,56 @@ prepareZXingModule({ overrides: { wasmBinary: new Uint8Array(program).buffer } }
 /** `corners` are in pixels, clockwise from the code's own top left. */
 export type FoundCode = PageCode & { readonly corners: readonly Point[] };
 
-/** As it is, then for specks, then for faded or dithered print. */
+/** As it is, then for specks, then for dithered and for faded print. */
 const cleanUps: readonly ((image: Sharp) => Sharp)[] = [
   (image) => image,
   (image) => image.median(3),
   (image) => image.blur(1.1).normalize(),
+  (image) => image.blur(0.8).threshold(215).toColorspace("b-w"),
 ];
 
-/** Our codes on the page. It stops looking once it has two, which are enough to straighten it. */
+/** `place` takes a pixel of `gray` to the scan. */
+async function codesIn(
+  { data: gray, width, height }: Pixels,
+  place: (point: Point) => Point,
+): Promise<[string, FoundCode][]> {
+  const data = new Uint8ClampedArray(4 * gray.length);
+  const pixels = new Uint32Array(data.buffer);
+  for (let at = 0; at < gray.length; at++) pixels[at] = 0x01010101 * (gray[at] ?? 0);
+  const results = await readBarcodes(
+    { data, width, height, colorSpace: "srgb" },
+    { formats: ["QRCode"], tryInvert: false, tryDownscale: false },
+  );
+  return results.flatMap(({ text, isMirrored, position: { topLeft, topRight, bottomRight, bottomLeft } }) => {
+    const code = parseCode(text);
+    const corners = [topLeft, topRight, bottomRight, bottomLeft].map(({ x, y }) => place([x, y]));
+    // A code that shows through from the other side is mirrored.
+    return code === null || isMirrored ? [] : [[text, { ...code, corners }]];
+  });
+}
+
+/** Our codes on the page. It looks at its four corners, as one small image, and at the rest only if they have none. */
 export async function readCodes(gray: Pixels): Promise<FoundCode[]> {
+  const side = Math.floor(Math.min(gray.width, gray.height) / 5);
+  const [skippedX, skippedY] = [gray.width - 2 * side, gray.height - 2 * side];
+  const data = new Uint8Array(4 * side * side);
+  for (let y = 0; y < 2 * side; y++) {
+    const row = (y < side ? y : y + skippedY) * gray.width;
+    data.set(gray.data.subarray(row, row + side), 2 * side * y);
+    data.set(gray.data.subarray(row + side + skippedX, row + gray.width), 2 * side * y + side);
+  }
+  const corners: Pixels = { data, width: 2 * side, height: 2 * side, channels: 1 };
   const found = new Map<string, FoundCode>();
   for (const cleanUp of cleanUps) {
-    const { data, width, height } = await pixelsOf(cleanUp(imageOf(gray)).toColorspace("srgb").ensureAlpha());
-    const image = {
-      data: new Uint8ClampedArray(data),
-      width,
-      height,
-      colorSpace: "srgb",
-    } as const;
-    for (const { text, position } of await readBarcodes(image, {
-      formats: ["QRCode"],
-      tryInvert: false,
-      tryDownscale: false,
-    })) {
-      const code = parseCode(text);
-      const { topLeft, topRight, bottomRight, bottomLeft } = position;
-      const corners = [topLeft, topRight, bottomRight, bottomLeft].map(({ x, y }): Point => [x, y]);
-      if (code !== null) found.set(text, { ...code, corners });
-    }
-    if (found.size >= 2) break;
+    const cleaned = await pixelsOf(cleanUp(imageOf(corners)));
+    for (const [text, code] of await codesIn(cleaned, ([x, y]) => [
+      x < side ? x : x + skippedX,
+      y < side ? y : y + skippedY,
+    ]))
+      found.set(text, code);
+    if (found.size >= 3) break;
   }
-  return [...found.values()];
+  return [...(found.size > 0 ? found : new Map(await codesIn(gray, (point) => point))).values()];
 }
 
 /** From the blank exam's page to the pixels of the scan. It takes three codes to see that a feeder has stretched a page. */

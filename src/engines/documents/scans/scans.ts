@@ -95,7 +95,7 @@ export type StackChunk =
   | { readonly count: number }
   | { readonly jpeg: Uint8Array; readonly finding: Finding };
 
-/** First says how many pages the file has, then reads up to `pagesPerProcess` of them in order. */
+/** First says how many pages the file has, then reads some of them in order: at least one, and up to `pagesPerProcess`. */
 export function readStack(
   stack: Source,
   order: StackOrder,
@@ -135,7 +135,7 @@ export interface CutPage {
   readonly studentNumber: string;
 }
 
-/** Straightens pages, cuts out their regions and reads their boxes, in order. Give it at most `pagesPerProcess`. */
+/** Straightens pages, cuts out their regions and reads their boxes, in order. It stops early if time is short. */
 export function cutScans(
   blank: Source,
   orders: AsyncIterator<CutOrder, void>,
@@ -151,6 +151,8 @@ export interface MarkedPaper {
   readonly pages: readonly {
     readonly jpeg: Uint8Array;
     readonly box: Box;
+    /** What was covered for graders. */
+    readonly name: { readonly jpeg: Uint8Array; readonly box: Box } | null;
     readonly notes: readonly { readonly x: number; readonly y: number; readonly label: string }[];
   }[];
 }

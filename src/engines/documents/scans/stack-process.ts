@@ -1,9 +1,9 @@
 /** The process behind `readStack`. */
 import { present } from "#base/assert.ts";
-import { nextInput, serveReader } from "../far-side.ts";
+import { isTimeShort, nextInput, serveReader } from "../far-side.ts";
 import { isBlank, type Pattern, patternOf, recognize, refine, scanOf } from "./align.ts";
-import { openPages } from "./open-pages.ts";
-import { grayOf, imageOf, jpegOf, openImage, type Pixels } from "./pixels.ts";
+import { openPages, type Pages } from "./open-pages.ts";
+import { decodeJpeg, grayOf, jpegOf, openImage, type Pixels, reduced } from "./pixels.ts";
 import { mapFromCodes, readCodes } from "./read-codes.ts";
 import { type Finding, pagesPerProcess, type StackChunk, type StackOrder } from "./scans.ts";
 
@@ -21,14 +21,11 @@ async function patternsOf({ pages, pictures }: Blank): Promise<Pattern[]> {
   return patterns;
 }
 
-async function identify(gray: Pixels, blank: Blank): Promise<Finding> {
-  if (await isBlank(gray)) return { kind: "blank" };
+/** Null if the page has no codes. */
+async function byCodes(gray: Pixels, blank: Blank): Promise<Finding | null> {
   const codes = await readCodes(gray);
   const [first] = codes;
-  if (first === undefined) {
-    const found = recognize(await scanOf(gray), await patternsOf(blank));
-    return found === null ? { kind: "unknown" } : { kind: "recognized", ...found };
-  }
+  if (first === undefined) return null;
   const { exam, copy, page } = first;
   // Two sheets went through the feeder together, or a corner is folded over.
   if (codes.some((code) => code.exam !== exam || code.copy !== copy || code.page !== page))
@@ -41,15 +38,38 @@ async function identify(gray: Pixels, blank: Blank): Promise<Finding> {
   return { kind: "coded", copy, page, map: refine(await scanOf(gray), pattern, map) };
 }
 
+/** The last page of the exam that was seen, from 1. */
+let lastPage = 0;
+
+async function byLook(gray: Pixels, blank: Blank): Promise<Finding> {
+  const scan = await scanOf(gray);
+  if (isBlank(scan)) return { kind: "blank" };
+  const found = recognize(scan, await patternsOf(blank), lastPage % blank.pages.length);
+  lastPage = found?.pages[0] ?? lastPage;
+  return found === null ? { kind: "unknown" } : { kind: "recognized", ...found };
+}
+
+async function readPage(pages: Pages, index: number, blank: Blank | null): Promise<StackChunk> {
+  // Taking the copier's own file is several times faster than drawing the page. With codes, it doesn't matter how it lies.
+  const own = blank && (await pages.jpegOn?.(index));
+  const decoded = own && (await decodeJpeg(own).catch(() => null));
+  const coded = blank && decoded ? await byCodes(reduced(decoded, true), blank) : null;
+  if (own && coded?.kind === "coded") return { jpeg: own, finding: coded };
+  const { pixels } = await pages.draw(index);
+  const jpeg = await jpegOf(pixels);
+  // A damaged picture is drawn as an empty page.
+  if (blank === null || (own && !decoded)) return { jpeg, finding: { kind: "unknown" } };
+  const gray = reduced(pixels, true);
+  return { jpeg, finding: (decoded ? coded : await byCodes(gray, blank)) ?? (await byLook(gray, blank)) };
+}
+
 await serveReader(async function* (bytes): AsyncGenerator<StackChunk> {
   const { mediaType, from, pagesMax, blank } = present(await nextInput<StackOrder>(), "there is an order");
   const pages = await openPages(bytes, mediaType);
   yield { count: pages.count };
   if (pages.count > pagesMax) return;
   for (let index = from; index < Math.min(pages.count, from + pagesPerProcess); index++) {
-    const { pixels } = await pages.draw(index);
-    const finding: Finding =
-      blank === null ? { kind: "unknown" } : await identify(await grayOf(imageOf(pixels)), blank);
-    yield { jpeg: await jpegOf(pixels), finding };
+    yield await readPage(pages, index, blank);
+    if (isTimeShort()) return;
   }
 });

@@ -16,13 +16,27 @@ const textLengthMax = 300;
 /** In points. Less at the top of a page is only its margin and running head. */
 const answerHeightMin = 60;
 
-/** A number in brackets, alone in square ones or with a word, as in "(10 points)" and "[2,5 Punkte]". Any language will do. */
+/** A number in brackets, with a word or alone in square ones, as in "(10 points)" and "[2,5 Punkte]". */
 const pointsPattern =
-  /[([]\s?(?:\p{L}{1,10}:? )?(\d{1,3}(?:[.,]\d{1,2})?) ?\p{L}{1,10}\.?(?: \p{L}{1,10})?\s?[)\]]|(?<!\S)\[(\d{1,2}(?:[.,]\d)?)\]/u;
+  /[([]\s?(?:\p{L}{1,10}:? )?(\d{1,3}(?:[.,]\d{1,2})?) ?(\p{L})\p{L}{0,9}\.?(?: \p{L}{1,10})?\s?[)\]]|(?<!\S)\[(\d{1,2}(?:[.,]\d)?)\]/gu;
 
-function hundredthsIn(strips: readonly Strip[]): number {
-  const [, worded, bare] = pointsPattern.exec(strips.map(({ text }) => text.slice(0, 300)).join(" ")) ?? [];
-  return toHundredths(Number((worded ?? bare ?? "0").replace(",", ".")));
+function numbersIn(strips: readonly Strip[]) {
+  const matches = strips
+    .map(({ text }) => text.slice(0, 300))
+    .join(" ")
+    .matchAll(pointsPattern);
+  return [...matches].map(([, worded, initial = "", bare]) => ({
+    initial: initial.toLowerCase(),
+    hundredths: toHundredths(Number((worded ?? bare ?? "0").replace(",", "."))),
+  }));
+}
+
+/** Returns a function for the points in some strips. The word that the exam uses most often means points, in any language. */
+function pointsReader(all: readonly Strip[]): (strips: readonly Strip[]) => number {
+  const [usual] = [...Map.groupBy(numbersIn(all), ({ initial }) => initial)].sort(
+    (one, other) => other[1].length - one[1].length,
+  );
+  return (strips) => numbersIn(strips).find(({ initial }) => initial === usual?.[0])?.hundredths ?? 0;
 }
 
 /** From the first of these strips down to where the next question begins, with the empty pages between. */
@@ -39,6 +53,11 @@ function areasFrom(own: readonly Strip[], next: Strip | undefined, pages: readon
   return areas.filter(isUsed).slice(0, areasMax);
 }
 
+function hasRoomBefore(strips: readonly Strip[], at: number): boolean {
+  const [last, next] = [strips[at - 1]?.area, strips[at]?.area];
+  return last?.page !== next?.page || (next?.top ?? 0) - (last?.top ?? 0) > 0.7 * answerHeightMin;
+}
+
 const boxesIn = (area: PageArea | undefined, found: readonly PageArea[]): Box[] =>
   found
     .filter(
@@ -53,15 +72,17 @@ export function proposeQuestions(
   found: readonly PageArea[],
 ): Proposed[] {
   const outline = outlineOf(spansOf(findMarks(strips), { problems: strips.length, solutions: 0 }));
+  const hundredthsIn = pointsReader(strips);
   const starts = outline.flatMap(({ problem, parts }, place) => {
     const pointsOf = ({ at, end }: { at: number; end: number }) =>
       hundredthsIn(strips.slice(at, Math.max(end, at + 1)));
     const worth = parts.map(pointsOf);
     if (worth.filter((each) => each > 0).length < 2) {
       const all = { at: problem.at, end: outline[place + 1]?.problem.at ?? strips.length };
-      return { at: problem.at, label: problem.label, hundredths_max: pointsOf(all) };
+      return { place, at: problem.at, label: problem.label, hundredths_max: pointsOf(all) };
     }
     return parts.map(({ at, label }, index) => ({
+      place,
       at: index === 0 ? problem.at : at,
       label: `${problem.label}${/^\d/.test(label) ? "." : ""}${label}`,
       hundredths_max: worth[index] ?? 0,
@@ -75,11 +96,17 @@ export function proposeQuestions(
       areas: [{ page: at + 1, ...wholePage(size) }],
       boxes: [],
     }));
-  return starts.slice(0, questionsMax).map(({ at, ...question }, place) => {
-    const end = starts[place + 1]?.at ?? strips.length;
+  return starts.slice(0, questionsMax).map(({ at, place, ...question }, index) => {
+    const end = starts[index + 1]?.at ?? strips.length;
+    // Parts that follow each other without room to write share the room after the last one.
+    const next =
+      starts.find((each, other) => other > index && (each.place !== place || hasRoomBefore(strips, each.at)))
+        ?.at ?? strips.length;
     const own = strips.slice(at, Math.max(end, at + 1));
-    const areas = areasFrom(own, strips[end], pages);
-    const boxes = boxesIn(areas[0], found);
+    const ownAreas = areasFrom(own, strips[end], pages);
+    const boxes = boxesIn(ownAreas[0], found);
+    const areas =
+      boxes.length > 1 || next === end ? ownAreas : areasFrom(strips.slice(at, next), strips[next], pages);
     const text = own
       .map((strip) => strip.text)
       .join(" ")

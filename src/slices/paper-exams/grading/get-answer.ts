@@ -69,9 +69,8 @@ export const claimAnswers = operation({
     ]
       .slice(0, claimedMax)
       .map(({ id }) => id);
-    const skipped = waiting.flatMap((row) =>
-      row.claimed_by === me && !answerIds.includes(row.id) ? row.id : [],
-    );
+    const own = await tx.selectFrom("paper_answers").select("id").where("claimed_by", "=", me).execute();
+    const skipped = own.map(({ id }) => id).filter((id) => !answerIds.includes(id));
     for (const [ids, claim] of [
       [answerIds, { claimed_by: me, claim_ends_at: now + claimMs }],
       [skipped, { claimed_by: null, claim_ends_at: 0 }],

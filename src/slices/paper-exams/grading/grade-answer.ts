@@ -101,6 +101,7 @@ export const gradeAnswer = operation({
     const graded_by = changedBy(actor);
     const columns = {
       ...grade,
+      start_hundredths: start === hundredths_max ? null : start,
       hundredths_max,
       comment: input.comment,
       notes: input.notes,

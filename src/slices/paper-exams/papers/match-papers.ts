@@ -3,7 +3,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { recordFacts } from "#slices/activities/api.ts";
 import { assignedStudents, idField } from "#slices/courses/api.ts";
 import { nameForStaff, peopleByIds } from "#slices/identity/api.ts";
 import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
@@ -11,8 +10,8 @@ import { fileReader } from "../files.ts";
 import { teachesExam, teachesPaper } from "../policy.ts";
 import { examIdField, paperIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { paperById, paperFacts, papersByStudent, papersOf, setPaper } from "./papers.ts";
-import { settlePaper, takeBack } from "./settle.ts";
+import { paperById, papersByStudent, papersOf, setPaper } from "./papers.ts";
+import { settlePaper, unmatch } from "./settle.ts";
 
 const Student = z
   .object({ personId: z.string(), name: z.string(), studentNumber: z.string() })
@@ -181,7 +180,8 @@ export const matchPapers = operation({
       if (paper.student_id === studentId) continue;
       if (!enrolled.has(studentId))
         throw invalidField(`matches.${at}.studentId`, "Choose a student that this exam is for.");
-      const { number } = (await papersByStudent(tx, exam.id, [studentId])).get(studentId) ?? paper;
+      const own = (await papersByStudent(tx, exam.id, [studentId])).get(studentId);
+      const { number } = own?.page_count ? own : paper;
       if (paper.student_id !== null || number !== paper.number)
         throw new Refusal("already_matched", `Paper ${number} is already matched. Remove that match first.`);
       await setPaper(tx, paper, { student_id: studentId });
@@ -191,7 +191,7 @@ export const matchPapers = operation({
   },
 });
 
-/** The grades stay with the paper. The student loses it immediately, with their regrade requests, which quote it. */
+/** The grades stay with the paper. The student loses it immediately. */
 export const unmatchPaper = operation({
   name: "paper-exams.unmatchPaper",
   summary: "Takes a paper from the student it was matched with by mistake.",
@@ -201,16 +201,10 @@ export const unmatchPaper = operation({
   policy: teachesPaper,
   refusals: notReadyRefusals,
   async handle(context) {
-    const {
-      tx,
-      found: { row: paper, parent: exam },
-    } = context;
+    const { row: paper, parent: exam } = context.found;
     requireBlank(exam);
-    await takeBack(context, paper);
-    await tx.deleteFrom("paper_regrade_requests").where("paper_id", "=", paper.id).execute();
-    await setPaper(tx, paper, { student_id: null });
+    await unmatch(context, paper);
     await settlePaper(context, paper.id);
-    await recordFacts(tx, paperFacts, exam.id, paper.student_id === null ? [] : [paper.student_id]);
     return {};
   },
 });

@@ -21,7 +21,7 @@ import { examIdField } from "../schema.ts";
 import type { Db } from "../tables.ts";
 import { job, operation } from "../tables.ts";
 import { loadPaper } from "./get-paper.ts";
-import { paperById, papersOf } from "./papers.ts";
+import { isPlaced, pagesOfPaper, paperById, papersOf } from "./papers.ts";
 
 /** A paper as its PDF shows it. */
 async function loadPrintable(db: Db, paperId: string, now: number) {
@@ -31,7 +31,13 @@ async function loadPrintable(db: Db, paperId: string, now: number) {
   const { pages, questions, number, points, pointsMax } = await loadPaper(db, exam, row, now);
   const name = (await namesForStaff(db, [row.student_id ?? ""]))(row.student_id ?? "");
   const graded = questions.map(({ regradeEndsAt, regradeRequests, pictures, ...question }) => question);
-  return { title: exam.title, name, number, points, pointsMax, pages, questions: graded };
+  const first = (await pagesOfPaper(db, row)).find((page) => isPlaced(page) && page.number === 1);
+  const [box, file] = [
+    first?.pictures.find((each) => each.name === "name")?.box,
+    first && (await fileNamed(db, first, "name")),
+  ];
+  const written = box && file ? { pageId: file.owner_id, box, sha256: file.sha256 } : null;
+  return { title: exam.title, name, written, number, points, pointsMax, pages, questions: graded };
 }
 
 const digestOf = (printable: unknown) => hash("sha256", JSON.stringify(printable));
@@ -41,7 +47,7 @@ type Printable = NonNullable<Awaited<ReturnType<typeof loadPrintable>>>;
 /** It has only numbers and what graders wrote, so it needs no translation. */
 async function markedPaper(
   services: Services,
-  { title, name, number, points, pointsMax, pages, questions }: Printable,
+  { title, name, written, number, points, pointsMax, pages, questions }: Printable,
 ): Promise<MarkedPaper> {
   const notes = questions.flatMap(({ label, notes }) =>
     notes.map((note, at) => ({ ...note, label: `${label}.${at + 1}` })),
@@ -62,7 +68,13 @@ async function markedPaper(
       ]),
     ],
     pages: await gather(pages, async ({ picture: { pageId, box, file } }) => [
-      { box, jpeg: await contentOf(services, file), notes: notes.filter((note) => note.pageId === pageId) },
+      {
+        box,
+        jpeg: await contentOf(services, file),
+        name:
+          written?.pageId === pageId ? { box: written.box, jpeg: await contentOf(services, written) } : null,
+        notes: notes.filter((note) => note.pageId === pageId),
+      },
     ]),
   };
 }

@@ -5,6 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { FactSource } from "#slices/activities/api.ts";
 import { isAmong } from "#slices/courses/api.ts";
 import { setExam } from "../exam/exams.ts";
+import { homeworkSubject } from "../policy.ts";
 import { papersMax } from "../schema.ts";
 import type { Db, ExamRow, PageRow, PaperExamsTables, PaperRow, Writing } from "../tables.ts";
 
@@ -132,12 +133,12 @@ export async function setPaper(
 }
 
 /** A paper counts once it has pages and a student. */
-export const paperFacts: FactSource = async (database, { id }, studentIds) =>
+export const paperFacts: FactSource = async (database, { id, kind }, studentIds) =>
   [...(await papersByStudent(tablesOf<PaperExamsTables>(database), id, studentIds))].map(
     ([studentId, paper]) => [
       studentId,
       paper.page_count === 0
-        ? { is_in_progress: true }
+        ? { is_in_progress: kind === homeworkSubject.kind }
         : {
             is_started: true,
             is_submitted: true,

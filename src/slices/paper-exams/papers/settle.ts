@@ -3,7 +3,7 @@
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
 import { recordFacts } from "#slices/activities/api.ts";
-import { deduct, startOf } from "#slices/assignments/api.ts";
+import { deduct } from "#slices/assignments/api.ts";
 import { paperChanged } from "../events.ts";
 import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
@@ -43,6 +43,7 @@ export async function writeAnswer(
 
 const ungraded = {
   hundredths: null,
+  start_hundredths: null,
   deductions: null,
   comment: "",
   notes: [],
@@ -50,11 +51,20 @@ const ungraded = {
 } satisfies Partial<AnswerRow>;
 
 /** Its student doesn't see it anymore, until it's returned again. */
-export async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
+async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
   if (paper.returned_at === null) return;
   await setPaper(tx, paper, { returned_at: null });
   if (paper.student_id !== null)
     emit(paperChanged, { courseId: paper.course_id, examId: paper.exam_id, studentId: paper.student_id });
+}
+
+/** Takes a paper from its student, with their regrade requests, which quote it. The caller settles it. */
+export async function unmatch(step: Writing, paper: PaperRow): Promise<void> {
+  if (paper.student_id === null) return;
+  await takeBack(step, paper);
+  await step.tx.deleteFrom("paper_regrade_requests").where("paper_id", "=", paper.id).execute();
+  await setPaper(step.tx, paper, { student_id: null });
+  await recordFacts(step.tx, paperFacts, paper.exam_id, [paper.student_id]);
 }
 
 /** For a page that joins or leaves a paper. The grades of its questions were given for other work. */
@@ -82,18 +92,16 @@ function automaticPoints(question: QuestionRow, pages: readonly PageRow[]): numb
     pages.some((page) => page.question_ids.includes(question.id))
   )
     return null;
-  // With one right box, two marks are usually a correction.
-  if (correct.length === 1 && reading.marked.length > 1) return null;
+  // One mark too many is often a correction.
+  if (reading.marked.length > correct.length) return null;
   return isSameJson(reading.marked, correct) ? question.hundredths_max : 0;
 }
 
-/** Deductions from the full points stay that when the points change. Other grades stay, up to the new points. */
-function withPoints(answer: AnswerRow, hundredths_max: number): Partial<AnswerRow> {
-  const start = startOf({ hundredths: answer.hundredths ?? 0, deductions: answer.deductions });
-  const wasFull = start === answer.hundredths_max;
+/** Full points stay full when the points change, and others count up to the new ones. Changing them back loses nothing. */
+function withPoints({ start_hundredths, deductions }: AnswerRow, hundredths_max: number): Partial<AnswerRow> {
   return {
     hundredths_max,
-    ...deduct(wasFull ? hundredths_max : Math.min(start, hundredths_max), answer.deductions?.applied ?? []),
+    ...deduct(Math.min(start_hundredths ?? Infinity, hundredths_max), deductions?.applied ?? []),
   };
 }
 
@@ -148,20 +156,27 @@ export async function settlePaper(step: Writing, paperId: string): Promise<void>
   const pages = all.filter(isPlaced);
   const numbers = isHomework(exam) || pages.length === 0 ? [] : exam.pages.map((_, at) => at + 1);
   const missing_pages = numbers.filter((number) => !pages.some((page) => page.number === number));
-  // If two students wrote on photocopies of one copy, a doubled page is the only sign.
-  const hasDoubles = paper.returned_at === null && all.some(({ state }) => state === "unplaced");
+  // An extra sheet may have an answer. And if two students wrote on photocopies of one copy, a doubled page is the only sign.
+  const hasUnplaced = paper.returned_at === null && all.some(({ state }) => state === "unplaced");
   const is_ready =
     pages.length > 0 &&
     pages.every(({ cut_for }) => cut_for > 0) &&
-    !hasDoubles &&
+    !hasUnplaced &&
     !isIncomplete({ ...paper, missing_pages });
+  // A grader who opened an answer before its pages changed must look again.
+  if (is_ready && !paper.is_ready)
+    await tx
+      .updateTable("paper_answers")
+      .set((row) => ({ version: row("version", "+", 1) }))
+      .where("paper_id", "=", paper.id)
+      .execute();
   const points = is_ready ? await settleAnswers(step, paper, pages) : [];
   const hundredths =
     points.length === 0 || points.includes(null)
       ? null
       : points.reduce<number>((sum, each) => sum + (each ?? 0), 0);
-  const student_id = pages.length === 0 && !isHomework(exam) ? null : paper.student_id;
-  const columns = { page_count: pages.length, missing_pages, is_ready, hundredths, student_id };
+
+  const columns = { page_count: pages.length, missing_pages, is_ready, hundredths };
   if (!isSameJson(paper, { ...paper, ...columns })) await setPaper(tx, paper, columns);
   await paperFiles.drop(step, ofOwner(paper));
   if (paper.student_id === null) return;

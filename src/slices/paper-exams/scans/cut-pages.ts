@@ -84,7 +84,7 @@ async function nextPages(db: Db, { examId, stackId, paperIds }: Order) {
     : { exam, pages, left: Number(left), questions: await questionsOf(db, exam), fileOf };
 }
 
-export const cutPagesJob = job<Order, Record<string, never>, Cut[]>({
+export const cutPagesJob = job<Order, Record<string, never>, { cuts: Cut[] }>({
   name: "paper-exams.cutPages",
   title: "Cut scanned pages into answers",
   where: "anyNode",
@@ -130,10 +130,10 @@ export const cutPagesJob = job<Order, Record<string, never>, Cut[]>({
           cuts.push({ pageId: id, version, files, columns });
           done++;
           progress(done / total, `${done} of ${total} pages`);
-          if (waiting.length === 0 || cuts.flatMap((cut) => cut.files).length >= filesPerChunk)
-            await save(cuts.splice(0));
+          if (cuts.flatMap((cut) => cut.files).length >= filesPerChunk) await save({ cuts: cuts.splice(0) });
         },
       );
+      if (cuts.length > 0) await save({ cuts });
     }
     return {};
   },
@@ -141,7 +141,7 @@ export const cutPagesJob = job<Order, Record<string, never>, Cut[]>({
     const { tx, input, chunk } = step;
     const exam = await examById(tx, input.examId);
     const paperIds = new Set<string>();
-    for (const { pageId, version, files, columns } of chunk) {
+    for (const { pageId, version, files, columns } of chunk.cuts) {
       const page = await tx.selectFrom("paper_pages").selectAll().where("id", "=", pageId).executeTakeFirst();
       // A page that was moved in the meantime is cut again.
       if (

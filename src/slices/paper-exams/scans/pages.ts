@@ -2,7 +2,7 @@
 
 import { ofOwner, paperFiles } from "../files.ts";
 import { isPlaced, pagesOfPaper } from "../papers/papers.ts";
-import { reopenAnswers } from "../papers/settle.ts";
+import { reopenAnswers, unmatch } from "../papers/settle.ts";
 import { paperPagesMax } from "../schema.ts";
 import type { Db, PageRow, PaperRow, Writing } from "../tables.ts";
 
@@ -48,6 +48,8 @@ export async function putInto(
 ): Promise<boolean> {
   const others = (await pagesOfPaper(step.tx, paper)).filter(({ id }) => id !== page.id);
   if (others.length >= paperPagesMax) return false;
+  // A paper whose pages have all left keeps its student for undoing that, and for erasure. Other pages aren't theirs.
+  if (page.paper_id !== paper.id && !others.some(isPlaced)) await unmatch(step, paper);
   const other = others.find((each) => isPlaced(each) && each.number > 0 && each.number === place.number);
   const columns = { ...place, paper_id: paper.id, paper_number: paper.number };
   if (other !== undefined && !replaces)

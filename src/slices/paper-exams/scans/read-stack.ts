@@ -151,9 +151,13 @@ export const readStackJob = job<Order, { failure: string }, Chunk>({
     const { tx, input, chunk } = step;
     const stack = await stackById(tx, input.stackId);
     if (stack?.state !== "reading") return;
+    const printed = (await examById(tx, stack.exam_id))?.last_number ?? 0;
     const fresh = chunk.pages.filter(({ position }) => position >= stack.pages_read);
     for (const read of fresh) {
-      const page = newPage(step, stack, read);
+      // Anyone can print a code.
+      const isForged =
+        read.finding.kind === "coded" && (read.finding.copy < 1 || read.finding.copy > printed);
+      const page = newPage(step, stack, isForged ? { ...read, finding: { kind: "other_exam" } } : read);
       await tx.insertInto("paper_pages").values(page).execute();
       await holdFiles(step, page, [read.file], stack.paper_id !== null);
     }
@@ -176,10 +180,20 @@ async function placeSorted(
 ): Promise<void> {
   if (sorted.isCertain && paper !== null && (await putInto(step, page, paper, { number: sorted.number })))
     return;
+  // A blank back goes with the paper before it, so that it's erased with that student's pages.
+  if (page.state === "blank")
+    return setPage(step.tx, page, { paper_id: paper?.id ?? null, paper_number: paper?.number ?? null });
   const reason = page.reason ?? (page.candidates.length > 0 ? "no_code" : "unknown");
   const paper_number = reason === "other_exam" ? null : (paper?.number ?? null);
   const has_codes = sorted.paper !== null && "copy" in sorted.paper;
-  await setPage(step.tx, page, { state: "unplaced", reason, paper_number, number: sorted.number, has_codes });
+  await setPage(step.tx, page, {
+    state: "unplaced",
+    reason,
+    paper_id: paper_number === null ? null : (paper?.id ?? null),
+    paper_number,
+    number: sorted.number,
+    has_codes,
+  });
 }
 
 /** One paper per step, so that a paper without codes is never left half made. */
@@ -194,7 +208,8 @@ export const sortStackJob = job<Order, Record<string, never>>({
         .selectFrom("paper_pages")
         .selectAll()
         .where("stack_id", "=", input.stackId)
-        .where("state", "=", "unsorted");
+        .where("state", "in", ["unsorted", "blank"])
+        .where("paper_id", "is", null);
     const pages = await read((db) => unsorted(db).orderBy("position").execute());
     const exam = await read((db) => examById(db, pages[0]?.exam_id ?? ""));
     if (exam === undefined) return {};

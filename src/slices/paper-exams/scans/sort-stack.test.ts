@@ -23,8 +23,16 @@ test("without codes, no paper gets another student's page if up to three pages i
           assert.equal(new Set(paper.match(/[A-C]/g)).size, 1, `${lost} lost from ${from}: ${paper}`);
 });
 
-test("a last page that was scanned twice stays with its paper, and pages that look alike go by their order", () => {
-  assert.deepEqual(papersOf("A1 A2 A3 A3 B1 B23 B23", 3), ["A1 A2 A3 A3", "B1 B23 B23"]);
+test("pages that could be in either order are only suggestions", () => {
+  assert.deepEqual(papersOf("C1 B2 B1 A2 A1", 2), ["C1", "B2 A2", "B1", "A1"]);
+  assert.deepEqual(papersOf("B2 B1 A2 A1", 2), ["B2 B1", "A2 A1"]);
+});
+
+test("a sheet that was scanned twice stays with its paper, and pages that look alike go by their order", () => {
+  assert.deepEqual(papersOf("A1 A2 A1 A2 A3 A4 A5 A6 B1 B23 B23", 6), [
+    "A1 A2 A1 A2 A3 A4 A5 A6",
+    "B1 B23 B23",
+  ]);
 });
 
 test("a student is only proposed if nothing speaks against it", () => {

@@ -14,30 +14,36 @@ export interface Sorted {
 /** A feeder that takes two sheets loses one, which has up to two pages. */
 const missingMax = 2;
 
+/** Whether a stack was scanned from its last page. Null if nothing tells, as in 1, 2, 1, 2, 1. */
+function isScannedBackward(pages: readonly Scanned[], pageCount: number): boolean | null {
+  const numbers = pages.flatMap(({ candidates }) => (candidates.length === 1 ? candidates : []));
+  const steps = (by: number) => numbers.filter((number, at) => numbers[at + 1] === number + by).length;
+  const lead = steps(-1) - steps(1);
+  return lead === 0 && pageCount > 1 && new Set(numbers).size > 1 ? null : lead > 0;
+}
+
 /** Without codes, a paper is a row of pages whose numbers go up. So a missing page never shifts the papers after it. */
 function byOrder(pages: readonly Scanned[], pageCount: number): (Sorted | null)[] {
-  const known = pages.filter(({ candidates }) => candidates.length > 0);
-  const isReversed =
-    known[0]?.candidates.includes(1) === false && known.at(-1)?.candidates.includes(1) === true;
+  const isReversed = isScannedBackward(pages, pageCount);
   let [group, last] = [0, Infinity];
   const sorted = (isReversed ? pages.toReversed() : pages).map(({ candidates }): Sorted | null => {
     if (candidates.length === 0) return null;
     const ascending = candidates.toSorted((one, other) => one - other);
-    // Any other page that comes twice could be the next student's, with those after it.
-    const isAgain = last > 1 && last === pageCount && ascending.length === 1 && ascending[0] === last;
-    const next = isAgain
-      ? last
-      : ascending.find((number) => number > last && number <= Math.min(pageCount, last + 1 + missingMax));
+    const back = ascending.length === 1 ? last - (ascending[0] ?? 0) : -1;
+    // A page or a sheet that comes again is doubled, unless a short exam could have lost all pages between.
+    if (back >= 0 && back < missingMax && pageCount - 1 - back > missingMax + 1)
+      return { isCertain: true, paper: { group }, number: last - back };
+    const next = ascending.find((number) => number > last && number <= last + 1 + missingMax);
     // A page that could be a first page might be the next student's, unless it's the very one that is due.
     const continues = next !== undefined && (next === last + 1 || !candidates.includes(1));
     if (!continues) group++;
     last = continues ? next : (ascending[0] ?? 0);
-    return { isCertain: true, paper: { group }, number: last };
+    return { isCertain: isReversed !== null || !continues, paper: { group }, number: last };
   });
   return isReversed ? sorted.reverse() : sorted;
 }
 
-/** `pages` are in the order of scanning, without the blank ones. */
+/** `pages` are in the order of scanning. */
 export function sortStack(pages: readonly Scanned[], pageCount: number): Sorted[] {
   const certain = pages.some((page) => page.paper_number !== null)
     ? pages.map(({ paper_number: copy, candidates: [number = 0] }) =>

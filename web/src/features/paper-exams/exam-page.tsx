@@ -168,7 +168,7 @@ export function QuestionChoice({ questions, chosen, onChange }: QuestionChoicePr
   return (
     <fieldset className="bare">
       <legend className="field-label">{text("paper.answersWhich")}</legend>
-      <div className="row">
+      <div className="row paper-choice">
         {questions.map(({ questionId, label }) => (
           <Checkbox
             key={questionId}

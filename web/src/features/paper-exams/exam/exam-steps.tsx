@@ -180,10 +180,13 @@ function QuestionQueues({ exam, progress }: StepsProps) {
       ? undefined
       : (await command("paper-exams.claimPaperAnswers", { examId, questionId }, crypto.randomUUID()))
           .answerIds[0];
-    if (!isDone && claimed === undefined) return toast(text("paper.withOthers"));
-    const answerId =
-      claimed ?? (await read("paper-exams.listPaperAnswers", { examId, questionId })).answers[0]?.answerId;
-    history.push(`${path}/answers/${answerId}`);
+    if (claimed !== undefined) return history.push(`${path}/answers/${claimed}`);
+    // The other grader may have left, so the last of theirs opens all the same.
+    const { answers } = await read("paper-exams.listPaperAnswers", { examId, questionId });
+    if (!isDone) toast(text("paper.withOthers"));
+    history.push(
+      `${path}/answers/${(answers.findLast(({ points }) => points === null) ?? answers[0])?.answerId}`,
+    );
   }
 
   if (progress.questions.every(({ answers }) => answers === 0))

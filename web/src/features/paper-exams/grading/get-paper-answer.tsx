@@ -1,11 +1,12 @@
 /** The grader: all answers to one question, without names. The next ones load behind the one on the screen. */
+
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useCallback, useEffect, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { command } from "../../../client/client.ts";
 import { refresh, useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
-import { usePagingKeys } from "../../../shared/grading/keys.ts";
+import { usePagingKeys, useShortcut } from "../../../shared/grading/keys.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
@@ -45,6 +46,9 @@ function Grader({ answer }: { readonly answer: Answer }) {
     id === undefined ? null : () => history.replace(`${path}/answers/${id}`);
   const [previous, next] = [goTo(all[at - 1]?.answerId), goTo(all[at + 1]?.answerId)];
   usePagingKeys(previous, next);
+  const [toLeft, toRight] = document.dir === "rtl" ? [next, previous] : [previous, next];
+  useShortcut("ArrowLeft", toLeft);
+  useShortcut("ArrowRight", toRight);
 
   const [claimed, setClaimed] = useState<readonly string[]>([]);
   const isWaiting = useIsOpen() && answer.points === null;
@@ -98,6 +102,9 @@ function Grader({ answer }: { readonly answer: Answer }) {
           <PageTitle title={text("paper.answerName", { label, number: paperNumber })} />
         </div>
         <div className="row">
+          <span className="faint paper-keys" aria-hidden="true">
+            <kbd className="level-key">←</kbd> <kbd className="level-key">→</kbd>
+          </span>
           <IconButton
             icon="back"
             label={text("paper.previous")}

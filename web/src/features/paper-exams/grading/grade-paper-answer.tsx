@@ -17,7 +17,7 @@ import { RequestsToAnswer, useRegradeReply } from "../../../shared/grading/regra
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
-import { textRows, useKeptState } from "../../../ui/forms/draft.tsx";
+import { hasDraft, textRows, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import type { ValuesOf } from "../../../ui/forms/form-for.ts";
@@ -78,6 +78,11 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
   const reply = useRegradeReply(answer.regradeRequests);
   const { open } = reply;
 
+  const isUnchanged =
+    answer.points !== null &&
+    JSON.stringify([pointsOf(typed, pointsMax), deductionIds, notes, comment]) ===
+      JSON.stringify([answer.startPoints, savedIds, answer.notes, answer.comment]);
+
   const place = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
     const points = place.current?.querySelector<HTMLInputElement>("[name=points]");
@@ -93,16 +98,12 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
   }
 
   async function save({ points = null }: ValuesOf<typeof form>, key: string) {
-    const isUnchanged =
-      answer.points !== null &&
-      JSON.stringify([points, deductionIds, notes, comment]) ===
-        JSON.stringify([answer.startPoints, savedIds, answer.notes, answer.comment]);
     const input = { answerId, version, points, deductionIds, comment, notes: [...notes], ...reply.accepts };
     try {
       if (!isUnchanged || open) await command("paper-exams.gradePaperAnswer", input, key);
     } catch (error) {
       if (!(error instanceof CallError) || error.code !== "stale_version") throw error;
-      toast(error.message);
+      if (!hasDraft(draft)) toast(error.message);
       await refresh();
       return notSent;
     }
@@ -159,7 +160,7 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
                   max={pointsMax}
                   value={typed}
                   onChange={setTyped}
-                  isRequired={deductionIds.length === 0}
+                  isRequired
                 />
                 <Deductions
                   part={part}
@@ -197,19 +198,17 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
                   onAdd={(saved) => setComment(`${comment}\n${saved}`.trim())}
                 />
                 <GradeActions
-                  startPoints={
-                    typed.trim() === "" && deductionIds.length > 0 ? pointsMax : pointsOf(typed, pointsMax)
-                  }
+                  startPoints={pointsOf(typed, pointsMax)}
                   deducted={deducted}
                   pointsMax={pointsMax}
                   hasRubric={false}
                   status={
                     <span className="faint">
                       {text(
-                        answer.isReturned
-                          ? "grading.visible"
-                          : answer.points === null
-                            ? "grading.draft"
+                        !isUnchanged
+                          ? "grading.draft"
+                          : answer.isReturned
+                            ? "grading.visible"
                             : "grading.saved",
                       )}
                     </span>
@@ -220,7 +219,12 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
                       {text("regradeRequest.sayUnchanged")}
                     </Button>
                   )}
-                  <Button type="submit" look="primary" isPending={isPending}>
+                  <Button
+                    type="submit"
+                    look="primary"
+                    isDisabled={open !== undefined && isUnchanged}
+                    isPending={isPending}
+                  >
                     {text(open ? "regradeRequest.sayChanged" : "grading.saveNext")}
                   </Button>
                 </GradeActions>

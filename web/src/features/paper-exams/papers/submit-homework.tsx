@@ -26,7 +26,7 @@ type Choice = Partial<Pick<Page, "turns">> & {
 export function Homework({ exam, homework }: { readonly exam: Exam; readonly homework: Own }) {
   const { examId } = useExam();
   const { submittedAt, closedBecause } = homework;
-  const draft = `homework:${examId}`;
+  const draft = `homework:${examId}:${submittedAt}`;
   const [choices, setChoices] = useState(
     () => (draftOf(draft).choices ?? {}) as Readonly<Record<string, Choice>>,
   );

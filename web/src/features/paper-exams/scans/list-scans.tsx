@@ -74,6 +74,9 @@ export function ScansPage() {
                     onChange={(next) => setView({ show: next, offset: 0 })}
                   />
                   {found.counts[show] === 0 && <p className="soft">{text(`paper.none.${show}`)}</p>}
+                  {show === "unplaced" && found.counts.blank > 0 && (
+                    <p className="faint">{text("paper.skimBlank")}</p>
+                  )}
                   {show === "unplaced" ? (
                     found.pages.map((page) => <Unplaced key={page.pageId} page={page} />)
                   ) : (
@@ -109,7 +112,11 @@ function Stacks({ scans: { stacks, job, counts } }: { readonly scans: Scans }) {
   const total = Object.values(counts).reduce((sum, count) => sum + count);
   return (
     <section className="stack">
-      <h2>{text("paper.placedOf", { count: counts.placed, total })}</h2>
+      <h2>
+        {total === 0 || counts.unsorted > 0
+          ? text("paper.sorting")
+          : text("paper.placedOf", { count: counts.placed, total })}
+      </h2>
       <ul className="list">
         {stacks.map(({ stackId, title, pageCount, pagesRead, failure, job }) => (
           <li key={stackId}>

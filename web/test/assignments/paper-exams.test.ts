@@ -1,0 +1,44 @@
+/** Grading a paper exam from the keyboard, in a real browser. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
+import { say } from "../app-text.ts";
+import { openDemo } from "../demo.ts";
+import { soon } from "../soon.ts";
+import { builderOf } from "./paper-exam-pages.ts";
+
+test("an answer takes one key, or two with a deduction", async (t) => {
+  const demo = await openDemo();
+  t.after(() => demo.close());
+  const { courseId } = demo;
+  const { examId, questionId } = await buildPaperExam(builderOf(demo), await demo.tokenOf("ines"), {
+    courseId,
+  });
+  for (let count = 0; count < 3; count++) await buildPaper(builderOf(demo), examId, null);
+  await demo.call("ines", "assignments.addDeduction", {
+    activityId: examId,
+    partId: questionId,
+    title: "Sign error",
+    points: 2,
+  });
+  const page = await demo.openAs("ines", `/courses/${courseId}/papers/${examId}`);
+  await page.getByRole("button", { name: say("paper.gradeQuestion", { label: "1" }) }).click();
+  for (const [at, keys] of [["Enter"], ["a", "Enter"], ["3", "Enter"]].entries()) {
+    await page
+      .getByRole("heading", { name: say("paper.answerName", { label: "1", number: at + 1 }) })
+      .waitFor();
+    await page.getByText("Sign error").waitFor();
+    for (const key of keys) await page.keyboard.press(key);
+  }
+  await soon(async () => {
+    const { answers } = await demo.call<{ answers: { points: number }[] }>(
+      "ines",
+      "paper-exams.listPaperAnswers",
+      { examId, questionId },
+    );
+    assert.deepEqual(
+      answers.map(({ points }) => points),
+      [10, 8, 3],
+    );
+  });
+});
