@@ -75,6 +75,8 @@ export function createDocumentReader(
     limiter: createLimiter({ atOnceMax, waitingMax, busy }),
     pdfMsMax,
   });
+  // Only jobs read exams, so no place is kept free for someone else.
+  const exams = createLimiter({ atOnceMax: processesMax, ownMax: processesMax, waitingMax, busy });
   const lanes = {
     own: lane(processesMax, limits.readMsMax),
     text: lane(1, limits.readMsMax),
@@ -138,7 +140,8 @@ export function createDocumentReader(
     },
     async readWith(localPath, reader, signal) {
       const task: Task = { does: "read", type: "", durationMsMax: limits.readMsMax, reader, signal };
-      const outcome = await lanes.own.limiter.take(currentCaller(), () => run(localPath, task));
+      const limiter = reader.isForExams ? exams : lanes.own.limiter;
+      const outcome = await limiter.take(currentCaller(), () => run(localPath, task));
       signal.throwIfAborted();
       if (outcome.kind !== "read") throw problemOf(outcome, task.type);
     },

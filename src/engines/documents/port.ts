@@ -65,8 +65,8 @@ export interface OwnReader<Chunk> {
   onChunk(chunk: Chunk): Promise<void>;
   /** Answers the program's `nextInput`, for what is too large for `args`. */
   nextInput?(): Promise<object | null>;
-  /** Whether it may load native libraries. */
-  readonly usesAddons?: true;
+  /** The programs in `scans/` have their own queue, and may load native libraries. */
+  readonly isForExams?: true;
 }
 
 export interface ReadDocument {

@@ -78,7 +78,7 @@ export async function runProcess(
         `--max-old-space-size=${limits.heapMebibytesMax}`,
         "--permission",
         "--allow-worker",
-        ...(task.reader?.usesAddons ? ["--allow-addons"] : []),
+        ...(task.reader?.isForExams ? ["--allow-addons"] : []),
         ...[...readable, ...(task.reader ? [sourceFolder] : [])].map((path) => `--allow-fs-read=${path}`),
       ],
     });

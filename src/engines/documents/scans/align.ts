@@ -10,9 +10,6 @@ import type { BlankPage } from "./sheet.ts";
 const levels = { coarse: { side: 400, samples: 300 }, fine: { side: 1_000, samples: 3_000 } } as const;
 type Level = keyof typeof levels;
 
-/** The contrast of light pencil, and about how many pixels one character has. */
-const [strokeMin, inkMin] = [11, 20];
-
 /** How much darker each pixel is than its surroundings. `scale` is in its pixels per pixel of the scan. */
 interface Contrast {
   readonly values: Int16Array;
@@ -192,25 +189,4 @@ export function recognize(scan: Scan, patterns: readonly Pattern[], expected = 0
   if (best === undefined) return null;
   const alike = fits.filter(({ amount }) => amount > 0.85 * best.amount);
   return { pages: [...new Set(alike.map(({ page }) => page))], map: best.map };
-}
-
-/** Whether a page has no writing. Dust, the streaks of a dirty feeder and the shadows at its edges don't count. */
-export function isBlank({ fine: { values, width, height } }: Scan): boolean {
-  const edge = 35;
-  let ink = 0;
-  for (let x = edge; x < width - edge; x++) {
-    let [inColumn, darkRows] = [0, 0];
-    for (let at = edge * width + x; at < (height - edge) * width; at += width) {
-      const value = values[at] ?? 0;
-      if (value > strokeMin / 2) darkRows++;
-      // Only strokes have ink a few pixels away as well.
-      if (
-        value > strokeMin &&
-        [4, 4 * width, 3 * width + 3, 3 * width - 3].some((away) => (values[at + away] ?? 0) > strokeMin)
-      )
-        inColumn++;
-    }
-    if (darkRows < height / 2) ink += inColumn;
-  }
-  return ink < inkMin;
 }

@@ -28,7 +28,7 @@ function run<Chunk>(
   onChunk: (chunk: Chunk) => Promise<void>,
 ): Promise<void> {
   const nextInput = async () => (await inputs.next()).value ?? null;
-  return documents.readWith(path, { program, nextInput, onChunk, usesAddons: true }, signal);
+  return documents.readWith(path, { program, nextInput, onChunk, isForExams: true }, signal);
 }
 
 export interface MeasuredPage {

@@ -1,7 +1,8 @@
 /** The process behind `readStack`. */
 import { present } from "#base/assert.ts";
 import { isTimeShort, nextInput, serveReader } from "../far-side.ts";
-import { isBlank, type Pattern, patternOf, recognize, refine, scanOf } from "./align.ts";
+import { type Pattern, patternOf, recognize, refine, scanOf } from "./align.ts";
+import { isBlank } from "./is-blank.ts";
 import { openPages, type Pages } from "./open-pages.ts";
 import { decodeJpeg, grayOf, jpegOf, openImage, type Pixels, reduced } from "./pixels.ts";
 import { mapFromCodes, readCodes } from "./read-codes.ts";
@@ -10,6 +11,8 @@ import { type Finding, pagesPerProcess, type StackChunk, type StackOrder } from 
 type Blank = NonNullable<StackOrder["blank"]>;
 
 const patterns: Pattern[] = [];
+/** The last page of the exam that was seen, from 1. */
+let lastPage = 0;
 
 /** They are only made once a page needs them. */
 async function patternsOf({ pages, pictures }: Blank): Promise<Pattern[]> {
@@ -32,18 +35,16 @@ async function byCodes(gray: Pixels, blank: Blank): Promise<Finding | null> {
     return { kind: "unknown" };
   const blankPage = blank.pages[page - 1];
   if (exam !== blank.exam || blankPage === undefined) return { kind: "other_exam" };
+  lastPage = page;
   const map = mapFromCodes(codes, blankPage);
   if (codes.length === 3) return { kind: "coded", copy, page, map };
   const pattern = present((await patternsOf(blank))[page - 1], "each page has a pattern");
   return { kind: "coded", copy, page, map: refine(await scanOf(gray), pattern, map) };
 }
 
-/** The last page of the exam that was seen, from 1. */
-let lastPage = 0;
-
 async function byLook(gray: Pixels, blank: Blank): Promise<Finding> {
   const scan = await scanOf(gray);
-  if (isBlank(scan)) return { kind: "blank" };
+  if (await isBlank(gray, scan)) return { kind: "blank" };
   const found = recognize(scan, await patternsOf(blank), lastPage % blank.pages.length);
   lastPage = found?.pages[0] ?? lastPage;
   return found === null ? { kind: "unknown" } : { kind: "recognized", ...found };
