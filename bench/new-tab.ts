@@ -25,7 +25,7 @@ const ways: Readonly<Record<string, (side: Side) => Promise<number>>> = {
   "the tab's CPU time for that": ({ tab, assignment }) => cpuInNewTab(tab, assignment),
   "a click on a course": ({ tab, course }) => clickAfterRest(tab, `${course}/home`, "/courses"),
   "a click on an assignment": ({ tab, course, assignment }) =>
-    clickAfterRest(tab, assignment, `${course}/work`),
+    clickAfterRest(tab, assignment, `${course}/grades`),
 };
 
 export async function bench({ rounds, sample, against, print }: BenchOptions): Promise<void> {

@@ -5,8 +5,6 @@ import { imageOf, openImage, type Pixels, pixelsOf, reduced } from "./pixels.ts"
 /** About 160 dpi on A4: enough for small handwriting and for codes. */
 const longSide = 1_850;
 
-const objectsMax = 2_000;
-
 export interface Pages {
   readonly count: number;
   /** From 0. The pixels are gray or RGB. The size is in points if the file has one, and otherwise in pixels. */
@@ -28,10 +26,8 @@ async function openPdf(bytes: Buffer): Promise<Pages> {
     count: document.getPageCount(),
     async jpegOn(index) {
       const page = document.getPage(index);
-      // Text on a scan is what the copier has recognized.
-      const [only, other] =
-        page.getObjectCount() > objectsMax ? [] : [...page.objects()].filter(({ type }) => type !== "text");
-      const raw = only?.type === "image" && other === undefined ? await only.getImageDataRaw() : null;
+      const only = page.getObjectCount() === 1 ? page.getObject(0) : null;
+      const raw = only?.type === "image" ? await only.getImageDataRaw() : null;
       page.close();
       return raw?.filters.join() === "DCTDecode" && Math.max(raw.width, raw.height) <= 2 * longSide
         ? raw.data

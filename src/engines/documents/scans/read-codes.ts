@@ -49,8 +49,11 @@ async function codesIn(
   });
 }
 
-/** Our codes on the page. It looks at its four corners, as one small image, and at the rest only if they have none. */
-export async function readCodes(gray: Pixels): Promise<FoundCode[]> {
+/**
+ * Our codes on the page. It looks at its four corners, as one small image, and at the rest only if they have none.
+ * `isWorthIt` is asked before it tries harder on a page without any.
+ */
+export async function readCodes(gray: Pixels, isWorthIt: () => Promise<boolean>): Promise<FoundCode[]> {
   const side = Math.floor(Math.min(gray.width, gray.height) / 5);
   const [skippedX, skippedY] = [gray.width - 2 * side, gray.height - 2 * side];
   const data = new Uint8Array(4 * side * side);
@@ -69,6 +72,7 @@ export async function readCodes(gray: Pixels): Promise<FoundCode[]> {
     ]))
       found.set(text, code);
     if (found.size >= 3) break;
+    if (found.size === 0 && !(await isWorthIt())) return [];
   }
   return [...(found.size > 0 ? found : new Map(await codesIn(gray, (point) => point))).values()];
 }

@@ -1,7 +1,7 @@
 /** The process behind `readStack`. */
 import { present } from "#base/assert.ts";
 import { isTimeShort, nextInput, serveReader } from "../far-side.ts";
-import { type Pattern, patternOf, recognize, refine, scanOf } from "./align.ts";
+import { type Pattern, patternOf, recognize, refine, type Scan, scanOf } from "./align.ts";
 import { isBlank } from "./is-blank.ts";
 import { openPages, type Pages } from "./open-pages.ts";
 import { decodeJpeg, grayOf, jpegOf, openImage, type Pixels, reduced } from "./pixels.ts";
@@ -24,11 +24,21 @@ async function patternsOf({ pages, pictures }: Blank): Promise<Pattern[]> {
   return patterns;
 }
 
-/** Null if the page has no codes. */
-async function byCodes(gray: Pixels, blank: Blank): Promise<Finding | null> {
-  const codes = await readCodes(gray);
+async function identify(gray: Pixels, blank: Blank): Promise<Finding> {
+  let looked: Promise<{ scan: Scan; isEmpty: boolean }> | undefined;
+  const look = () => {
+    looked ??= scanOf(gray).then(async (scan) => ({ scan, isEmpty: await isBlank(gray, scan) }));
+    return looked;
+  };
+  const codes = await readCodes(gray, async () => !(await look()).isEmpty);
   const [first] = codes;
-  if (first === undefined) return null;
+  if (first === undefined) {
+    const { scan, isEmpty } = await look();
+    if (isEmpty) return { kind: "blank" };
+    const found = recognize(scan, await patternsOf(blank), lastPage % blank.pages.length);
+    lastPage = found?.pages[0] ?? lastPage;
+    return found === null ? { kind: "unknown" } : { kind: "recognized", ...found };
+  }
   const { exam, copy, page } = first;
   // Two sheets went through the feeder together, or a corner is folded over.
   if (codes.some((code) => code.exam !== exam || code.copy !== copy || code.page !== page))
@@ -42,26 +52,19 @@ async function byCodes(gray: Pixels, blank: Blank): Promise<Finding | null> {
   return { kind: "coded", copy, page, map: refine(await scanOf(gray), pattern, map) };
 }
 
-async function byLook(gray: Pixels, blank: Blank): Promise<Finding> {
-  const scan = await scanOf(gray);
-  if (await isBlank(gray, scan)) return { kind: "blank" };
-  const found = recognize(scan, await patternsOf(blank), lastPage % blank.pages.length);
-  lastPage = found?.pages[0] ?? lastPage;
-  return found === null ? { kind: "unknown" } : { kind: "recognized", ...found };
-}
-
 async function readPage(pages: Pages, index: number, blank: Blank | null): Promise<StackChunk> {
-  // Taking the copier's own file is several times faster than drawing the page. With codes, it doesn't matter how it lies.
+  // Taking the copier's own file is several times faster than drawing the page. What it is tells how it lies.
   const own = blank && (await pages.jpegOn?.(index));
   const decoded = own && (await decodeJpeg(own).catch(() => null));
-  const coded = blank && decoded ? await byCodes(reduced(decoded, true), blank) : null;
-  if (own && coded?.kind === "coded") return { jpeg: own, finding: coded };
+  const finding = blank && decoded ? await identify(reduced(decoded, true), blank) : null;
+  if (own && finding !== null && finding.kind !== "unknown") return { jpeg: own, finding };
   const { pixels } = await pages.draw(index);
   const jpeg = await jpegOf(pixels);
-  // A damaged picture is drawn as an empty page.
-  if (blank === null || (own && !decoded)) return { jpeg, finding: { kind: "unknown" } };
-  const gray = reduced(pixels, true);
-  return { jpeg, finding: (decoded ? coded : await byCodes(gray, blank)) ?? (await byLook(gray, blank)) };
+  // A damaged picture is drawn as an empty page, which must not pass for blank.
+  return {
+    jpeg,
+    finding: blank === null || own ? { kind: "unknown" } : await identify(reduced(pixels, true), blank),
+  };
 }
 
 await serveReader(async function* (bytes): AsyncGenerator<StackChunk> {
