@@ -73,6 +73,7 @@ export const uncoveredTables: Excuses = {
     "password_reset_requests",
     "moderation_backlog",
     "thread_answering",
+    "skill_updates",
     "waiting_pushes",
   ],
   "They record emails, pushes and reminders, which the test compares as they are sent.": [

@@ -21,7 +21,7 @@ const all = {
     ...assignedSecrets,
     ...sectionSecrets,
     ...participationSecrets,
-    // Last, because one of them mutes `friend`.
+    // One of them mutes `friend`, so those that follow can't use that person.
     ...personalSecrets,
     ...paperSecrets,
   ],
