@@ -16,7 +16,7 @@ const person = (who: string) => people[who] ?? assert.fail(who);
 const call = (who: string, name: string) => kernel.call(person(who).token, name, inputs[name]?.() ?? {});
 
 /** Their times are on the page anyway. `anonymous-grading.test.ts` checks submissions whose names are hidden. */
-const datedOpenly = ["threads", "replies", "moderation_cases", "submissions"];
+const datedOpenly = ["threads", "replies", "moderation_cases", "submissions", "paper_regrade_requests"];
 
 test("an id has no time if it stands for a student's row and the answer doesn't name them", async () => {
   const tables = new Map(registry.slices.flatMap((slice) => Object.entries(slice.tables)));

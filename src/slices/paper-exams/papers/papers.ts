@@ -1,5 +1,6 @@
 /** Loads papers, and says what state they're in. */
 
+import { uuidv4 } from "#base/ids.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { FactSource } from "#slices/activities/api.ts";
@@ -84,9 +85,10 @@ export function requireRoomForPapers(number: number): void {
 }
 
 /** The row of a paper without pages. */
-export function newPaper({ newId }: Pick<Writing, "newId">, exam: ExamRow, number: number): PaperRow {
+export function newPaper({ random }: Pick<Writing, "random">, exam: ExamRow, number: number): PaperRow {
   return {
-    id: newId(),
+    // A time in the id would tell a grader whose homework it is.
+    id: uuidv4(random(16)),
     course_id: exam.course_id,
     exam_id: exam.id,
     number,
