@@ -18,6 +18,8 @@ const limitedOtherwise: Readonly<Record<string, string>> = {
   "courses.uploadRoster": anImport,
   "grades.uploadGradeImport": anImport,
   "identity.uploadPeopleImport": anImport,
+  "paper-exams.uploadHomeworkPages":
+    "a student has at most 40 pages in each homework, and the files aren't kept",
   "question-bank.uploadItemImport": anImport,
   "rosters.uploadOneRoster": anImport,
   "course-import.uploadCourseImport":

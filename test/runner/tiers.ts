@@ -33,6 +33,7 @@ export const systemTests = [
   "src/app/releases/term/interrupted.test.ts",
   "src/app/telemetry/tracing.test.ts",
   "src/engines/blobs/local/crash.test.ts",
+  "src/slices/paper-exams/paper-exams.test.ts",
   "test/noninterference/noninterference.test.ts",
   "test/noninterference/mirror.test.ts",
   "test/runner/run.test.ts",
