@@ -24,7 +24,7 @@ export const systemTests = [
   "src/app/encryption/encryption.test.ts",
   "src/app/fleet/fleet.test.ts",
   "src/app/heavy-reads/heavy-reader.test.ts",
-  "src/app/journeys/{journey-cli,journey-grpc,restored-copy}.test.ts",
+  "src/app/journeys/{journey-cli,journey-grpc,paper-scans,restored-copy}.test.ts",
   "src/app/lifecycle/{other-releases,read-only-program,serve,stopping}.test.ts",
   "src/app/migrations/generate.test.ts",
   "src/app/move/move.test.ts",
@@ -33,7 +33,7 @@ export const systemTests = [
   "src/app/releases/term/interrupted.test.ts",
   "src/app/telemetry/tracing.test.ts",
   "src/engines/blobs/local/crash.test.ts",
-  "src/slices/paper-exams/paper-exams.test.ts",
+
   "test/noninterference/noninterference.test.ts",
   "test/noninterference/mirror.test.ts",
   "test/runner/run.test.ts",

@@ -24,6 +24,8 @@ export async function scanExam(school: SchoolBehindTransport, courseId: string):
   for (const id of [examId, homeworkId]) await upload("uploadBlankExam", id, sampleExam);
   for (const file of [sampleExam, looseSheet]) await upload("uploadScans", examId, file);
   await school.must("teacher", "activities.updateActivity", { activityId: homeworkId, published: true });
+  const uploadId = await school.upload("student", "notes.pdf", looseSheet);
+  await school.must("student", "paper-exams.uploadHomeworkPages", { examId: homeworkId, uploadId });
   const { papers } = await teach<{ papers: ScannedExam[] }>("listPapers", { examId });
   const paperId = papers[0]?.paperId ?? "";
   const { questions } = await teach<{ questions: ScannedExam[] }>("getPaper", { paperId });
