@@ -1,5 +1,4 @@
 /** What the tests of paper exams share. */
-import assert from "node:assert/strict";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";

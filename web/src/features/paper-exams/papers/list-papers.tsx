@@ -109,7 +109,7 @@ function Histogram({ counts }: { readonly counts: readonly number[] }) {
       aria-label={text("paper.histogram", { counts: counts.join(", ") })}
     >
       {Object.entries(counts).map(([tenth, count]) => (
-<span key={tenth} style={{ blockSize: `${(100 * count) / most}%` }} />
+        <span key={tenth} style={{ blockSize: `${(100 * count) / most}%` }} />
       ))}
     </span>
   );
