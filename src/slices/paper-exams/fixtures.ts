@@ -62,7 +62,7 @@ export async function buildPaperExam(test: Builder, token: string, { text = "Why
   return { examId, questionId: questions[0]?.questionId ?? "" };
 }
 
-/** A paper that is ready to be graded. `writing` stands for its scan. */
+/** A paper that is ready to be graded. `writing` is the content of its scan. */
 export async function buildPaper(
   test: Builder,
   examId: string,

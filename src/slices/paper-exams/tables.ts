@@ -228,7 +228,7 @@ export const paperExamsTables = declareTables({
       version: integer,
       course_id: text,
       paper_id: text,
-      /** Null if the grade was taken back, because the answer's pages changed. */
+      /** Null if the grade was removed, because the answer's pages changed. */
       hundredths: integer.orNull,
       changed_by: text.orNull,
       changed_at: integer,
