@@ -39,7 +39,8 @@ function writeGrades(pdf: Pdf, lines: MarkedPaper["lines"]): void {
 
 await serveChunks(async function* (): AsyncGenerator<Uint8Array> {
   for (let paper = await nextInput<MarkedPaper>(); paper !== null; paper = await nextInput<MarkedPaper>()) {
-    const pdf = newPdf();
+    // Without the time, the same paper always gives the same file, which is stored once.
+    const pdf = newPdf({ info: { Creator: "Lyceum", CreationDate: new Date(0) } });
     writeGrades(pdf, paper.lines);
     for (const { jpeg, box, name, notes } of paper.pages) {
       const page = { width: box.right - box.left, height: box.bottom - box.top };
