@@ -43,6 +43,7 @@ import { openDestinations, openDocumentReader, openMediaServer } from "./open-de
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
 import { modelFilesIn, modelsOn, openModelHost } from "./open-models.ts";
+import { openRunner } from "./open-runner.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
 import { openTransports } from "./open-transports.ts";
 import { type Helpers, startHelpers } from "./processes/supervisor.ts";
@@ -221,6 +222,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       mailer,
       ...destinations,
       mediaServer: openMediaServer(config),
+      runner: openRunner(config),
       textIndex,
       embedder,
       slices: dependencies.slices ?? slices,

@@ -6,11 +6,13 @@ declare module "yauzl" {
     readonly extraFields: readonly unknown[];
     readonly uncompressedSize: number;
     readonly compressedSize: number;
+    readonly externalFileAttributes: number;
     /** 0 is stored, 8 is deflated. */
     readonly compressionMethod: number;
     isEncrypted(): boolean;
   }
   export interface ZipFile {
+    readonly entryCount: number;
     eachEntry(): AsyncIterable<Entry>;
     openReadStreamPromise(entry: Entry): Promise<import("node:stream").Readable>;
     readLocalFileHeaderPromise(

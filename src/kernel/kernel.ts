@@ -86,6 +86,7 @@ export interface KernelDependencies {
   readonly kafka?: Services["kafka"] | undefined;
   readonly mlflow?: Services["mlflow"] | undefined;
   readonly mediaServer?: Services["mediaServer"] | undefined;
+  readonly runner?: Services["runner"] | undefined;
   readonly textIndex: TextIndex;
   /** Without one, search only knows words. */
   readonly embedder?: Embedder | undefined;
@@ -230,6 +231,7 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
     kafka: dependencies.kafka ?? null,
     mlflow: dependencies.mlflow ?? null,
     mediaServer: dependencies.mediaServer ?? null,
+    runner: dependencies.runner ?? null,
     textIndex,
     embedder: dependencies.embedder ?? noEmbedder,
     publicUrl,

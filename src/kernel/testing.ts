@@ -93,6 +93,7 @@ export interface TestKernelOptions {
   /** Default: one that can call 127.0.0.1, and resolves no names. */
   readonly outbound?: KernelDependencies["outbound"];
   readonly kafka?: KernelDependencies["kafka"];
+  readonly runner?: KernelDependencies["runner"];
   readonly mlflow?: KernelDependencies["mlflow"];
   readonly convertSlides?: KernelDependencies["documents"]["convertSlides"];
   readonly mediaServer?: KernelDependencies["mediaServer"];
@@ -143,6 +144,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
     websiteOutbound: outbound,
     kafka: options.kafka,
     mlflow: options.mlflow,
+    runner: options.runner,
     mediaServer: options.mediaServer,
     slices: options.slices,
     authenticator: options.authenticator?.(tokens) ?? actorAuthenticator,

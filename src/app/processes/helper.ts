@@ -19,6 +19,7 @@ import { openLimiter } from "../open-bus.ts";
 import { openDestinations, openDocumentReader, openMediaServer } from "../open-destinations.ts";
 import { openMailer } from "../open-mailer.ts";
 import { modelFilesIn, modelsOn } from "../open-models.ts";
+import { openRunner } from "../open-runner.ts";
 import { openTransports } from "../open-transports.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { needsOfRoles } from "../settings/roles.ts";
@@ -76,6 +77,7 @@ const kernel = await openKernel({
   ...openDestinations(config),
   mailer: openMailer(config),
   mediaServer: openMediaServer(config),
+  runner: openRunner(config),
   textIndex: main.remote("textIndex", {
     get knownPosition() {
       return state().indexPosition;

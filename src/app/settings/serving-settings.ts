@@ -112,7 +112,7 @@ export const servingSettings = {
   }),
 } as const;
 
-function networks(text: string): readonly string[] | null {
+export function networks(text: string): readonly string[] | null {
   const parts = text.split(",").map((part) => part.trim());
   return parts.every(isNetwork) ? parts : null;
 }

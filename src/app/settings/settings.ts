@@ -1,6 +1,7 @@
 /** The list of all settings. `config.ts` reads their values. */
 import { clusterSettings, processSettings } from "./cluster-settings.ts";
 import { chatModelSettings, embeddingSettings } from "./model-settings.ts";
+import { runnerSettings } from "./runner-settings.ts";
 import { integrationSettings, mailSettings } from "./service-settings.ts";
 import { servingSettings } from "./serving-settings.ts";
 import { setting } from "./setting.ts";
@@ -21,6 +22,7 @@ export const settings = {
   ...processSettings,
   ...embeddingSettings,
   ...integrationSettings,
+  ...runnerSettings,
   logLevel: setting<LogLevel>({
     name: "log-level",
     summary: "The least severe messages to log.",

@@ -14,7 +14,10 @@ export interface CommandOptions {
 }
 
 /** Throws `Unavailable` if the tool isn't installed. The tool passes none of our environment on to a container. */
-export async function runCommand([tool = "", ...args]: readonly string[], options: CommandOptions = {}): Promise<Execution> {
+export async function runCommand(
+  [tool = "", ...args]: readonly string[],
+  options: CommandOptions = {},
+): Promise<Execution> {
   const { stdin = "", seconds = 120, bytesMax = outputBytesMax, keepsEnd = false, signal } = options;
   const child = spawn(tool, args, { killSignal: "SIGKILL", ...(signal && { signal }) });
   let ending: Execution["ending"] = "exited";
@@ -37,7 +40,12 @@ export async function runCommand([tool = "", ...args]: readonly string[], option
   const timer = setTimeout(() => stop("time"), 1_000 * seconds);
   try {
     const [status] = await once(child, "close");
-    return { ending, status: status ?? 137, stdout: texts.stdout.toString(), stderr: texts.stderr.toString() };
+    return {
+      ending,
+      status: status ?? 137,
+      stdout: texts.stdout.toString(),
+      stderr: texts.stderr.toString(),
+    };
   } catch (cause) {
     signal?.throwIfAborted();
     throw new Unavailable(`${tool} isn't installed.`, { cause });
@@ -51,5 +59,7 @@ export const hasSucceeded = ({ ending, status }: Execution) => ending === "exite
 /** For the engine's own steps, whose failure is never the student's. Returns the output. */
 export function requireSuccess(execution: Execution): string {
   if (hasSucceeded(execution)) return execution.stdout;
-  throw new Unavailable(`The container engine failed: ${execution.stderr.trim().slice(-300) || execution.ending}`);
+  throw new Unavailable(
+    `The container engine failed: ${execution.stderr.trim().slice(-300) || execution.ending}`,
+  );
 }

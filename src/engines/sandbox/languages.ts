@@ -14,8 +14,17 @@ const each = (pattern: string) => `find . -type f \\( ${pattern} \\) -print0 | x
 
 export const languages: Readonly<Record<ProgrammingLanguage, Language>> = {
   python: { image: "docker.io/library/python:3.13-slim", endings: [".py"], start: 'python3 "./$1"' },
-  javascript: { image: "docker.io/library/node:24-slim", endings: [".js", ".mjs", ".cjs"], start: 'node "./$1"' },
-  c: { image: "docker.io/library/gcc:15", endings: [".c"], compile: `${each("-name '*.c'")} sh -c 'gcc -O2 -o /tmp/program "$@" -lm' sh`, start: "/tmp/program" },
+  javascript: {
+    image: "docker.io/library/node:24-slim",
+    endings: [".js", ".mjs", ".cjs"],
+    start: 'node "./$1"',
+  },
+  c: {
+    image: "docker.io/library/gcc:15",
+    endings: [".c"],
+    compile: `${each("-name '*.c'")} sh -c 'gcc -O2 -o /tmp/program "$@" -lm' sh`,
+    start: "/tmp/program",
+  },
   cpp: {
     image: "docker.io/library/gcc:15",
     endings: [".cpp", ".cc"],

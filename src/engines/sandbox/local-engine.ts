@@ -34,7 +34,13 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
   const { purpose, mebibytes } = spec;
   const isProgram = purpose === "program";
   return [
-    ["--network=none", "--cap-drop=ALL", "--security-opt=no-new-privileges", "--log-driver=none", "--label=lyceum=run"],
+    [
+      "--network=none",
+      "--cap-drop=ALL",
+      "--security-opt=no-new-privileges",
+      "--log-driver=none",
+      "--label=lyceum=run",
+    ],
     ["--ulimit=core=0", `--ulimit=fsize=${diskOf(spec) * 1024 ** 2}`],
     // Podman would pass on the machine's proxy settings with their passwords, and add folders without a limit.
     tool === "podman" ? ["--http-proxy=false", "--read-only-tmpfs=false"] : [],
@@ -43,7 +49,9 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
       : ["--user=0:0", ...rootCapabilities.map((name) => `--cap-add=${name}`)],
     // gVisor would need to be told to open the proxy's socket.
     can.hasGvisor && purpose !== "setup" ? ["--runtime=runsc"] : [],
-    can.hasMemory ? [`--memory=${mebibytes}m`, `--memory-swap=${mebibytes}m`] : [`--ulimit=data=${mebibytes * 1024 ** 2}`],
+    can.hasMemory
+      ? [`--memory=${mebibytes}m`, `--memory-swap=${mebibytes}m`]
+      : [`--ulimit=data=${mebibytes * 1024 ** 2}`],
     can.hasProcesses ? [`--pids-limit=${processesMax}`] : [`--ulimit=nproc=${processesMax}`],
     can.hasCpus ? ["--cpus=1"] : [],
     can.hasQuota && !isProgram ? [`--storage-opt=size=${diskOf(spec)}m`] : [],
@@ -53,7 +61,9 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
 /** Engines ignore some limits with only a warning, so this looks at them from inside. */
 async function abilitiesOf({ tool, image }: LocalEngineOptions): Promise<Abilities> {
   const inside = (flags: readonly string[], script: string) =>
-    runCommand([tool, "run", "--rm", "--network=none", "--entrypoint=sh", ...flags, image, "-c", script], { seconds: 600 });
+    runCommand([tool, "run", "--rm", "--network=none", "--entrypoint=sh", ...flags, image, "-c", script], {
+      seconds: 600,
+    });
   requireSuccess(await inside([], "true"));
   const shows = async (flag: string, files: string, value: number) =>
     (await inside([flag], `cd /sys/fs/cgroup && cat ${files}`)).stdout.split(/\s/).includes(String(value));
@@ -70,13 +80,21 @@ async function abilitiesOf({ tool, image }: LocalEngineOptions): Promise<Abiliti
 export async function openLocalEngine(options: LocalEngineOptions): Promise<ContainerEngine> {
   const { tool, isAllowed } = options;
   const can = await abilitiesOf(options);
-  const enforced: Record<SandboxLimit, boolean> = { memory: can.hasMemory, processes: can.hasProcesses, disk: can.hasQuota, network: true };
+  const enforced: Record<SandboxLimit, boolean> = {
+    memory: can.hasMemory,
+    processes: can.hasProcesses,
+    disk: can.hasQuota,
+    network: true,
+  };
 
   /** Without a quota, the container's size is looked at every few seconds. */
   async function watchDisk(name: string, mebibytes: number, signal: AbortSignal): Promise<void> {
     for (;;) {
       await sleep(2_000, null, { signal });
-      const { stdout } = await runCommand([tool, "container", "inspect", "--size", "--format={{.SizeRw}}", name], { signal });
+      const { stdout } = await runCommand(
+        [tool, "container", "inspect", "--size", "--format={{.SizeRw}}", name],
+        { signal },
+      );
       if (Number(stdout) > mebibytes * 1024 ** 2) return;
     }
   }
@@ -87,27 +105,62 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
     const proxy = spec.purpose === "setup" ? cleanUp.use(await openSetupProxy(isAllowed)) : null;
     const mounts = proxy === null ? [] : [`--volume=${proxy.folder}:${proxyFolder}:z`];
     // Only for commands, or they would be saved with the image.
-    const variables = proxy === null ? [] : ["http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY"].map((each) => `--env=${each}=${proxyUrl}`);
-    cleanUp.defer(async () => void (await runCommand([tool, "rm", "--force", "--volumes", ...(tool === "podman" ? ["--time=0"] : []), name])));
+    const variables =
+      proxy === null
+        ? []
+        : ["http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY"].map(
+            (each) => `--env=${each}=${proxyUrl}`,
+          );
+    cleanUp.defer(
+      async () =>
+        void (await runCommand([
+          tool,
+          "rm",
+          "--force",
+          "--volumes",
+          ...(tool === "podman" ? ["--time=0"] : []),
+          name,
+        ])),
+    );
     const lasting = ["--entrypoint=sleep", spec.image, String(Math.ceil(spec.seconds))];
-    requireSuccess(await runCommand([tool, "run", "--detach", "--rm", `--name=${name}`, ...mounts, ...flagsOf(spec, can, tool), ...lasting], { signal, seconds: 600 }));
+    requireSuccess(
+      await runCommand(
+        [
+          tool,
+          "run",
+          "--detach",
+          "--rm",
+          `--name=${name}`,
+          ...mounts,
+          ...flagsOf(spec, can, tool),
+          ...lasting,
+        ],
+        { signal, seconds: 600 },
+      ),
+    );
 
     const [watching, full] = [new AbortController(), new AbortController()];
     cleanUp.defer(() => watching.abort());
     if (!can.hasQuota && spec.purpose !== "program")
-      watchDisk(name, diskOf(spec), watching.signal).then(() => full.abort(), () => {});
+      watchDisk(name, diskOf(spec), watching.signal).then(
+        () => full.abort(),
+        () => {},
+      );
     const run: Container["run"] = async (script, { args = [], ...limits } = {}) => {
       const command = [tool, "exec", "--interactive", ...variables, name, "sh", "-c", script, "sh", ...args];
-      return runCommand(command, { ...limits, signal: AbortSignal.any([signal, full.signal]) }).catch((error: unknown) => {
-        if (!full.signal.aborted) throw error;
-        return { ending: "disk", status: 137, stdout: "", stderr: "" };
-      });
+      return runCommand(command, { ...limits, signal: AbortSignal.any([signal, full.signal]) }).catch(
+        (error: unknown) => {
+          if (!full.signal.aborted) throw error;
+          return { ending: "disk", status: 137, stdout: "", stderr: "" };
+        },
+      );
     };
     if (proxy !== null) requireSuccess(await run('perl -e "$1"', { args: [forwarder] }));
     const kept = cleanUp.move();
     return {
       run,
-      saveAs: async (image) => void requireSuccess(await runCommand([tool, "commit", name, image], { signal, seconds: 900 })),
+      saveAs: async (image) =>
+        void requireSuccess(await runCommand([tool, "commit", name, image], { signal, seconds: 900 })),
       [Symbol.asyncDispose]: () => kept.disposeAsync(),
     };
   }
@@ -120,6 +173,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
       unenforced: (["memory", "processes", "disk"] as const).filter((limit) => !enforced[limit]),
     },
     start,
-    hasImage: async (image) => hasSucceeded(await runCommand([tool, "image", "inspect", "--format={{.Id}}", image])),
+    hasImage: async (image) =>
+      hasSucceeded(await runCommand([tool, "image", "inspect", "--format={{.Id}}", image])),
   };
 }

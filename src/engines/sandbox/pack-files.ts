@@ -18,12 +18,12 @@ const filesMax = 5_000;
 /** In the upper half of an entry's attributes (APPNOTE 4.4.15). */
 const [typeBits, regularFile] = [0o170000, 0o100000];
 
-/** The files in a ZIP archive, without the one folder that holds them all. Throws `UnsafeArchive`. */
+/** The files in a ZIP archive. Throws `UnsafeArchive`. */
 export async function unzip(archive: Buffer, bytesMax: number): Promise<NamedFile[]> {
   const files: NamedFile[] = [];
   let bytes = 0;
   try {
-    const zip = await yauzl.fromBufferPromise(archive);
+    const zip = await yauzl.fromBufferPromise(archive, { lazyEntries: true });
     if (zip.entryCount > filesMax) throw new UnsafeArchive(`The archive has more than ${filesMax} files.`);
     for await (const entry of namedEntries(zip)) {
       const path = entry.fileName;
@@ -32,15 +32,27 @@ export async function unzip(archive: Buffer, bytesMax: number): Promise<NamedFil
         throw new UnsafeArchive(`${path} is a link. Put the file itself into the archive.`);
       // yauzl refuses an entry that is larger than it says.
       bytes += entry.uncompressedSize;
-      if (bytes > bytesMax) throw new UnsafeArchive(`The archive has more than ${Math.floor(bytesMax / 1e6)} MB when it's unpacked.`);
+      if (bytes > bytesMax)
+        throw new UnsafeArchive(
+          `The archive has more than ${Math.floor(bytesMax / 1e6)} MB when it's unpacked.`,
+        );
       files.push({ path, content: await buffer(await zip.openReadStreamPromise(entry)) });
     }
   } catch (cause) {
     if (cause instanceof UnsafeArchive) throw cause;
-    throw new UnsafeArchive("The archive is damaged, has a password, or has a path that leads outside it.", { cause });
+    throw new UnsafeArchive("The archive is damaged, has a password, or has a path that leads outside it.", {
+      cause,
+    });
   }
+  return files;
+}
+
+/** Removes the one folder that holds all files, if there is one. */
+export function withoutTopFolder(files: readonly NamedFile[]): readonly NamedFile[] {
   const folder = /^[^/]+\//.exec(files[0]?.path ?? "")?.[0] ?? "";
-  return files.every(({ path }) => path.startsWith(folder)) ? files.map((file) => ({ ...file, path: file.path.slice(folder.length) })) : files;
+  return files.every(({ path }) => path.startsWith(folder))
+    ? files.map((file) => ({ ...file, path: file.path.slice(folder.length) }))
+    : files;
 }
 
 /** Of two files with one path, the later one counts. The same files always give the same bytes. Throws `UnsafeArchive`. */
@@ -50,7 +62,12 @@ export function packFiles(files: readonly NamedFile[]): Promise<Buffer> {
   for (const [name, content] of byPath) {
     const parts = name.split("/");
     const isInFile = parts.some((_, at) => at > 0 && byPath.has(parts.slice(0, at).join("/")));
-    if (isInFile || parts.some((part) => ["", ".", ".."].includes(part) || part.includes("\0") || Buffer.byteLength(part) > 255))
+    if (
+      isInFile ||
+      parts.some(
+        (part) => ["", ".", ".."].includes(part) || part.includes("\0") || Buffer.byteLength(part) > 255,
+      )
+    )
       throw new UnsafeArchive(`A file can't have the path ${name.slice(0, 100)}.`);
     tar.entry({ name, mode: 0o755, mtime: new Date(Date.UTC(2020, 0)) }, content);
   }

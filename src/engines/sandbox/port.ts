@@ -1,8 +1,14 @@
 /** Runs students' code in containers that someone else's engine isolates: Podman, Docker or Kubernetes. */
 import { z } from "zod";
 
-export const ProgrammingLanguage = z.enum(["python", "java", "c", "cpp", "javascript"]).meta({ id: "ProgrammingLanguage" });
+export const ProgrammingLanguage = z
+  .enum(["python", "java", "c", "cpp", "javascript"])
+  .meta({ id: "ProgrammingLanguage" });
 export type ProgrammingLanguage = z.output<typeof ProgrammingLanguage>;
+
+/** Each of these has a container image, which the admin can replace. */
+export const ImageName = z.enum([...ProgrammingLanguage.options, "autograder"]);
+export type ImageName = z.output<typeof ImageName>;
 
 /** Time and output aren't among them, because the runner enforces those itself. */
 export const SandboxLimit = z.enum(["memory", "processes", "disk", "network"]).meta({ id: "SandboxLimit" });
@@ -34,7 +40,12 @@ const common = {
 };
 
 /** The expected outputs are never part of it, so no code can read them. `seconds` is for each input. */
-export const ProgramOrder = z.object({ ...common, language: ProgrammingLanguage, main: z.string(), inputs: z.array(z.string()) });
+export const ProgramOrder = z.object({
+  ...common,
+  language: ProgrammingLanguage,
+  main: z.string(),
+  inputs: z.array(z.string()),
+});
 export type ProgramOrder = z.output<typeof ProgramOrder>;
 
 /** `source` is the autograder as a tar archive, and `digest` its SHA-256. */
@@ -61,7 +72,11 @@ export const Build = z.object({ isBuilt: z.boolean(), log: z.string() });
 export type Build = z.output<typeof Build>;
 
 /** `results` is the text of results.json, or null. There is no `execution` if the build failed. */
-export const AutograderOutcome = z.object({ build: Build, execution: Execution.nullable(), results: z.string().nullable() });
+export const AutograderOutcome = z.object({
+  build: Build,
+  execution: Execution.nullable(),
+  results: z.string().nullable(),
+});
 export type AutograderOutcome = z.output<typeof AutograderOutcome>;
 
 /** Whatever the code does is an outcome. Everything throws `Unavailable` if the runner or its engine fails, and can then be repeated. */

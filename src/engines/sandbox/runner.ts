@@ -4,16 +4,23 @@ import { Unavailable } from "../errors.ts";
 import { hasSucceeded, requireSuccess } from "./command.ts";
 import type { Container, ContainerEngine } from "./engine.ts";
 import { languages } from "./languages.ts";
-import { type Autograder, type Build, type Execution, type ProgrammingLanguage, type Runner, resultsBytesMax } from "./port.ts";
+import {
+  type Autograder,
+  type Build,
+  type Execution,
+  type ImageName,
+  type Runner,
+  resultsBytesMax,
+} from "./port.ts";
 
 export interface RunnerOptions {
   /** Called until it succeeds, so that an engine can be installed while Lyceum runs. */
   openEngine(): Promise<ContainerEngine>;
   /** Replaces the usual ones. */
-  readonly images: Partial<Record<ProgrammingLanguage | "autograder", string>>;
+  readonly images: Partial<Record<ImageName, string>>;
 }
 
-export const autograderImage = "docker.io/gradescope/autograder-base:ubuntu-22.04";
+const autograderImage = "docker.io/gradescope/autograder-base:ubuntu-22.04";
 
 const compileSeconds = 60;
 const setup = { seconds: 1_800, mebibytes: 4_096 };
@@ -21,11 +28,19 @@ const setup = { seconds: 1_800, mebibytes: 4_096 };
 const slackSeconds = 15;
 
 /** Runs a script for at most `seconds`, measured inside the container. */
-async function timed(container: Container, script: string, options: NonNullable<Parameters<Container["run"]>[1]> & { seconds: number }): Promise<Execution> {
+async function timed(
+  container: Container,
+  script: string,
+  options: NonNullable<Parameters<Container["run"]>[1]> & { seconds: number },
+): Promise<Execution> {
   const { seconds, args = [] } = options;
   const began = performance.now();
   const limited = 'limit=$1 script=$2; shift 2; exec timeout --signal=KILL "$limit" sh -c "$script" sh "$@"';
-  const execution = await container.run(limited, { ...options, args: [String(seconds), script, ...args], seconds: seconds + slackSeconds });
+  const execution = await container.run(limited, {
+    ...options,
+    args: [String(seconds), script, ...args],
+    seconds: seconds + slackSeconds,
+  });
   if (execution.ending !== "exited" || execution.status !== 137) return execution;
   // The kernel ends a process that has too much memory with the same signal.
   return { ...execution, ending: performance.now() - began >= 1_000 * seconds ? "time" : "memory" };
@@ -47,13 +62,18 @@ export function createRunner({ openEngine, images }: RunnerOptions): Runner {
     return opened;
   }
   const base = images.autograder ?? autograderImage;
-  const imageOf = ({ digest }: Autograder) => `localhost/lyceum-autograder:${hash("sha256", base + digest).slice(0, 32)}`;
+  const imageOf = ({ digest }: Autograder) =>
+    `localhost/lyceum-autograder:${hash("sha256", base + digest).slice(0, 32)}`;
   const building = new Map<string, Promise<Build>>();
 
   async function runSetup(autograder: Autograder, signal: AbortSignal): Promise<Build> {
     if (await (await engine()).hasImage(imageOf(autograder))) return { isBuilt: true, log: "" };
-    await using container = await (await engine()).start({ ...setup, image: base, purpose: "setup", seconds: 2 * setup.seconds }, signal);
-    const unpack = "mkdir -p /autograder/source /autograder/submission /autograder/results && tar -xC /autograder/source";
+    await using container = await (await engine()).start(
+      { ...setup, image: base, purpose: "setup", seconds: 2 * setup.seconds },
+      signal,
+    );
+    const unpack =
+      "mkdir -p /autograder/source /autograder/submission /autograder/results && tar -xC /autograder/source";
     requireSuccess(await container.run(unpack, { stdin: autograder.source }));
     // Gradescope also accepts the line ends of Windows in these two.
     const script = `cd /autograder && sed -i 's/\\r$//' source/setup.sh source/run_autograder && install source/run_autograder . &&
@@ -61,11 +81,19 @@ export function createRunner({ openEngine, images }: RunnerOptions): Runner {
     const execution = await timed(container, script, { seconds: setup.seconds, keepsEnd: true });
     if (hasSucceeded(execution)) await container.saveAs(imageOf(autograder));
     else await requireAlive(container, [execution]);
-    return { isBuilt: hasSucceeded(execution), log: execution.stdout + execution.stderr + (execution.ending === "exited" ? "" : `\n[limit: ${execution.ending}]`) };
+    return {
+      isBuilt: hasSucceeded(execution),
+      log:
+        execution.stdout +
+        execution.stderr +
+        (execution.ending === "exited" ? "" : `\n[limit: ${execution.ending}]`),
+    };
   }
 
   function build(autograder: Autograder, signal: AbortSignal): Promise<Build> {
-    const running = building.get(autograder.digest) ?? runSetup(autograder, signal).finally(() => building.delete(autograder.digest));
+    const running =
+      building.get(autograder.digest) ??
+      runSetup(autograder, signal).finally(() => building.delete(autograder.digest));
     building.set(autograder.digest, running);
     return running;
   }
@@ -85,10 +113,15 @@ export function createRunner({ openEngine, images }: RunnerOptions): Runner {
     async runProgram({ language, main, inputs, files, seconds, mebibytes }, signal) {
       const { image, compile, start } = languages[language];
       const lifetime = compileSeconds + (inputs.length + 2) * (seconds + slackSeconds);
-      await using container = await (await engine()).start({ image: images[language] ?? image, purpose: "program", mebibytes, seconds: lifetime }, signal);
+      await using container = await (await engine()).start(
+        { image: images[language] ?? image, purpose: "program", mebibytes, seconds: lifetime },
+        signal,
+      );
       requireSuccess(await container.run("mkdir /tmp/work && tar -xC /tmp/work", { stdin: files }));
-      const inFolder = (script: string) => `export HOME=/tmp LANG=C.UTF-8 HEAP=${Math.floor(mebibytes / 2)}; cd /tmp/work && ${script}`;
-      const compilation = compile === undefined ? null : await timed(container, inFolder(compile), { seconds: compileSeconds });
+      const inFolder = (script: string) =>
+        `export HOME=/tmp LANG=C.UTF-8 HEAP=${Math.floor(mebibytes / 2)}; cd /tmp/work && ${script}`;
+      const compilation =
+        compile === undefined ? null : await timed(container, inFolder(compile), { seconds: compileSeconds });
       const executions: Execution[] = [];
       for (const stdin of compilation === null || hasSucceeded(compilation) ? inputs : []) {
         const execution = await timed(container, inFolder(`exec ${start}`), { stdin, seconds, args: [main] });
@@ -103,13 +136,31 @@ export function createRunner({ openEngine, images }: RunnerOptions): Runner {
     async runAutograder({ autograder, files, metadata, seconds, mebibytes }, signal) {
       const built = await build(autograder, signal);
       if (!built.isBuilt) return { build: built, execution: null, results: null };
-      await using container = await (await engine()).start({ image: imageOf(autograder), purpose: "autograder", mebibytes, seconds: seconds + 4 * slackSeconds }, signal);
-      requireSuccess(await container.run('printf %s "$1" > /autograder/submission_metadata.json && tar -xC /autograder/submission', { stdin: files, args: [metadata] }));
-      const execution = await timed(container, "cd /autograder && exec ./run_autograder 2>&1", { seconds, keepsEnd: true });
+      await using container = await (await engine()).start(
+        { image: imageOf(autograder), purpose: "autograder", mebibytes, seconds: seconds + 4 * slackSeconds },
+        signal,
+      );
+      requireSuccess(
+        await container.run(
+          'printf %s "$1" > /autograder/submission_metadata.json && tar -xC /autograder/submission',
+          { stdin: files, args: [metadata] },
+        ),
+      );
+      const execution = await timed(container, "cd /autograder && exec ./run_autograder 2>&1", {
+        seconds,
+        keepsEnd: true,
+      });
       if (execution.ending !== "exited") return { build: built, execution, results: null };
-      const read = await container.run("test -f /autograder/results/results.json && cat /autograder/results/results.json", { bytesMax: resultsBytesMax, seconds: slackSeconds });
+      const read = await container.run(
+        "test -f /autograder/results/results.json && cat /autograder/results/results.json",
+        { bytesMax: resultsBytesMax, seconds: slackSeconds },
+      );
       await requireAlive(container, [read]);
-      return { build: built, execution: read.ending === "output" ? { ...execution, ending: "output" } : execution, results: hasSucceeded(read) ? read.stdout : null };
+      return {
+        build: built,
+        execution: read.ending === "output" ? { ...execution, ending: "output" } : execution,
+        results: hasSucceeded(read) ? read.stdout : null,
+      };
     },
   };
 }

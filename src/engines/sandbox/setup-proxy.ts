@@ -37,10 +37,14 @@ while (1) {
 const refusal = "Only public addresses and the school's mirror can be reached.";
 
 /** Mount `folder` at `proxyFolder`. */
-export async function openSetupProxy(isAllowed: (address: string) => boolean): Promise<AsyncDisposable & { readonly folder: string }> {
+export async function openSetupProxy(
+  isAllowed: (address: string) => boolean,
+): Promise<AsyncDisposable & { readonly folder: string }> {
   async function targetOf(url: URL | null, usualPort: number) {
     const found = url && (await lookup(url.hostname.replace(/^\[|\]$/g, "")).catch(() => null));
-    return url && found && isAllowed(found.address) ? { host: found.address, port: Number(url.port || usualPort) } : null;
+    return url && found && isAllowed(found.address)
+      ? { host: found.address, port: Number(url.port || usualPort) }
+      : null;
   }
   const server = createServer({ requestTimeout: 0 }, async (incoming, reply) => {
     const url = URL.parse(incoming.url ?? "");

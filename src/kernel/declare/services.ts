@@ -10,6 +10,7 @@ import type { Mailer } from "#engines/mail/port.ts";
 import type { MediaServer } from "#engines/media-server/port.ts";
 import type { MlflowClient } from "#engines/mlflow/client.ts";
 import type { Outbound } from "#engines/outbound/port.ts";
+import type { Runner } from "#engines/sandbox/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { LastUse } from "../access/last-use.ts";
@@ -88,6 +89,8 @@ export interface Services {
   readonly kafka: KafkaProducer | null;
   readonly mlflow: MlflowClient | null;
   readonly mediaServer: MediaServer | null;
+  /** Runs code in containers. Null if that is switched off. */
+  readonly runner: Runner | null;
   /** This node's search index. It's derived from the store and can be a moment behind. */
   readonly textIndex: TextIndex;
   /** This node's embedding model. */

@@ -1,0 +1,30 @@
+/** Opens what runs students' code, from the settings. */
+import { Unavailable } from "#engines/errors.ts";
+import { addressRules } from "#engines/outbound/addresses.ts";
+import type { ContainerEngine } from "#engines/sandbox/engine.ts";
+import { languages } from "#engines/sandbox/languages.ts";
+import type { Runner } from "#engines/sandbox/port.ts";
+import { createRunner } from "#engines/sandbox/runner.ts";
+import type { Config } from "./settings/config.ts";
+
+async function openEngine(config: Config): Promise<ContainerEngine> {
+  const { openLocalEngine } = await import("#engines/sandbox/local-engine.ts");
+  const { isAllowed } = addressRules(config.runnerNetworks, config.privateNetworks);
+  const image = config.runnerImages.python ?? languages.python.image;
+  const problems: string[] = [];
+  for (const tool of ["podman", "docker"] as const)
+    try {
+      if (["auto", tool].includes(config.runnerEngine))
+        return await openLocalEngine({ tool, image, isAllowed });
+    } catch (error) {
+      if (!(error instanceof Unavailable)) throw error;
+      problems.push(error.message);
+    }
+  throw new Unavailable(problems.join(" "));
+}
+
+/** No engine is looked for until an assignment has tests. */
+export function openRunner(config: Config): Runner | null {
+  if (config.runnerEngine === "off") return null;
+  return createRunner({ images: config.runnerImages, openEngine: () => openEngine(config) });
+}

@@ -1,0 +1,45 @@
+/** The settings for running students' code. */
+import { ImageName } from "#engines/sandbox/port.ts";
+import { networks } from "./serving-settings.ts";
+import { setting } from "./setting.ts";
+
+const engines = ["auto", "podman", "docker", "off"] as const;
+
+type Images = Partial<Record<ImageName, string>>;
+
+function parseImages(text: string): Images | null {
+  const images: Images = {};
+  for (const pair of text.split(",")) {
+    const [, name, image] = /^\s*(\w+)=(\w[\w./:@-]*)\s*$/.exec(pair) ?? [];
+    const known = ImageName.safeParse(name);
+    if (!known.success || image === undefined) return null;
+    images[known.data] = image;
+  }
+  return images;
+}
+
+export const runnerSettings = {
+  runnerEngine: setting<(typeof engines)[number]>({
+    name: "runner-engine",
+    summary:
+      "What runs the tests of programming assignments. With auto, it's Podman or Docker, whichever works.",
+    takes: "auto, podman, docker or off",
+    fallback: "auto",
+    parse: (text) => engines.find((engine) => engine === text) ?? null,
+  }),
+  runnerImages: setting<Images>({
+    name: "runner-images",
+    summary: "Your own container images, instead of the usual ones from Docker Hub.",
+    takes: "NAME=IMAGE, separated by commas. The names are python, java, c, cpp, javascript and autograder",
+    fallback: {},
+    parse: parseImages,
+  }),
+  runnerNetworks: setting<readonly string[]>({
+    name: "runner-networks",
+    summary:
+      "The private addresses that an autograder's setup.sh may reach, such as your package mirror. By default, only the public internet.",
+    takes: "IP addresses or networks such as 10.30.0.0/24, separated by commas",
+    fallback: [],
+    parse: networks,
+  }),
+} as const;
