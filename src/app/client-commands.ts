@@ -8,6 +8,7 @@ import { createRegistry } from "#kernel/run/registry.ts";
 import { clusterCommands } from "./cluster/commands.ts";
 import { askCommand } from "./commands/ask.ts";
 import { modelCommands } from "./commands/models.ts";
+import { submitCommand } from "./commands/submit.ts";
 import { sessionOperations } from "./session-operations.ts";
 import { slices } from "./slices.ts";
 import { buildVersion, version } from "./version.ts";
@@ -26,6 +27,7 @@ export function runClientCommand(
     nodeCommands,
     composedCommands: [
       askCommand,
+      submitCommand,
       mcpCommand(registry, version, process),
       ...clusterCommands,
       ...modelCommands,

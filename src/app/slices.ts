@@ -7,6 +7,7 @@ import { activitiesSlice } from "#slices/activities/slice.ts";
 import { aiGradingSlice } from "#slices/ai-grading/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { assistantsSlice } from "#slices/assistants/slice.ts";
+import { autogradersSlice } from "#slices/autograders/slice.ts";
 import { calendarSlice } from "#slices/calendar/slice.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
 import { clusterSlice } from "#slices/cluster/slice.ts";
@@ -78,6 +79,7 @@ const owners = [
   skillsSlice,
   problemsSlice,
   paperExamsSlice,
+  autogradersSlice,
   practiceSlice,
   recommendationsSlice,
   chatSlice,

@@ -87,6 +87,7 @@ const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
     "predictions",
     "consent",
   ],
+  autograders: ["identity", "courses", "activities", "assignments"],
   "paper-exams": ["identity", "courses", "activities", "assignments", "problems"],
   problems: [
     "courses",

@@ -32,6 +32,8 @@ export interface ComposedCommand {
 
 export interface Given {
   readonly operand: string | undefined;
+  /** The same word by word, as file names with spaces need it. */
+  readonly operands: readonly string[];
   readonly options: Readonly<Record<string, unknown>>;
 }
 
@@ -77,13 +79,14 @@ export function addComposed(
     .option("--profile <name>", "use the server of this profile")
     .option("--server <address>", "use this server")
     .action(async (...given: unknown[]) => {
-      const operand = takes === undefined || given[0] === undefined ? undefined : [given[0]].flat().join(" ");
+      const operands = takes === undefined || given[0] === undefined ? [] : [given[0]].flat().map(String);
+ const operand = operands.length === 0 ? undefined : operands.join(" ");
       const options = given[takes === undefined ? 0 : 1] as Record<string, unknown> & CommonOptions;
       const run = await openRun(dependencies, options);
       const keys = new CommandKeys(run);
       onStatus(
         await keys.during(() =>
-          composed.run(handsFor(dependencies, run, keys, options), { operand, options }),
+          composed.run(handsFor(dependencies, run, keys, options), { operand, operands, options }),
         ),
       );
     });

@@ -6,6 +6,8 @@ interface Language {
   readonly image: string;
   /** Of its source files, with the dot. */
   readonly endings: readonly string[];
+  /** For compiled languages: what the file with the entry point contains. */
+  readonly entry?: string;
   readonly compile?: string;
   readonly start: string;
 }
@@ -22,18 +24,21 @@ export const languages: Readonly<Record<ProgrammingLanguage, Language>> = {
   c: {
     image: "docker.io/library/gcc:15",
     endings: [".c"],
+    entry: "main",
     compile: `${each("-name '*.c'")} sh -c 'gcc -O2 -o /tmp/program "$@" -lm' sh`,
     start: "/tmp/program",
   },
   cpp: {
     image: "docker.io/library/gcc:15",
     endings: [".cpp", ".cc"],
+    entry: "main",
     compile: `${each("-name '*.cpp' -o -name '*.cc'")} g++ -O2 -std=c++20 -o /tmp/program`,
     start: "/tmp/program",
   },
   java: {
     image: "docker.io/library/eclipse-temurin:21-jdk",
     endings: [".java"],
+    entry: "void main",
     compile: `${each("-name '*.java'")} javac -J-Xmx128m -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d /tmp/classes`,
     // The class has the name of its file, in whatever package that declares.
     start: `java -Xmx"$HEAP"m -XX:+UseSerialGC -cp /tmp/classes "$(cd /tmp/classes && find . -name "$(basename "$1" .java).class" | sed -n '1{s|^./||; s|.class$||; p}')"`,

@@ -1,5 +1,5 @@
 /** Podman and Docker, through the command line that they share. */
-import { randomUUID } from "node:crypto";
+import { randomInt, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasSucceeded, requireSuccess, runCommand } from "./command.ts";
 import type { Container, ContainerEngine, ContainerSpec } from "./engine.ts";
@@ -44,8 +44,13 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
     ["--ulimit=core=0", `--ulimit=fsize=${diskOf(spec) * 1024 ** 2}`],
     // Podman would pass on the machine's proxy settings with their passwords, and add folders without a limit.
     tool === "podman" ? ["--http-proxy=false", "--read-only-tmpfs=false"] : [],
+    // Without cgroups, processes are counted by user, so runs must not share one.
     isProgram
-      ? ["--read-only", `--tmpfs=/tmp:exec,mode=1777,size=${diskMebibytes}m`, "--user=65534:65534"]
+      ? [
+          "--read-only",
+          `--tmpfs=/tmp:exec,mode=1777,size=${diskMebibytes}m`,
+          `--user=${randomInt(20_000, 60_000)}:65534`,
+        ]
       : ["--user=0:0", ...rootCapabilities.map((name) => `--cap-add=${name}`)],
     // gVisor would need to be told to open the proxy's socket.
     can.hasGvisor && purpose !== "setup" ? ["--runtime=runsc"] : [],
@@ -159,8 +164,24 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
     const kept = cleanUp.move();
     return {
       run,
-      saveAs: async (image) =>
-        void requireSuccess(await runCommand([tool, "commit", name, image], { signal, seconds: 900 })),
+      async saveAs(image) {
+        requireSuccess(
+          await runCommand([tool, "commit", "--change=LABEL lyceum=autograder", name, image], {
+            signal,
+            seconds: 900,
+          }),
+        );
+        // An image that is still needed is built again.
+        await runCommand([
+          tool,
+          "image",
+          "prune",
+          "--all",
+          "--force",
+          "--filter=label=lyceum=autograder",
+          "--filter=until=2160h",
+        ]);
+      },
       [Symbol.asyncDispose]: () => kept.disposeAsync(),
     };
   }

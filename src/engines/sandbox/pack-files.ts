@@ -9,38 +9,38 @@ export interface NamedFile {
   readonly content: Buffer;
 }
 
-/** What is wrong with an archive, for the person who sent it. */
-export class UnsafeArchive extends Error {
-  override readonly name = "UnsafeArchive";
+/** What is wrong with some files, for the person who sent them. */
+export class UnusableFiles extends Error {
+  override readonly name = "UnusableFiles";
 }
 
 const filesMax = 5_000;
 /** In the upper half of an entry's attributes (APPNOTE 4.4.15). */
 const [typeBits, regularFile] = [0o170000, 0o100000];
 
-/** The files in a ZIP archive. Throws `UnsafeArchive`. */
+/** The files in a ZIP archive. Throws `UnusableFiles`. */
 export async function unzip(archive: Buffer, bytesMax: number): Promise<NamedFile[]> {
   const files: NamedFile[] = [];
   let bytes = 0;
   try {
     const zip = await yauzl.fromBufferPromise(archive, { lazyEntries: true });
-    if (zip.entryCount > filesMax) throw new UnsafeArchive(`The archive has more than ${filesMax} files.`);
+    if (zip.entryCount > filesMax) throw new UnusableFiles(`The archive has more than ${filesMax} files.`);
     for await (const entry of namedEntries(zip)) {
       const path = entry.fileName;
       if (path.endsWith("/") || path.startsWith("__MACOSX/")) continue;
       if (![0, regularFile].includes((entry.externalFileAttributes >>> 16) & typeBits))
-        throw new UnsafeArchive(`${path} is a link. Put the file itself into the archive.`);
+        throw new UnusableFiles(`${path} is a link. Put the file itself into the archive.`);
       // yauzl refuses an entry that is larger than it says.
       bytes += entry.uncompressedSize;
       if (bytes > bytesMax)
-        throw new UnsafeArchive(
+        throw new UnusableFiles(
           `The archive has more than ${Math.floor(bytesMax / 1e6)} MB when it's unpacked.`,
         );
       files.push({ path, content: await buffer(await zip.openReadStreamPromise(entry)) });
     }
   } catch (cause) {
-    if (cause instanceof UnsafeArchive) throw cause;
-    throw new UnsafeArchive("The archive is damaged, has a password, or has a path that leads outside it.", {
+    if (cause instanceof UnusableFiles) throw cause;
+    throw new UnusableFiles("The archive is damaged, has a password, or has a path that leads outside it.", {
       cause,
     });
   }
@@ -55,7 +55,7 @@ export function withoutTopFolder(files: readonly NamedFile[]): readonly NamedFil
     : files;
 }
 
-/** Of two files with one path, the later one counts. The same files always give the same bytes. Throws `UnsafeArchive`. */
+/** Of two files with one path, the later one counts. The same files always give the same bytes. Throws `UnusableFiles`. */
 export function packFiles(files: readonly NamedFile[]): Promise<Buffer> {
   const byPath = new Map(files.map(({ path, content }) => [path, content]));
   const tar = pack();
@@ -68,7 +68,7 @@ export function packFiles(files: readonly NamedFile[]): Promise<Buffer> {
         (part) => ["", ".", ".."].includes(part) || part.includes("\0") || Buffer.byteLength(part) > 255,
       )
     )
-      throw new UnsafeArchive(`A file can't have the path ${name.slice(0, 100)}.`);
+      throw new UnusableFiles(`A file can't have the path ${name.slice(0, 100)}.`);
     tar.entry({ name, mode: 0o755, mtime: new Date(Date.UTC(2020, 0)) }, content);
   }
   tar.finalize();

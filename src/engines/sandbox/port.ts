@@ -30,7 +30,7 @@ export const diskMebibytes = 512;
 export const outputBytesMax = 64 * 1024;
 export const resultsBytesMax = 2 * 1024 ** 2;
 
-const bytes = z.instanceof(Uint8Array);
+const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
 
 const common = {
   /** A tar archive of regular files, from `packFiles`. */

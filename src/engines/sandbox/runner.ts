@@ -1,14 +1,19 @@
 /** Runs programs and autograders on a container engine. An autograder gets the folders that Gradescope gives it. */
 import { hash } from "node:crypto";
+import { availableParallelism } from "node:os";
 import { Unavailable } from "../errors.ts";
+import { createLimiter } from "../limiter.ts";
 import { hasSucceeded, requireSuccess } from "./command.ts";
 import type { Container, ContainerEngine } from "./engine.ts";
 import { languages } from "./languages.ts";
 import {
   type Autograder,
+  type AutograderOrder,
   type Build,
   type Execution,
   type ImageName,
+  type ProgramOrder,
+  type ProgramOutcome,
   type Runner,
   resultsBytesMax,
 } from "./port.ts";
@@ -18,6 +23,8 @@ export interface RunnerOptions {
   openEngine(): Promise<ContainerEngine>;
   /** Replaces the usual ones. */
   readonly images: Partial<Record<ImageName, string>>;
+  /** How many runs go at the same time. Default: one for each core but one, and at least two. */
+  readonly runningMax?: number;
 }
 
 const autograderImage = "docker.io/gradescope/autograder-base:ubuntu-22.04";
@@ -52,7 +59,11 @@ async function requireAlive(container: Container, executions: readonly Execution
     requireSuccess(await container.run("true"));
 }
 
-export function createRunner({ openEngine, images }: RunnerOptions): Runner {
+export function createRunner({
+  openEngine,
+  images,
+  runningMax = Math.max(2, availableParallelism() - 1),
+}: RunnerOptions): Runner {
   let opened: Promise<ContainerEngine> | null = null;
   function engine(): Promise<ContainerEngine> {
     opened ??= openEngine().catch((error: unknown) => {
@@ -64,6 +75,18 @@ export function createRunner({ openEngine, images }: RunnerOptions): Runner {
   const base = images.autograder ?? autograderImage;
   const imageOf = ({ digest }: Autograder) =>
     `localhost/lyceum-autograder:${hash("sha256", base + digest).slice(0, 32)}`;
+  const limiter = createLimiter({
+    atOnceMax: runningMax,
+    ownMax: runningMax,
+    waitingMax: 1_000,
+    busy: "The runner is busy.",
+  });
+  /** Waits for a free place. After a failure, the next `status` checks the engine again. */
+  const inTurn = <Outcome>(run: () => Promise<Outcome>) =>
+    limiter.take("", run).catch((error: unknown) => {
+      if (error instanceof Unavailable) opened = null;
+      throw error;
+    });
   const building = new Map<string, Promise<Build>>();
 
   async function runSetup(autograder: Autograder, signal: AbortSignal): Promise<Build> {
@@ -98,9 +121,63 @@ export function createRunner({ openEngine, images }: RunnerOptions): Runner {
     return running;
   }
 
+  async function runProgram(
+    { language, main, inputs, files, seconds, mebibytes }: ProgramOrder,
+    signal: AbortSignal,
+  ): Promise<ProgramOutcome> {
+    const { image, compile, start } = languages[language];
+    const lifetime = compileSeconds + (inputs.length + 2) * (seconds + slackSeconds);
+    await using container = await (await engine()).start(
+      { image: images[language] ?? image, purpose: "program", mebibytes, seconds: lifetime },
+      signal,
+    );
+    requireSuccess(await container.run("mkdir /tmp/work && tar -xC /tmp/work", { stdin: files }));
+    const inFolder = (script: string) =>
+      `export HOME=/tmp LANG=C.UTF-8 HEAP=${Math.floor(mebibytes / 2)}; cd /tmp/work && ${script}`;
+    const compilation =
+      compile === undefined ? null : await timed(container, inFolder(compile), { seconds: compileSeconds });
+    const executions: Execution[] = [];
+    for (const stdin of compilation === null || hasSucceeded(compilation) ? inputs : []) {
+      const execution = await timed(container, inFolder(`exec ${start}`), { stdin, seconds, args: [main] });
+      executions.push(execution);
+      // What it has left running would slow the next input down. This spares the container's first process.
+      if (!hasSucceeded(execution)) await container.run("kill -KILL -1");
+    }
+    await requireAlive(container, compilation === null ? executions : [compilation, ...executions]);
+    return { compilation, executions };
+  }
+
+  async function runBuilt(
+    { autograder, files, metadata, seconds, mebibytes }: AutograderOrder,
+    signal: AbortSignal,
+  ) {
+    await using container = await (await engine()).start(
+      { image: imageOf(autograder), purpose: "autograder", mebibytes, seconds: seconds + 4 * slackSeconds },
+      signal,
+    );
+    const unpack = 'head -c "$1" > /autograder/submission_metadata.json && tar -xC /autograder/submission';
+    requireSuccess(
+      await container.run(unpack, {
+        stdin: Buffer.concat([Buffer.from(metadata), files]),
+        args: [String(Buffer.byteLength(metadata))],
+      }),
+    );
+    const execution = await timed(container, "cd /autograder && exec ./run_autograder 2>&1", {
+      seconds,
+      keepsEnd: true,
+    });
+    if (execution.ending !== "exited") return { execution, results: null };
+    const read = await container.run(
+      "test -f /autograder/results/results.json && cat /autograder/results/results.json",
+      { bytesMax: resultsBytesMax, seconds: slackSeconds },
+    );
+    if (read.ending !== "exited") return { execution: { ...execution, ending: read.ending }, results: null };
+    await requireAlive(container, [read]);
+    return { execution, results: hasSucceeded(read) ? read.stdout : null };
+  }
+
   return {
     build,
-
     status: () =>
       engine().then(
         ({ status }) => status,
@@ -109,57 +186,12 @@ export function createRunner({ openEngine, images }: RunnerOptions): Runner {
           return { engine: null, problem: error.message, hasGvisor: false, unenforced: [] };
         },
       ),
-
-    async runProgram({ language, main, inputs, files, seconds, mebibytes }, signal) {
-      const { image, compile, start } = languages[language];
-      const lifetime = compileSeconds + (inputs.length + 2) * (seconds + slackSeconds);
-      await using container = await (await engine()).start(
-        { image: images[language] ?? image, purpose: "program", mebibytes, seconds: lifetime },
-        signal,
-      );
-      requireSuccess(await container.run("mkdir /tmp/work && tar -xC /tmp/work", { stdin: files }));
-      const inFolder = (script: string) =>
-        `export HOME=/tmp LANG=C.UTF-8 HEAP=${Math.floor(mebibytes / 2)}; cd /tmp/work && ${script}`;
-      const compilation =
-        compile === undefined ? null : await timed(container, inFolder(compile), { seconds: compileSeconds });
-      const executions: Execution[] = [];
-      for (const stdin of compilation === null || hasSucceeded(compilation) ? inputs : []) {
-        const execution = await timed(container, inFolder(`exec ${start}`), { stdin, seconds, args: [main] });
-        executions.push(execution);
-        // What it has left running would slow the next input down. This spares the container's first process.
-        if (!hasSucceeded(execution)) await container.run("kill -KILL -1");
-      }
-      await requireAlive(container, compilation === null ? executions : [compilation, ...executions]);
-      return { compilation, executions };
-    },
-
-    async runAutograder({ autograder, files, metadata, seconds, mebibytes }, signal) {
-      const built = await build(autograder, signal);
-      if (!built.isBuilt) return { build: built, execution: null, results: null };
-      await using container = await (await engine()).start(
-        { image: imageOf(autograder), purpose: "autograder", mebibytes, seconds: seconds + 4 * slackSeconds },
-        signal,
-      );
-      requireSuccess(
-        await container.run(
-          'printf %s "$1" > /autograder/submission_metadata.json && tar -xC /autograder/submission',
-          { stdin: files, args: [metadata] },
-        ),
-      );
-      const execution = await timed(container, "cd /autograder && exec ./run_autograder 2>&1", {
-        seconds,
-        keepsEnd: true,
-      });
-      if (execution.ending !== "exited") return { build: built, execution, results: null };
-      const read = await container.run(
-        "test -f /autograder/results/results.json && cat /autograder/results/results.json",
-        { bytesMax: resultsBytesMax, seconds: slackSeconds },
-      );
-      await requireAlive(container, [read]);
+    runProgram: (order, signal) => inTurn(() => runProgram(order, signal)),
+    async runAutograder(order, signal) {
+      const built = await build(order.autograder, signal);
       return {
         build: built,
-        execution: read.ending === "output" ? { ...execution, ending: "output" } : execution,
-        results: hasSucceeded(read) ? read.stdout : null,
+        ...(built.isBuilt ? await inTurn(() => runBuilt(order, signal)) : { execution: null, results: null }),
       };
     },
   };

@@ -15,7 +15,7 @@ export const proxyFolder = "/run/lyceum";
 export const proxyUrl = "http://127.0.0.1:3128";
 
 /** Runs in the container, from a port to the socket. Debian and Ubuntu always have Perl. */
-export const forwarder = String.raw`
+export const forwarder = `
 use IO::Socket::INET; use IO::Socket::UNIX; use IO::Select;
 $SIG{CHLD} = "IGNORE";
 my $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:3128", Listen => 64) or die $!;

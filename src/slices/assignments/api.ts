@@ -11,6 +11,7 @@ export {
   type TextSubmitting,
   textRefusals,
 } from "./assignment/text-work.ts";
+export { datesOf } from "./deadlines/extensions.ts";
 export {
   afterChange,
   Deducted,
@@ -33,6 +34,7 @@ export {
   submissionReceived,
   submissionWithdrawn,
 } from "./events.ts";
+export { gradableAssignment } from "./grading/gradable.ts";
 export {
   acceptsField,
   ChosenLevel,
@@ -45,8 +47,9 @@ export {
   regradeRequestDaysMax,
 } from "./grading/grading-schema.ts";
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
+export { latestAttemptsAfter, loadHistory, setStartPoints } from "./grading/tested-work.ts";
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
-export { seesAssignment, teachesAssignment } from "./policy.ts";
+export { seesAssignment, seesSubmission, teachesAssignment } from "./policy.ts";
 export { signerOf } from "./receipts/signing.ts";
 export { regradeRequestColumns } from "./regrade-requests/regrade-request-columns.ts";
 export {
@@ -62,6 +65,7 @@ export {
 } from "./regrade-requests/regrade-rules.ts";
 export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
 export { assignmentIdField } from "./schema.ts";
+export { assignmentSubject } from "./subjects.ts";
 export { safeName } from "./submissions/archive-names.ts";
 export { recordSeenWork, setAllowsRevision } from "./submissions/others-work.ts";
 export {
@@ -73,4 +77,4 @@ export {
   reviewedAssignments,
   type Submitter,
 } from "./submissions/reviewed-work.ts";
-export { feedbackField, feedbackLengthMax, pointsField } from "./submissions/submission-schema.ts";
+export { feedbackField, feedbackLengthMax, pointsField, submissionIdField } from "./submissions/submission-schema.ts";

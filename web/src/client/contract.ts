@@ -75,6 +75,9 @@ export type SearchResult = ItemOf<"search.search">;
 export type SearchPlace = SearchResult["places"][number];
 export type ChatMessage = OutputOf<"chat.listMessages">["messages"][number];
 export type ThreadDetail = OutputOf<"forum.getThread">;
+export type TestRun = NonNullable<OutputOf<"autograders.getTestResults">["run"]>;
+export type TestResult = TestRun["tests"][number];
+export type TestScore = OutputOf<"autograders.listTestScores">["scores"][number];
 
 /** Reads that return a list page by page. */
 export type PagedName = {

@@ -112,7 +112,8 @@ export async function gradableAssignment(
   };
 }
 
-async function allowedWork(tx: Db, { actor, access, now, newId, emit }: Deciding, id: string) {
+/** The submission, and what writing its grade takes. Refuses someone who may not grade it. */
+export async function allowedWork(tx: Db, { actor, access, now, newId, emit }: Deciding, id: string) {
   const work = await tx.selectFrom("submissions").selectAll().where("id", "=", id).executeTakeFirstOrThrow();
   const found = { row: work, access, courseId: work.course_id };
   const decision = await mayGradeSubmission(found, { actor, now, database: tx, input: {} });
@@ -120,7 +121,8 @@ async function allowedWork(tx: Db, { actor, access, now, newId, emit }: Deciding
   return { work, context: { tx, now, newId, emit, by: changedBy(actor) } };
 }
 
-function latestAttempts(db: Db, assignmentId: string, ids: readonly string[] | undefined) {
+/** A query for the submissions that aren't withdrawn, as `work`, with their attempt as `latest`. */
+export function latestAttempts(db: Db, assignmentId: string, ids: readonly string[] | undefined) {
   const all = db
     .selectFrom("submissions as work")
     .innerJoin("submission_attempts as latest", (join) =>

@@ -23,6 +23,7 @@ import { moderationRoutes } from "../../features/moderation/routes.ts";
 import { notificationsRoutes } from "../../features/notifications/routes.ts";
 import { observersRoutes } from "../../features/observers/routes.ts";
 import { offlineRoutes } from "../../features/offline/routes.ts";
+import { autogradersRoutes } from "../../features/autograders/routes.ts";
 import { paperExamsRoutes } from "../../features/paper-exams/routes.ts";
 import { practiceRoutes } from "../../features/practice/routes.ts";
 import { predictionsRoutes } from "../../features/predictions/routes.ts";
@@ -104,6 +105,7 @@ const routes = [
   ...practiceRoutes,
   ...problemsRoutes,
   ...paperExamsRoutes,
+  ...autogradersRoutes,
 ] as const;
 
 // The types of links only need the list. The router needs each route below its parent.

@@ -12,6 +12,7 @@ import { text } from "../../../ui/text.ts";
 import { ActivityHead } from "../../activities/activity/activity-head.tsx";
 import { PreviewCourse } from "../../courses/course/preview-course.tsx";
 import { WhatStaysOpen } from "../../materials/contents/what-stays-open.tsx";
+import { useTestTerms } from "../../autograders/tests-on-page.ts";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
@@ -42,6 +43,9 @@ export function AssignmentPage() {
     label: text("assignments.peerReview"),
     run: () => history.push(`${path}/peer-review`),
   };
+  const isTested = useTestTerms({ courseId, assignmentId }) !== null;
+  const addTests = { id: "tests", label: text("assignments.addTests"), run: () => history.push(`${path}/tests`) };
+  const actions = [...(isTested ? [] : [addTests]), ...(hasPeerReview ? [] : [peerReview])];
   return (
     <Loaded of={assignment}>
       {(found) => (
@@ -51,12 +55,17 @@ export function AssignmentPage() {
             activityId={assignmentId}
             title={found.title}
             facts={lateRuleText(found) ?? ""}
-            actions={teachesAll && !hasPeerReview ? [peerReview] : []}
+            actions={teachesAll ? actions : []}
           >
             {mayTeach && found.state === "published" && <PreviewCourse courseId={courseId} />}
             {hasPeerReview && (
               <PlaceLink look="plain" href={`${path}/peer-review`}>
                 {peerReview.label}
+              </PlaceLink>
+            )}
+            {mayTeach && isTested && (
+              <PlaceLink look="plain" href={`${path}/tests`}>
+                {text("assignments.tests")}
               </PlaceLink>
             )}
             {!mayTeach && <AskTutor course={course.data} />}

@@ -45,6 +45,8 @@ import "../../../shared/grading/grading-messages.ts";
 
 export interface GradeFormProps {
   readonly found: SubmissionToGrade;
+  /** What automatic tests gave. A new grade starts with it. */
+  readonly testScore: number | null;
   /** Whose points to show if two people grade. */
   readonly graderId: string;
   /** Reloads the submission after someone else has changed it. */
@@ -53,14 +55,17 @@ export interface GradeFormProps {
   readonly onNext: (() => void) | null;
 }
 
-export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) {
+export function GradeForm({ found, testScore, graderId, onStale, onNext }: GradeFormProps) {
   const isOpenCourse = useIsOpen();
   const { work, rubric, grading, provisionalGrades, gradesGiven } = found;
   const isShared = grading.workflow !== "single";
   const isAgreeing = isShared && gradesGiven === 2;
   const own = provisionalGrades.find(({ grader }) => grader.personId === graderId);
   const saved = savedGrade(work, work.grade ?? own ?? null);
-  const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, saved);
+  const max = found.assignment.pointsMax;
+  const isNew = saved.points === "" || (work.grade !== null && work.grade.attempt !== work.attempt);
+  const start = isNew && testScore !== null ? { ...saved, points: String(Math.min(Math.max(0, testScore), max)) } : saved;
+  const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, start);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
   const decline = useCommand("assignments.answerRegradeRequest");
@@ -85,7 +90,6 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
     parse: typedPointsOf,
     initial: () => memberPointsOf(memberPoints, work.grade?.rawPoints ?? null),
   });
-  const max = found.assignment.pointsMax;
   // The work must not change while someone reads it to give a grade.
   useEditing(true);
   const isStale = isDirty && shown.version !== work.version;
@@ -184,7 +188,7 @@ export function GradeForm({ found, graderId, onStale, onNext }: GradeFormProps) 
       {rubric === null ? (
         <TextField
           label={text("grading.points")}
-          hint={text("deduction.pointsHint", { max: pointsText(max) })}
+          hint={testScore === null ? text("deduction.pointsHint", { max: pointsText(max) }) : text("grading.withTests", { points: pointsText(testScore), max: pointsText(max) })}
           inputMode="decimal"
           autoComplete="off"
           value={shown.points}

@@ -17,6 +17,7 @@ import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { StaffSubmission } from "../submissions/staff-submission.tsx";
+import { GraderResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { FeedbackFiles } from "./feedback-files.tsx";
 import { GradeForm } from "./grade-form.tsx";
 import { GradeHistory } from "./grade-history.tsx";
@@ -96,6 +97,8 @@ function Desk({ found, onStale }: DeskProps) {
   const previous = goTo(found.previousSubmissionId);
   const next = goTo(found.nextSubmissionId);
   usePagingKeys(previous, next);
+  const isTested = useTestTerms(assignment) !== null;
+  const run = useRead("autograders.getTestResults", { submissionId: work.submissionId }, { enabled: isTested }).data?.run;
   // Saving leads to the next submission that waits for the same.
   const afterSaving = found.queue === null ? next : goTo(found.nextInQueueId);
 
@@ -152,10 +155,10 @@ function Desk({ found, onStale }: DeskProps) {
           {work.byStaff && <StaffSubmission record={work.byStaff} timeZone={assignment.timeZone} />}
           <ProvisionalGrades found={found} />
           <fieldset className="bare" disabled={!isOpenCourse}>
-            <GradeForm found={found} graderId={me.person.id} onStale={onStale} onNext={afterSaving} />
+            <GradeForm found={found} testScore={run?.score ?? null} graderId={me.person.id} onStale={onStale} onNext={afterSaving} />
           </fieldset>
-          <FeedbackFiles
-            submissionId={work.submissionId}
+          {isTested && <GraderResults submissionId={work.submissionId} />}
+<FeedbackFiles submissionId={work.submissionId}
             studentId={work.studentId}
             files={found.feedbackFiles}
           />

@@ -19,6 +19,7 @@ import { hasDraft } from "../../../ui/forms/draft.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { MyResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { DraftDesk } from "../drafts/draft-desk.tsx";
 import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
@@ -47,6 +48,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   }, [receipt]);
   const isLooking = useMe().view !== null;
   const queued = useQueuedWork(assignment);
+  const tests = useTestTerms(assignment);
   const unsent = <UnsentEntries path={assignmentPath(assignment)} />;
   return (
     <section ref={section} className="section" aria-labelledby="my-work">
@@ -70,7 +72,8 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
             ) : (
               queued.submission === undefined && <Received mine={found} timeZone={timeZone} />
             )}
-            <Terms terms={found.terms} assignment={assignment} />
+            {tests !== null && <MyResults assignment={assignment} runsPerDay={tests.runsPerDay} submissionId={found.submission?.isSubmitted ? found.submission.submissionId : null} />}
+<Terms terms={found.terms} assignment={assignment} />
             {queued.submission !== undefined ? (
               <>
                 <NotArrived entry={queued.submission} terms={found.terms} timeZone={timeZone} />

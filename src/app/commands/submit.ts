@@ -1,0 +1,148 @@
+/** `lyceum submit`: submits files for an assignment, and prints the test results. */
+import { createWriteStream } from "node:fs";
+import { mkdtempDisposable, readdir, stat } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { basename, join, relative, resolve } from "node:path";
+import { pipeline } from "node:stream/promises";
+import type { ComposedCommand, Hands } from "#api/cli/composed-command.ts";
+import { usage } from "#api/cli/failure.ts";
+import type { TestRun } from "#slices/autograders/results.ts";
+import type { TestFailure, TestResult } from "#slices/autograders/stored-values.ts";
+import type { OutputOf } from "../client-types.ts";
+
+export const submitCommand: ComposedCommand = {
+  words: ["submit"],
+  summary: "Submits your work for an assignment, and shows the results of its tests.",
+  takes: { name: "files...", about: "your files, or a folder" },
+  options: [
+    { flags: "--assignment <address>", about: "the address of the assignment's page, or its id" },
+    { flags: "--no-wait", about: "don't wait for the tests" },
+  ],
+  async run(hands, { operands, options }) {
+    const assignmentId = /[0-9a-f-]{36}(?!.*[0-9a-f-]{36})/.exec(String(options.assignment))?.[0];
+    if (assignmentId === undefined)
+      throw usage("Which assignment is this for?", "Add --assignment with the address of its page.");
+    const receipt = await submit(hands, assignmentId, operands);
+    hands.say(`Submitted as attempt ${receipt.attempt}${receipt.late ? " (late)" : ""}.`);
+    const run = options.wait === false ? null : await waitForTests(hands, receipt);
+    hands.show({ receipt, run }, run === null ? receipt.receipt : textOf(run));
+    return 0;
+  },
+};
+
+type Receipt = OutputOf<"assignments.submitDraft">;
+
+/** Separate files are best, because graders can comment on their lines. A folder, or too many files, become one ZIP. */
+async function submit(hands: Hands, assignmentId: string, paths: readonly string[]): Promise<Receipt> {
+  const files = await filesIn(paths);
+  const { filesMax } = (await hands.call("assignments.getAssignment", {
+    assignmentId,
+  })) as OutputOf<"assignments.getAssignment">;
+  const { draft } = (await hands.call("assignments.getMySubmission", {
+    assignmentId,
+  })) as OutputOf<"assignments.getMySubmission">;
+  const one = async (path: string) =>
+    (await hands.call("assignments.submitAssignment", { assignmentId }, path)) as Receipt;
+  const isFlat = files.every(({ name, bytes }) => name === basename(name) && bytes > 0);
+  if (files[0] !== undefined && files.length === 1 && isFlat) return one(files[0].path);
+  // What is in the draft belongs to the student's work in the browser.
+  if (isFlat && files.length <= filesMax && draft.files.length === 0 && draft.text === "") {
+    let { version } = draft;
+    for (const { path } of files)
+      ({ version } = (await hands.call("assignments.addDraftFile", { assignmentId }, path)) as typeof draft);
+    return (await hands.call("assignments.submitDraft", { assignmentId, version })) as Receipt;
+  }
+  await using folder = await mkdtempDisposable(join(tmpdir(), "lyceum-submit-"));
+  const zip = new (await import("yazl")).ZipFile();
+  for (const { path, name } of files) zip.addFile(path, name);
+  zip.end();
+  await pipeline(zip.outputStream, createWriteStream(join(folder.path, "submission.zip")));
+  return await one(join(folder.path, "submission.zip"));
+}
+
+/** Of a folder, it leaves out links and hidden files, such as .git and .env. */
+async function filesIn(paths: readonly string[]) {
+  const files: { path: string; name: string; bytes: number }[] = [];
+  for (const given of paths) {
+    const found = await stat(given).catch(() => null);
+    if (found === null) throw usage(`There is no file or folder "${given}".`);
+    if (!found.isDirectory()) files.push({ path: given, name: basename(given), bytes: found.size });
+    for (const entry of found.isDirectory()
+      ? await readdir(given, { recursive: true, withFileTypes: true })
+      : []) {
+      const path = join(entry.parentPath, entry.name);
+      const name = relative(paths.length === 1 ? given : resolve(given, ".."), path).replaceAll("\\", "/");
+      if (entry.isFile() && !/(^|\/)\./.test(name))
+        files.push({ path, name, bytes: (await stat(path)).size });
+    }
+  }
+  if (files.length === 0) throw usage("There are no files to submit.");
+  return files;
+}
+
+async function waitForTests(hands: Hands, { submissionId, attempt }: Receipt): Promise<TestRun | null> {
+  for (let said = ""; ; await hands.wait(1_000)) {
+    const { run } = (await hands.call("autograders.getTestResults", {
+      submissionId,
+      attempt,
+    })) as OutputOf<"autograders.getTestResults">;
+    if (run === null || run.state === "done" || run.isWithheld) return run;
+    const waiting =
+      run.place === null ? "Waiting for the tests." : `Waiting for the tests: number ${run.place} in line.`;
+    const news = {
+      waiting,
+      running: "Running the tests.",
+      paused: "The tests can't run right now. Your submission counts, and you don't have to wait.",
+    }[run.state];
+    if (news !== said) hands.say(news);
+    said = news;
+  }
+}
+
+const failures: Partial<Record<TestFailure, string>> = {
+  time: "It took too long.",
+  memory: "It used too much memory.",
+  output: "It printed too much.",
+  disk: "It wrote too much to disk.",
+  crash: "It ended with an error.",
+};
+
+const indented = (text: string, by: string) =>
+  text.trim() === "" ? [] : [text.trimEnd().replace(/^/gm, by)];
+
+function linesOf({ name, points, pointsMax, isPassed, failure, output, difference }: TestResult): string[] {
+  const head = `${isPassed === null ? "    " : isPassed ? "pass" : "FAIL"}  ${name}${pointsMax ? ` (${points ?? 0}/${pointsMax})` : ""}`;
+  if (isPassed) return [head];
+  const parts =
+    difference === null
+      ? []
+      : Object.entries({
+          Input: difference.input,
+          Expected: difference.expected,
+          "Your output": difference.actual,
+        });
+  return [
+    head,
+    ...indented((failure && failures[failure]) ?? "", "      "),
+    ...parts.flatMap(([title, text]) => [`      ${title}:`, ...indented(text, "        ")]),
+    ...indented(output.text, "      "),
+  ];
+}
+
+function textOf({ isWithheld, failure, output, tests, score, hasHiddenTests, log }: TestRun): string {
+  if (isWithheld)
+    return "You've used today's test runs. This attempt counts, and you'll see its results with your grade.";
+  if (failure === "files") return output.text;
+  if (failure !== null)
+    return `The tests couldn't score this attempt. ${failures[failure] ?? ""} It counts as submitted, and your instructor has been told.`.replace(
+      "  ",
+      " ",
+    );
+  const ending = [
+    ...(score === null ? [] : [`Score: ${score}`]),
+    ...(hasHiddenTests ? ["There are also hidden tests."] : []),
+  ];
+  return [...indented(output.text, ""), ...tests.flatMap(linesOf), ...indented(log, ""), ...ending].join(
+    "\n",
+  );
+}

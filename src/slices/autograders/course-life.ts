@@ -1,0 +1,55 @@
+/** Tests are copied with their assignment, and so is the instructor's solution. Results never are. */
+import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
+import { assignmentSubject } from "#slices/assignments/api.ts";
+import { autograderFiles } from "./rows.ts";
+import type { AutogradersTables } from "./tables.ts";
+
+const tests = coursePartFor<AutogradersTables>()({
+  choice: "assignments",
+  rowsEach: 7,
+  withActivity: "always",
+  async read({ db, courseId, only }) {
+    const ids = (await activitiesIn(db, [courseId], assignmentSubject.kind))
+      .map(({ id }) => id)
+      .filter((id) => only?.activityIds.includes(id) ?? true);
+    const rows = await db
+      .selectFrom("autograders")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .orderBy("assignment_id")
+      .execute();
+    const files = await autograderFiles.list(db, { course_id: courseId });
+    return rows
+      .filter((row) => ids.includes(row.assignment_id))
+      .map((row) => ({ row, files: files.filter((file) => file.assignment_id === row.assignment_id) }));
+  },
+  idOf: () => null,
+  async write(step, copied) {
+    for (const { row, files } of copied) {
+      const ids = { course_id: step.courseId, assignment_id: step.newIdOf(row.assignment_id) };
+      await step.tx
+        .insertInto("autograders")
+        .values({ ...row, ...ids, version: 1, edition: 1 })
+        .execute();
+      for (const file of files) await autograderFiles.insert(step, { ...file, ...ids });
+    }
+  },
+});
+
+export const autogradersLife = courseLifeFor<AutogradersTables>()({
+  parts: [tests],
+  purge: async (step, courseId) => (await autograderFiles.drop(step, { course_id: courseId })) > 0,
+  async bytes(db, courseIds) {
+    const files = Map.groupBy(
+      await autograderFiles.list(db, { course_id: courseIds }),
+      (file) => file.course_id,
+    );
+    return new Map(
+      [...files].map(([courseId, own]) => [
+        courseId,
+        { taught: own.reduce((sum, { bytes }) => sum + bytes, 0), submitted: 0 },
+      ]),
+    );
+  },
+});

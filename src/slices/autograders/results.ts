@@ -1,0 +1,159 @@
+/** Who sees which results. `shownRun` alone decides that, for pages, the command line and exports. */
+
+import { z } from "zod";
+import type { Time } from "#base/time.ts";
+import { hasPassed } from "#base/time.ts";
+import { dayMs } from "#base/time-units.ts";
+import { personOf } from "#kernel/declare/policy.ts";
+import {
+  assignmentIdField,
+  datesOf,
+  fromHundredths,
+  loadHistory,
+  seesAssignment,
+  seesSubmission,
+  submissionIdField,
+} from "#slices/assignments/api.ts";
+import { teaches } from "#slices/courses/api.ts";
+import { runOf, runsOfSubmission, settingsOf } from "./rows.ts";
+import { countedRuns } from "./runs/follow-submissions.ts";
+import { noResults, Results, TestFailure, TestResult, TestVisibility } from "./stored-values.ts";
+import type { Db, RunRow } from "./tables.ts";
+import { operation } from "./tables.ts";
+
+export const TestRun = z
+  .object({
+    state: z
+      .enum(["waiting", "paused", "running", "done"])
+      .meta({ id: "TestRunState", description: "It's `paused` while no runner is ready." }),
+    place: z.int().nullable().meta({ description: "In this assignment's line, from 1." }),
+    isWithheld: z
+      .boolean()
+      .meta({ description: "It was over the daily limit, so the results come with the grade." }),
+    failure: TestFailure.nullable().meta({ description: "Why there is no score." }),
+    score: z
+      .number()
+      .nullable()
+      .meta({ description: "Also null until the grade is released, if some tests are hidden." }),
+    hasHiddenTests: z.boolean(),
+    tests: z.array(TestResult),
+    output: Results.shape.output,
+    log: z.string(),
+  })
+  .meta({ id: "TestRun" });
+export type TestRun = z.output<typeof TestRun>;
+
+type History = NonNullable<Awaited<ReturnType<typeof loadHistory>>>;
+
+/** How far a student can see for one attempt. Tests wait for the closing date, if there is one, so that no late work profits. */
+export function reachOf(
+  { assignment, dates, releasedAttempt }: History,
+  attempt: number,
+  now: Time,
+): TestVisibility {
+  if (releasedAttempt !== null && attempt <= releasedAttempt) return "after_published";
+  const ends = [dates, datesOf(assignment)].map(({ untilAt, dueAt }) => untilAt ?? dueAt);
+  return ends.every((at) => at !== null && hasPassed(at, now)) ? "after_due_date" : "visible";
+}
+
+/** A run for someone who can see up to `reach`. Staff see up to `hidden`. Without a row, it's about to join the line. */
+export function shownRun(run: RunRow | undefined, reach: TestVisibility): TestRun {
+  const sees = (visibility: TestVisibility) =>
+    TestVisibility.options.indexOf(visibility) <= TestVisibility.options.indexOf(reach);
+  const failure = run?.failure ?? null;
+  const isWithheld = run?.is_withheld === true && !sees("after_published") && failure !== "files";
+  const results = (isWithheld ? null : run?.results) ?? noResults;
+  const tests = results.tests.filter(({ visibility }) => sees(visibility));
+  const hasHiddenTests =
+    results.tests.length === 0 ? !sees(results.visibility) : tests.length < results.tests.length;
+  const score = run?.score_hundredths ?? null;
+  const showsScore = sees("after_published") || (results !== noResults && !hasHiddenTests);
+  return {
+    state: (
+      { held: "waiting", waiting: "waiting", stalled: "paused", running: "running", done: "done" } as const
+    )[run?.state ?? "held"],
+    place: null,
+    isWithheld,
+    failure: isWithheld ? null : failure,
+    score: score !== null && showsScore ? fromHundredths(score) : null,
+    hasHiddenTests,
+    tests,
+    output: sees(results.visibility) ? results.output : noResults.output,
+    log: sees(results.logVisibility) ? results.log : "",
+  };
+}
+
+async function placeOf(db: Db, run: RunRow | undefined): Promise<number | null> {
+  if (run?.state !== "waiting") return null;
+  const { count } = await db
+    .selectFrom("test_runs")
+    .select(({ fn }) => fn.countAll<number>().as("count"))
+    .where("assignment_id", "=", run.assignment_id)
+    .where("state", "=", "waiting")
+    .where("is_rerun", "=", run.is_rerun)
+    .where("ticket", "<=", run.ticket)
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+export const getResults = operation({
+  name: "autograders.getTestResults",
+  summary: "Returns the test results of a submission. Students don't see hidden tests before their time.",
+  kind: "read",
+  input: z.strictObject({
+    submissionId: submissionIdField,
+    attempt: z
+      .int()
+      .min(1)
+      .optional()
+      .meta({ description: "Default: the latest. Graders always get that one while names are hidden." }),
+  }),
+  output: z.object({
+    run: TestRun.nullable().meta({ description: "Null if it isn't tested." }),
+    runsLeft: z
+      .int()
+      .nullable()
+      .meta({
+        description: "For a student with a daily limit: how many more attempts would get results now.",
+      }),
+    nextRunAt: z.int().nullable().meta({ description: "If none would: when one will." }),
+  }),
+  policy: seesSubmission,
+  async handle({ input, db, actor, now, found: { row, access } }) {
+    const isStaff = teaches(access);
+    const settings = await settingsOf(db, row.assignment_id);
+    const history = settings && (await loadHistory(db, row.id, isStaff ? null : personOf(actor).personId));
+    const wanted = isStaff && history?.assignment.hides_names ? undefined : input.attempt;
+    const attempt = history?.attempts.findLast(
+      (each) => wanted === undefined || each.attempt === wanted,
+    )?.attempt;
+    const nothing = { run: null, runsLeft: null, nextRunAt: null };
+    if (!settings || !history || attempt === undefined) return nothing;
+    const run = await runOf(db, { submission_id: row.id, attempt });
+    if (run === undefined && (attempt !== row.attempt || row.withdrawn_at !== null)) return nothing;
+    if (isStaff) return { ...nothing, run: shownRun(run, "hidden") };
+
+    const shown = { ...shownRun(run, reachOf(history, attempt, now)), place: await placeOf(db, run) };
+    if (settings.runs_per_day === null) return { ...nothing, run: shown };
+    const used = countedRuns(await runsOfSubmission(db, row.id), history.attempts, now);
+    const blocking = used.at(-settings.runs_per_day);
+    return {
+      run: shown,
+      runsLeft: Math.max(0, settings.runs_per_day - used.length),
+      nextRunAt: blocking === undefined ? null : blocking + dayMs,
+    };
+  },
+});
+
+export const getTerms = operation({
+  name: "autograders.getTestTerms",
+  summary: "Shows whether submissions to an assignment are tested, and how often.",
+  kind: "read",
+  input: z.strictObject({ assignmentId: assignmentIdField }),
+  output: z.object({ isTested: z.boolean(), runsPerDay: z.int().nullable() }),
+  policy: seesAssignment,
+  async handle({ input, db }) {
+    const settings = await settingsOf(db, input.assignmentId);
+    return { isTested: settings !== undefined, runsPerDay: settings?.runs_per_day ?? null };
+  },
+});

@@ -1,0 +1,118 @@
+/** Reads results.json. The format is at https://gradescope-autograders.readthedocs.io/en/latest/specs/. */
+
+import { stripVTControlCharacters } from "node:util";
+import { z } from "zod";
+import type { AutograderOutcome } from "#engines/sandbox/port.ts";
+import type { TestOutput } from "../stored-values.ts";
+import {
+  noResults,
+  Results,
+  shortened,
+  TestResult,
+  TestVisibility,
+  textLengthFor,
+} from "../stored-values.ts";
+
+/** Autograders in use also write numbers as strings, and names as numbers. */
+const score = z
+  .number()
+  .or(z.string().trim().min(1).pipe(z.coerce.number<string>()))
+  .pipe(z.number().min(-1e6).max(1e6))
+  .nullish();
+const anyText = z
+  .unknown()
+  .optional()
+  .transform((value) =>
+    typeof value === "string" ? value : value === undefined || value === null ? "" : JSON.stringify(value),
+  );
+/** A misspelled value must not reveal a test. */
+const visibility = TestVisibility.nullish().catch("hidden");
+
+const ResultsFile = z.object({
+  score,
+  output: anyText,
+  output_format: anyText,
+  test_output_format: anyText,
+  visibility,
+  stdout_visibility: visibility,
+  extra_data: z.unknown().optional(),
+  tests: z
+    .array(
+      z.object({
+        score,
+        max_score: score,
+        status: anyText,
+        name: anyText,
+        number: anyText,
+        output: anyText,
+        output_format: anyText,
+        visibility,
+      }),
+    )
+    .max(1_000)
+    .nullish(),
+});
+
+/** Students' code can write this HTML, so it's never shown as such. */
+async function outputOf(whole: string, format: string, lengthMax: number): Promise<TestOutput> {
+  const text = shortened(stripVTControlCharacters(whole), lengthMax);
+  if (!["html", "simple_format"].includes(format)) return { text, isMarkdown: format === "md" };
+  const { htmlToMarkdown } = await import("#engines/crawler/markdown.ts");
+  return {
+    text: shortened(htmlToMarkdown(format === "html" ? text : text.replaceAll("\n", "<br>")), 2 * lengthMax),
+    isMarkdown: true,
+  };
+}
+
+function parse(text: string): z.output<typeof ResultsFile> | string {
+  try {
+    const { data, error } = ResultsFile.safeParse(JSON.parse(text));
+    if (error !== undefined) return z.prettifyError(error);
+    const hasScore = [data, ...(data.tests ?? [])].some((each) => typeof each.score === "number");
+    return hasScore ? data : "Neither the file nor any of its tests has a score.";
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return error.message;
+  }
+}
+
+/** Without a valid results.json there is a failure and no score, because we can't tell whose fault that is. */
+export async function readOutcome({ build, execution, results }: AutograderOutcome): Promise<Results> {
+  const logOf = (text: string) => shortened(stripVTControlCharacters(text), 30_000);
+  if (execution === null)
+    return { ...noResults, failure: build.isBuilt ? null : "build", log: logOf(build.log) };
+  const log = logOf(execution.stdout + execution.stderr);
+  if (results === null)
+    return { ...noResults, failure: execution.ending === "exited" ? "no_results" : execution.ending, log };
+  const file = parse(results);
+  if (typeof file === "string")
+    return { ...noResults, failure: "bad_results", log: logOf(`${log}\nresults.json: ${file}`.trim()) };
+
+  const usual = file.visibility ?? "visible";
+  const lengthMax = textLengthFor(1 + (file.tests?.filter(({ output }) => output !== "").length ?? 0));
+  const tests: TestResult[] = [];
+  for (const { score: points = null, max_score: pointsMax = null, status, ...test } of file.tests ?? []) {
+    const byPoints = points === null || pointsMax === null ? null : points >= pointsMax;
+    tests.push({
+      name: shortened(`${test.number} ${test.name}`.trim(), 200),
+      points,
+      pointsMax,
+      isPassed: ["passed", "failed"].includes(status) ? status === "passed" : byPoints,
+      visibility: test.visibility ?? usual,
+      failure: null,
+      output: await outputOf(test.output, test.output_format || file.test_output_format, lengthMax),
+      difference: null,
+    });
+  }
+  const extraData = JSON.stringify(file.extra_data ?? null);
+  return {
+    points: file.score ?? tests.reduce((sum, test) => sum + (test.points ?? 0), 0),
+    failure: null,
+    tests,
+    output: await outputOf(file.output, file.output_format, textLengthFor(1)),
+    visibility: usual,
+    log,
+    logVisibility: file.stdout_visibility ?? "hidden",
+    extraData: extraData.length > textLengthFor(1) ? "null" : extraData,
+  };
+}

@@ -1,0 +1,93 @@
+/** One run, from the stored files to its results. */
+
+import { hash } from "node:crypto";
+import { present } from "#base/assert.ts";
+import { packFiles, UnusableFiles } from "#engines/sandbox/pack-files.ts";
+import type { Runner } from "#engines/sandbox/port.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
+import type { Services } from "#kernel/declare/services.ts";
+import { loadAttempt, reviewedAssignments } from "#slices/assignments/api.ts";
+import { autograderOf, fileNamed, isTrial, runOf, trialOf } from "../rows.ts";
+import { noResults, Results, shortened } from "../stored-values.ts";
+import type { Db, RunRow } from "../tables.ts";
+import { metadataOf } from "./gradescope-metadata.ts";
+import { readOutcome } from "./gradescope-results.ts";
+import { testProgram } from "./program-results.ts";
+import { packAutograder, readFiles } from "./submitted-files.ts";
+
+/** Everything that a run needs from the store. Null if its attempt or its tests no longer exist. */
+export async function loadOrder(db: Db, run: RunRow, now: number) {
+  const autograder = await autograderOf(db, run.assignment_id);
+  const solution = await fileNamed(db, run.assignment_id, "solution");
+  const attempt = isTrial(run)
+    ? { files: solution ? [fileOf(solution)] : [], authorIds: [] }
+    : await loadAttempt(db, run.submission_id, run.attempt);
+  if (
+    autograder === undefined ||
+    attempt === null ||
+    (await reviewedAssignments(db, [run.assignment_id])).size === 0
+  )
+    return null;
+  const trial = await runOf(db, trialOf(run.assignment_id));
+  return {
+    autograder,
+    files: attempt.files,
+    archive: await fileNamed(db, run.assignment_id, "autograder"),
+    metadata: autograder.program === null ? await metadataOf(db, run, attempt.authorIds, now) : "",
+    onlyBuilds: isTrial(run) && solution === undefined,
+    // A build can take half an hour to fail. It's tried again after a change or a rerun.
+    failedBuild: trial?.state === "done" && trial.failure === "build" ? trial.results : null,
+  };
+}
+
+/** Throws `Unavailable` if the runner fails. */
+export async function runTests(
+  {
+    services,
+    runner,
+    signal,
+  }: { readonly services: Services; readonly runner: Runner; readonly signal: AbortSignal },
+  {
+    autograder: row,
+    archive,
+    files,
+    metadata,
+    onlyBuilds,
+    failedBuild,
+  }: NonNullable<Awaited<ReturnType<typeof loadOrder>>>,
+): Promise<Results> {
+  const { program, seconds, mebibytes } = row;
+  try {
+    if (program !== null)
+      return onlyBuilds
+        ? noResults
+        : await testProgram({ runner, signal }, { ...row, program }, await readFiles(services, files));
+    if (failedBuild !== null) return failedBuild;
+    const source = await packAutograder(
+      services,
+      fileOf(present(archive, "tests are from the form or uploaded")),
+    );
+    const autograder = { source, digest: hash("sha256", source) };
+    if (onlyBuilds)
+      return await readOutcome({
+        build: await runner.build(autograder, signal),
+        execution: null,
+        results: null,
+      });
+    const order = {
+      autograder,
+      metadata,
+      seconds,
+      mebibytes,
+      files: await packFiles(await readFiles(services, files)),
+    };
+    return await readOutcome(await runner.runAutograder(order, signal));
+  } catch (error) {
+    if (!(error instanceof UnusableFiles)) throw error;
+    return {
+      ...noResults,
+      failure: "files",
+      output: { text: shortened(error.message, 500), isMarkdown: false },
+    };
+  }
+}

@@ -1,0 +1,103 @@
+/** Programming assignments that are tested when students submit. See the README. */
+import { notification } from "#contributions/notifications.ts";
+import { courseParts } from "#contributions/parts.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { on } from "#kernel/declare/event.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { assignmentSubject } from "#slices/assignments/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
+import { staffRoles } from "#slices/courses/api.ts";
+import { autogradersLife } from "./course-life.ts";
+import {
+  deleteRunsJob,
+  downloadAutograder,
+  getTests,
+  removeTests,
+  rerunTests,
+  setTests,
+  trySolution,
+  uploadAutograder,
+} from "./edit-tests.ts";
+import { testsFailed } from "./events.ts";
+import { migrations } from "./migrations.ts";
+import { autogradersPerson } from "./person-life.ts";
+import { getResults, getTerms } from "./results.ts";
+import { acceptLimits, checkRunner, getRunner } from "./runner.ts";
+import { followSubmissions, rerunJob } from "./runs/follow-submissions.ts";
+import { checkJob, runJob } from "./runs/queue.ts";
+import { applyScores, listScores } from "./scores.ts";
+import type { AutogradersTables } from "./tables.ts";
+import { autogradersTables } from "./tables.ts";
+
+/** Once for each edition of the tests, however many submissions it fails on. */
+const testsFailedNotification = notification({
+  kind: "tests_failed",
+  about: assignmentSubject,
+  when: on([testsFailed], ({ courseId, assignmentId: id, edition }) => ({
+    courseId,
+    id,
+    to: { roles: staffRoles },
+    oncePer: edition,
+  })),
+  mail: "at_once",
+  line: (title) => `The tests couldn't score a submission: ${title}`,
+  because: "you teach the course",
+});
+
+/** So that the assignments of other courses ask nothing about tests. */
+const testsPart = courseParts(async (database, courseId) => {
+  const any = tablesOf<AutogradersTables>(database)
+    .selectFrom("autograders")
+    .select("assignment_id")
+    .where("course_id", "=", courseId)
+    .limit(1);
+  return { tests: (await any.executeTakeFirst()) !== undefined };
+});
+
+export const autogradersSlice = {
+  name: "autograders",
+  grpcService: "AutogradersService",
+  audience: "none",
+  summary: "Programming assignments that are tested when students submit.",
+  operations: [
+    getTests,
+    setTests,
+    uploadAutograder,
+    downloadAutograder,
+    trySolution,
+    removeTests,
+    getTerms,
+    getResults,
+    rerunTests,
+    listScores,
+    applyScores,
+    getRunner,
+    checkRunner,
+    acceptLimits,
+  ],
+  staysOpen: [
+    { reason: "The runner belongs to no course." },
+    { reason: "Only instructors write it.", only: [getTerms] },
+    {
+      reason: "The results of what a student does alone.",
+      only: [getResults],
+      when: ({ row }: { row: { group_id: string | null } }) => row.group_id === null,
+    },
+  ],
+  withinSections: [
+    { reason: "The runner belongs to no course." },
+    { reason: "The tests themselves.", only: [getTerms, getTests, downloadAutograder] },
+    {
+      reason: "One submission.",
+      only: [getResults],
+      students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
+    },
+  ],
+  migrations,
+  tables: autogradersTables,
+  subscribers: [followSubmissions],
+  jobs: [runJob, checkJob, rerunJob, deleteRunsJob],
+  course: autogradersLife,
+  person: autogradersPerson,
+  contributes: [testsFailedNotification, testsPart],
+} as const satisfies Slice;

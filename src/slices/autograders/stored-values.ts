@@ -1,0 +1,117 @@
+/** The tests from the form, and the results of a run. They are stored as the API shows them. */
+
+import { z } from "zod";
+import { Execution, ProgrammingLanguage } from "#engines/sandbox/port.ts";
+import { pointsField } from "#slices/assignments/api.ts";
+
+/** Gradescope's values, from the earliest to never. `after_published` is once the student's grade is released. */
+export const TestVisibility = z
+  .enum(["visible", "after_due_date", "after_published", "hidden"])
+  .meta({ id: "TestVisibility" });
+export type TestVisibility = z.output<typeof TestVisibility>;
+
+const testText = z.string().max(20_000);
+
+export const ProgramTests = z
+  .strictObject({
+    language: ProgrammingLanguage,
+    mainFile: z
+      .string()
+      .trim()
+      .max(200)
+      .default("")
+      .meta({
+        description: "The file to start, if a submission has several. By default, the one called main.",
+      }),
+    tests: z
+      .array(
+        z
+          .strictObject({
+            name: z.string().trim().min(1).max(200),
+            input: testText.default("").meta({ description: "The program's standard input." }),
+            expected: testText.meta({
+              description: "Its output. Spaces at the ends of lines and empty lines at the end don't count.",
+            }),
+            points: pointsField.default(1),
+            visibility: TestVisibility.default("visible"),
+          })
+          .meta({ id: "ProgramTest" }),
+      )
+      .min(1)
+      .max(50),
+  })
+  .meta({ id: "ProgramTests" });
+export type ProgramTests = z.output<typeof ProgramTests>;
+
+const limits = Execution.shape.ending.exclude(["exited"]).options;
+
+/** Why a run has no score, or why one test failed. */
+export const TestFailure = z
+  .enum([...limits, "crash", "files", "build", "no_results", "bad_results", "runner"])
+  .meta({
+    id: "TestFailure",
+    description:
+      "A limit was reached, the program ended with an error (`crash`), the `files` can't be tested, `setup.sh` failed (`build`), the autograder wrote no results or invalid ones, or the `runner` kept failing.",
+  });
+export type TestFailure = z.output<typeof TestFailure>;
+
+const TestOutput = z.object({ text: z.string(), isMarkdown: z.boolean() }).meta({ id: "TestOutput" });
+export type TestOutput = z.output<typeof TestOutput>;
+
+export const TestResult = z
+  .object({
+    name: z.string(),
+    points: z.number().nullable(),
+    pointsMax: z.number().nullable(),
+    isPassed: z.boolean().nullable().meta({ description: "Null for an entry that only has information." }),
+    visibility: TestVisibility,
+    failure: TestFailure.nullable(),
+    output: TestOutput,
+    difference: z
+      .object({ input: z.string(), expected: z.string(), actual: z.string(), firstLine: z.int() })
+      .meta({ id: "TestDifference" })
+      .nullable()
+      .meta({
+        description:
+          "For a failed test from the form. Long outputs start at `firstLine`, just before they differ.",
+      }),
+  })
+  .meta({ id: "TestResult" });
+export type TestResult = z.output<typeof TestResult>;
+
+export const Results = z.object({
+  /** Null with a failure. */
+  points: z.number().nullable(),
+  failure: TestFailure.nullable(),
+  tests: z.array(TestResult),
+  output: TestOutput,
+  /** Of `output`, and of the score if there are no tests. */
+  visibility: TestVisibility,
+  /** What `setup.sh` or `run_autograder` printed. */
+  log: z.string(),
+  logVisibility: TestVisibility,
+  /** The autograder's `extra_data` as JSON, which later runs get back. */
+  extraData: z.string(),
+});
+export type Results = z.output<typeof Results>;
+
+export const noResults: Results = {
+  points: null,
+  failure: null,
+  tests: [],
+  output: { text: "", isMarkdown: false },
+  visibility: "visible",
+  log: "",
+  logVisibility: "hidden",
+  extraData: "null",
+};
+
+/** How long each text of a run can be, so that all of them stay under about 250,000 characters. */
+export const textLengthFor = (textCount: number) => Math.min(10_000, Math.floor(250_000 / textCount));
+
+/** Keeps the start and the end of a longer text. Some databases can't store a null character. */
+export function shortened(text: string, lengthMax: number): string {
+  const half = Math.floor(lengthMax / 2);
+  const kept = text.length <= lengthMax ? text : `${text.slice(0, half)}\n…\n${text.slice(-half)}`;
+  return kept.replaceAll("\0", "␀").toWellFormed();
+}

@@ -1,0 +1,84 @@
+/** The results of a submission, for its student and for graders. */
+import { Loaded } from "../../app/frame/loaded.tsx";
+import { useMe } from "../../app/frame/me.ts";
+import type { Assignment, TestResult } from "../../client/contract.ts";
+import { useRead } from "../../client/data.ts";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { dateTimeIn } from "../../shared/dates/course-dates.ts";
+import { text } from "../../ui/text.ts";
+import { AskAbout } from "../tutor/chat/ask-button.tsx";
+import { RunView } from "./test-run.tsx";
+
+/** It names the assignment, so that the tutor follows that assignment's rules for hints. */
+function failureText(title: string, { name, difference, output }: TestResult): string {
+  const parts: (readonly [string, string])[] =
+    difference === null
+      ? []
+      : [
+          [text("tests.input"), difference.input],
+          [text("tests.expected"), difference.expected],
+          [text("tests.actual"), difference.actual],
+        ];
+  const details = parts.map(([label, value]) => `${label}: ${value.slice(0, 300)}`);
+  return [text("tests.askTutor", { title, name }), ...details, output.text.slice(-600)].join("\n").trim();
+}
+
+interface MyResultsProps {
+  readonly assignment: Assignment;
+  readonly runsPerDay: number | null;
+  /** Null until the student has submitted. */
+  readonly submissionId: string | null;
+}
+
+export function MyResults({ assignment, runsPerDay, submissionId }: MyResultsProps) {
+  if (submissionId !== null) return <Submitted assignment={assignment} submissionId={submissionId} />;
+  return (
+    <p className="soft">
+      {text("tests.willBeTested")} {runsPerDay !== null && text("tests.perDay", { count: runsPerDay })}
+    </p>
+  );
+}
+
+function Submitted({ assignment, submissionId }: { readonly assignment: Assignment; readonly submissionId: string }) {
+  const { courseId, title, timeZone } = assignment;
+  const found = useRead("autograders.getTestResults", { submissionId });
+  const isOpenCourse = useIsOpen();
+  const mayAsk = useMe().view === null && isOpenCourse;
+  return (
+    <Loaded of={found}>
+      {({ run, runsLeft, nextRunAt }) =>
+        run && (
+          <div className="stack-tight">
+            <h3>{text("tests.results")}</h3>
+            <RunView
+              run={run}
+              isStaff={false}
+              help={(test, at) => mayAsk && <AskAbout id={`ask-test-${at}`} courseId={courseId} about={failureText(title, test)} />}
+            />
+            {runsLeft !== null && (
+              <p className="soft">
+                {nextRunAt === null ? text("tests.runsLeft", { count: runsLeft }) : text("tests.nextRun", { when: dateTimeIn(nextRunAt, timeZone) })}
+              </p>
+            )}
+          </div>
+        )
+      }
+    </Loaded>
+  );
+}
+
+export function GraderResults({ submissionId }: { readonly submissionId: string }) {
+  const found = useRead("autograders.getTestResults", { submissionId });
+  return (
+    <Loaded of={found}>
+      {({ run }) =>
+        run && (
+          <section className="stack-tight" aria-labelledby="test-results">
+            <h2 id="test-results">{text("tests.results")}</h2>
+            <RunView run={run} isStaff />
+          </section>
+        )
+      }
+    </Loaded>
+  );
+}

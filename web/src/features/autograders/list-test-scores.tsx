@@ -1,0 +1,124 @@
+/** Everyone's score, the rerun, and which grades would change. */
+import { useState } from "react";
+import { Loaded } from "../../app/frame/loaded.tsx";
+import type { TestScore } from "../../client/contract.ts";
+import { useCommand, useRead } from "../../client/data.ts";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ConfirmDialog } from "../../ui/dialog.tsx";
+import { Badge } from "../../ui/elements.tsx";
+import { limitOf } from "../../ui/forms/form-for.ts";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { Table } from "../../ui/table.tsx";
+import { text } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import type { TestsProps } from "./tests-frame.tsx";
+
+export function Scores({ assignment }: TestsProps) {
+  const found = useRead("autograders.listTestScores", { assignmentId: assignment.assignmentId });
+  return (
+    <section className="section" aria-labelledby="scores">
+      <h2 id="scores">{text("scores.title")}</h2>
+      <Loaded of={found}>
+        {({ scores, hasTwoGraders }) =>
+          scores.length === 0 ? (
+            <p className="soft">{text("scores.none")}</p>
+          ) : (
+            <>
+              <p className="soft">{text(hasTwoGraders ? "scores.twoGraders" : "scores.lead")}</p>
+              <Actions assignment={assignment} scores={scores} />
+              <ScoreTable assignment={assignment} scores={scores} />
+            </>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}
+
+type ScoresProps = Pick<TestsProps, "assignment"> & { readonly scores: readonly TestScore[] };
+
+function Actions({ assignment: { assignmentId, dueAt, untilAt }, scores }: ScoresProps) {
+  const rerun = useCommand("autograders.rerunTests");
+  const apply = useCommand("autograders.applyTestScores");
+  const [asked, setAsked] = useState<readonly { submissionId: string; newGrade: number }[] | null>(null);
+  const changes = scores.flatMap(({ submissionId, newGrade }) => (newGrade === null ? [] : { submissionId, newGrade }));
+  const waiting = scores.filter(({ isDone }) => !isDone).length;
+  const failed = scores.filter(({ isDone, failure }) => isDone && failure !== null).length;
+  const outdated = scores.filter(({ isOutdated }) => isOutdated).length;
+
+  async function applyAll() {
+    const size = limitOf("autograders.applyTestScores", "changes.length");
+    let count = 0;
+    for (let left = asked ?? []; left.length > 0; left = left.slice(size))
+      count += (await apply.run({ assignmentId, changes: left.slice(0, size) })).applied;
+    toast(text("scores.applied", { count }));
+  }
+
+  return (
+    <>
+      {outdated > 0 && <Notice tone="warm">{text("scores.outdated", { count: outdated })}</Notice>}
+      {failed > 0 && <Notice tone="warm">{text("scores.failed", { count: failed })}</Notice>}
+      <ErrorNotice error={rerun.error} />
+      <div className="row">
+        <IfOpen>
+          <Button look="primary" isDisabled={changes.length === 0} onPress={() => setAsked(changes)}>
+            {text("scores.apply")}
+          </Button>
+          <Button icon="again" isPending={rerun.isPending} onPress={() => void rerun.run({ assignmentId }).catch(() => undefined)}>
+            {text("scores.rerun")}
+          </Button>
+        </IfOpen>
+        <span className="soft" role="status">
+          {waiting > 0 ? text("scores.waiting", { count: waiting }) : changes.length === 0 ? text("scores.noChanges") : text("scores.changes", { count: changes.length })}
+        </span>
+      </div>
+      <ConfirmDialog
+        title={text("scores.applyTitle", { count: asked?.length ?? 0 })}
+        confirmLabel={text("scores.apply")}
+        cancelLabel={text("cancel")}
+        isOpen={asked !== null}
+        onClose={() => setAsked(null)}
+        onConfirm={applyAll}
+      >
+        <p>{text("scores.applyHint")}</p>
+        {(untilAt ?? dueAt ?? Number.POSITIVE_INFINITY) > Date.now() && <Notice tone="warm">{text("scores.stillOpen")}</Notice>}
+      </ConfirmDialog>
+    </>
+  );
+}
+
+/** What needs a look comes first. */
+const urgencyOf = ({ failure, grade, newGrade }: TestScore) => (failure !== null ? 2 : grade !== null && newGrade !== null ? 1 : 0);
+
+function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresProps) {
+  const points = (value: number | null) => (value === null ? null : pointsText(value));
+  return (
+    <Table
+      caption={text("scores.title")}
+      rows={scores.toSorted((a, b) => urgencyOf(b) - urgencyOf(a))}
+      keyOf={({ submissionId }) => submissionId}
+      columns={[
+        {
+          title: text("scores.student"),
+          isLead: true,
+          cell: ({ submissionId, name }) => <PlaceLink href={places.grade(courseId, assignmentId, submissionId)}>{name}</PlaceLink>,
+        },
+        {
+          title: text("scores.score"),
+          align: "end",
+          cell: ({ isDone, failure, score }) =>
+            !isDone ? <Badge>{text("scores.testing")}</Badge> : failure === null ? points(score) : <Badge tone="warm">{text("scores.noScore")}</Badge>,
+        },
+        { title: text("scores.grade"), align: "end", cell: ({ grade }) => points(grade) },
+        {
+          title: text("scores.newGrade"),
+          align: "end",
+          cell: ({ newGrade, isGradedByHand }) => (isGradedByHand ? <span className="faint">{text("scores.byHand")}</span> : newGrade === null ? null : <strong>{points(newGrade)}</strong>),
+        },
+      ]}
+    />
+  );
+}

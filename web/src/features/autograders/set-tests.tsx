@@ -1,0 +1,140 @@
+/** The form for tests with inputs and expected outputs. */
+import { useRouter } from "@tanstack/react-router";
+import { numberIn } from "../../../../src/base/typed-number.ts";
+import type { TestResult } from "../../client/contract.ts";
+import { runCommand } from "../../client/data.ts";
+import { pointsText } from "../../shared/grading/points-text.ts";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Select } from "../../ui/forms/choices.tsx";
+import { textRows, useKeptState } from "../../ui/forms/draft.tsx";
+import { TextField } from "../../ui/forms/fields.tsx";
+import { Form } from "../../ui/forms/form.tsx";
+import { formFor, limitOf } from "../../ui/forms/form-for.ts";
+import { NumberField } from "../../ui/forms/number-field.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { text } from "../../ui/text.ts";
+import { TestsFrame, type TestsProps } from "./tests-frame.tsx";
+
+const form = formFor("autograders.setTests", ["program.language", "program.mainFile"]);
+const languageNames = { python: "Python", java: "Java", c: "C", cpp: "C++", javascript: "JavaScript" };
+const visibilities = ["visible", "after_due_date", "after_published", "hidden"] as const satisfies TestResult["visibility"][];
+
+const columns = ["id", "name", "input", "expected", "points", "visibility"] as const;
+type Row = Record<(typeof columns)[number], string>;
+
+const newRow = (number: number): Row => ({
+  id: String(Math.random()),
+  name: text("tests.numbered", { number }),
+  input: "",
+  expected: "",
+  points: "1",
+  visibility: "visible",
+});
+
+export function EditTestsPage() {
+  return <TestsFrame title={text("tests.editTitle")}>{(props) => <Editor {...props} />}</TestsFrame>;
+}
+
+function Editor({ assignment, tests: { program, autograder, ...saved }, path }: TestsProps) {
+  const { history } = useRouter();
+  const { assignmentId } = assignment;
+  const draft = `tests:${assignmentId}`;
+  const [rows, setRows, version] = useKeptState<readonly Row[]>({
+    name: draft,
+    version: saved.version,
+    field: "tests",
+    parse: textRows<Row>(columns),
+    initial: () => program?.tests.map((test, at) => ({ ...test, id: String(at), points: String(test.points) })) ?? [newRow(1)],
+  });
+  const tests = rows.map(({ name, input, expected, points, visibility }) => ({
+    name,
+    input,
+    expected,
+    points: numberIn(points),
+    visibility: visibilities.find((each) => each === visibility) ?? "hidden",
+  }));
+  const total = tests.reduce((sum, { points }) => sum + (points || 0), 0);
+  return (
+    <Form
+      form={form}
+      draft={draft}
+      version={version}
+      onSubmit={async (values, key) => {
+        await runCommand("autograders.setTests", { assignmentId, version, program: { ...values, tests } }, key);
+        history.push(path);
+      }}
+    >
+      {({ isPending }) => (
+        <div className="stack test-editor">
+          {autograder !== null && <Notice tone="warm">{text("tests.replacesAutograder")}</Notice>}
+          <p className="soft">{text("tests.editLead")}</p>
+          <div className="test-pair">
+            <Select {...form.choice("language", (value) => languageNames[value])} label={text("tests.language")} defaultValue={program?.language ?? "python"} />
+            <TextField {...form.field("mainFile")} label={text("tests.mainFile")} hint={text("tests.mainFileHint")} defaultValue={program?.mainFile ?? ""} />
+          </div>
+          {rows.map((row, at) => (
+            <TestFields
+              key={row.id}
+              row={row}
+              number={at + 1}
+              onChange={(part) => setRows(rows.with(at, { ...row, ...part }))}
+              onRemove={rows.length > 1 ? () => setRows(rows.toSpliced(at, 1)) : null}
+            />
+          ))}
+          <div className="row row-apart">
+            <Button icon="plus" isDisabled={rows.length >= limitOf("autograders.setTests", "program.tests.length")} onPress={() => setRows([...rows, newRow(rows.length + 1)])}>
+              {text("tests.add")}
+            </Button>
+            <p className="soft">{text("tests.total", { points: pointsText(total), max: pointsText(assignment.pointsMax) })}</p>
+          </div>
+          {tests.some(({ visibility }) => visibility === "after_due_date") && assignment.untilAt === null && <Notice tone="warm">{text("tests.noClosingDate")}</Notice>}
+          <div className="row">
+            <Button type="submit" look="primary" isPending={isPending}>
+              {text("save")}
+            </Button>
+            <PlaceLink look="quiet" href={path}>
+              {text("cancel")}
+            </PlaceLink>
+          </div>
+        </div>
+      )}
+    </Form>
+  );
+}
+
+interface TestFieldsProps {
+  readonly row: Row;
+  readonly number: number;
+  readonly onChange: (part: Partial<Row>) => void;
+  readonly onRemove: (() => void) | null;
+}
+
+function TestFields({ row, number, onChange, onRemove }: TestFieldsProps) {
+  // The list keeps its rows itself.
+  const bound = (column: keyof Row) => ({ value: row[column], onChange: (value: string) => onChange({ [column]: value }), isKept: false });
+  const lines = { rows: 3, maxLength: limitOf("autograders.setTests", "program.tests.input"), spellCheck: "false" };
+  return (
+    <fieldset className="card stack-tight" aria-label={text("tests.numbered", { number })}>
+      <TextField {...bound("name")} label={text("tests.name")} isRequired maxLength={limitOf("autograders.setTests", "program.tests.name")} />
+      <div className="test-pair">
+        <TextField {...bound("input")} {...lines} label={text("tests.input")} />
+        <TextField {...bound("expected")} {...lines} label={text("tests.expected")} isRequired />
+        <NumberField {...bound("points")} label={text("tests.points")} min={0} step={0.01} isRequired />
+        <Select
+          label={text("tests.shown", { number })}
+          value={row.visibility}
+          onChange={(visibility) => onChange({ visibility })}
+          options={visibilities.map((value) => ({ value, label: text(`tests.visibility.${value}`) }))}
+        />
+      </div>
+      {onRemove && (
+        <div>
+          <Button look="quiet" icon="close" onPress={onRemove}>
+            {text("tests.removeOne")}
+          </Button>
+        </div>
+      )}
+    </fieldset>
+  );
+}
