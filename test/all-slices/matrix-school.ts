@@ -21,6 +21,7 @@ import { ssoInputs } from "#slices/sso/testing/matrix-inputs.ts";
 import { activityInputs } from "./matrix/activities.ts";
 import { aiGradingInputs } from "./matrix/ai-grading.ts";
 import { assistantInputs } from "./matrix/assistants.ts";
+import { autograderInputs } from "./matrix/autograders.ts";
 import { bankInputs } from "./matrix/bank.ts";
 import { consentInputs } from "./matrix/consent.ts";
 import { gameInputs } from "./matrix/games.ts";
@@ -733,6 +734,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     "live-classes": await classInputs(kernel, school, courseId),
     practice: { ...(await practiceInputs(kernel, school, { courseId, materialId })), ...drafting.practice },
     problems: await problemInputs(kernel, school, { courseId, materialId }),
+    autograders: await autograderInputs(kernel, school, courseId),
     "paper-exams": await paperExamInputs(kernel, school, courseId),
     skills: await skillInputs(kernel, school, { courseId, materialId }),
     // Last, because a student who turns off personalization stops the exports so far.

@@ -41,7 +41,8 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
       "--log-driver=none",
       "--label=lyceum=run",
     ],
-    ["--ulimit=core=0", `--ulimit=fsize=${diskOf(spec) * 1024 ** 2}`],
+    // With any of these, Podman forgets the defaults in its own settings.
+    ["--ulimit=core=0", "--ulimit=nofile=4096", `--ulimit=fsize=${diskOf(spec) * 1024 ** 2}`],
     // Podman would pass on the machine's proxy settings with their passwords, and add folders without a limit.
     tool === "podman" ? ["--http-proxy=false", "--read-only-tmpfs=false"] : [],
     // Without cgroups, processes are counted by user, so runs must not share one.
@@ -57,7 +58,9 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
     can.hasMemory
       ? [`--memory=${mebibytes}m`, `--memory-swap=${mebibytes}m`]
       : [`--ulimit=data=${mebibytes * 1024 ** 2}`],
-    can.hasProcesses ? [`--pids-limit=${processesMax}`] : [`--ulimit=nproc=${processesMax}`],
+    can.hasProcesses
+      ? [`--pids-limit=${processesMax}`, `--ulimit=nproc=${16 * processesMax}`]
+      : [`--ulimit=nproc=${processesMax}`],
     can.hasCpus ? ["--cpus=1"] : [],
     can.hasQuota && !isProgram ? [`--storage-opt=size=${diskOf(spec)}m`] : [],
   ].flat();
@@ -185,6 +188,13 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
       [Symbol.asyncDispose]: () => kept.disposeAsync(),
     };
   }
+
+  // If it refuses the flags of a real run, it must not look ready.
+  const trial = await start(
+    { image: options.image, purpose: "program", mebibytes: 128, seconds: 60 },
+    AbortSignal.timeout(600_000),
+  );
+  await trial[Symbol.asyncDispose]();
 
   return {
     status: {

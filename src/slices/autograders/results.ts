@@ -110,12 +110,9 @@ export const getResults = operation({
   }),
   output: z.object({
     run: TestRun.nullable().meta({ description: "Null if it isn't tested." }),
-    runsLeft: z
-      .int()
-      .nullable()
-      .meta({
-        description: "For a student with a daily limit: how many more attempts would get results now.",
-      }),
+    runsLeft: z.int().nullable().meta({
+      description: "For a student with a daily limit: how many more attempts would get results now.",
+    }),
     nextRunAt: z.int().nullable().meta({ description: "If none would: when one will." }),
   }),
   policy: seesSubmission,
@@ -133,9 +130,12 @@ export const getResults = operation({
     if (run === undefined && (attempt !== row.attempt || row.withdrawn_at !== null)) return nothing;
     if (isStaff) return { ...nothing, run: shownRun(run, "hidden") };
 
+    const runs = await runsOfSubmission(db, row.id);
     const shown = { ...shownRun(run, reachOf(history, attempt, now)), place: await placeOf(db, run) };
+    // It's behind an earlier attempt that can't run.
+    if (run?.state === "held" && runs.some(({ state }) => state === "stalled")) shown.state = "paused";
     if (settings.runs_per_day === null) return { ...nothing, run: shown };
-    const used = countedRuns(await runsOfSubmission(db, row.id), history.attempts, now);
+    const used = countedRuns(runs, history.attempts, now);
     const blocking = used.at(-settings.runs_per_day);
     return {
       run: shown,

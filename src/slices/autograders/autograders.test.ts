@@ -1,0 +1,191 @@
+/** The queue, hidden tests and grades. `npm run prove -- autograders` runs real code in real containers. */
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { UnusableFiles, unzip } from "#engines/sandbox/pack-files.ts";
+import type { Runner, RunnerStatus } from "#engines/sandbox/port.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
+import { buildAssignment, buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
+import { assignmentsSlice } from "#slices/assignments/slice.ts";
+import { coursesTaughtBy } from "#slices/courses/api.ts";
+import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { coursesSlice } from "#slices/courses/slice.ts";
+import { identitySlice } from "#slices/identity/slice.ts";
+import { autograderZip, scriptedRunner, zipOf } from "./fixtures.ts";
+import { autogradersSlice } from "./slice.ts";
+
+let built: BuiltCourse;
+let unenforced: RunnerStatus["unenforced"] = [];
+let deaths = 0;
+/** What the runner was given, in order. */
+const orders: { files: string; inputs: readonly string[] }[] = [];
+
+const runner: Runner = {
+  ...scriptedRunner,
+  status: async (signal) => ({ ...(await scriptedRunner.status(signal)), unenforced }),
+  async runProgram(order, signal) {
+    if (deaths-- > 0) throw new Unavailable("The runner is gone.");
+    orders.push({ files: Buffer.from(order.files).toString(), inputs: order.inputs });
+    return scriptedRunner.runProgram(order, signal);
+  },
+};
+
+before(async () => {
+  const slices = [
+    identitySlice({ coursesTaughtBy }),
+    coursesSlice,
+    activitiesSlice,
+    assignmentsSlice,
+    autogradersSlice,
+  ];
+  built = await buildCourse(await openTestKernel({ slices, runner }));
+});
+after(() => built.test.close());
+
+type Name<Full = OperationName> = Full extends `autograders.${infer Short}` ? Short : never;
+
+async function settle(): Promise<void> {
+  for (let round = 0; round < 6; round++) {
+    await built.test.kernel.settle();
+    await built.test.clock.advance(2_000);
+  }
+}
+
+const send = <Short extends Name>(as: Persona, name: Short, input: InputOf<`autograders.${Short}`>) =>
+  built.test.must<OutputOf<`autograders.${Short}`>>(
+    built.people[as].token,
+    `autograders.${name}`,
+    input as JsonObject,
+  );
+
+const program = (second = "2") => ({
+  language: "python" as const,
+  tests: [
+    { name: "Late", input: "2", expected: second, points: 4, visibility: "after_due_date" as const },
+    { name: "Early", input: "1", expected: "1 \n\n", points: 3 },
+  ],
+});
+
+async function tested(settings: { runsPerDay?: number } = {}) {
+  const assignment = await buildAssignment(built);
+  const { assignmentId } = assignment;
+  await send("instructor", "setTests", { assignmentId, version: 0, program: program(), ...settings });
+  await built.test.kernel.settle();
+  return {
+    assignmentId,
+    submit: (prints: string, as: Persona = "student") =>
+      buildSubmission(built, assignment, { as, fileName: "main.py", text: `<<<${prints}>>>` }),
+    scores: async () => (await send("instructor", "listTestScores", { assignmentId })).scores,
+  };
+}
+
+async function runOf(as: Persona, { submissionId }: { submissionId: string }) {
+  await settle();
+  return present((await send(as, "getTestResults", { submissionId })).run, "it's tested");
+}
+
+test("a hidden test runs last, and neither it nor the score is shown before its time", async () => {
+  const work = await (await tested()).submit("INPUT");
+  const early = await runOf("student", work);
+  assert.deepEqual(orders.at(-1)?.inputs, ["1\n", "2\n"]);
+  assert.deepEqual(
+    [early.tests.map(({ name }) => name), early.score, early.hasHiddenTests],
+    [["Early"], null, true],
+  );
+  assert.equal((await runOf("assistant", work)).score, 7);
+  await built.test.clock.advance(dayMs);
+  assert.equal((await runOf("student", work)).score, 7);
+});
+
+test("nothing runs until an admin accepts a missing limit, and then students take turns", async () => {
+  const { submit } = await tested();
+  unenforced = ["disk"];
+  orders.length = 0;
+  const work = await submit("first");
+  for (const prints of ["second", "third"]) await submit(prints);
+  await settle();
+  await submit("classmate", "classmate");
+  assert.deepEqual([(await runOf("student", work)).state, orders], ["paused", []]);
+  await send("admin", "acceptUnenforcedLimits", { limits: ["disk"] });
+  await settle();
+  assert.deepEqual(orders.map(({ files }) => /<<<(\w+)/.exec(files)?.[1]).slice(2), ["third", "second"]);
+});
+
+test("a run is repeated if the runner dies, and gets no score if it keeps dying", async () => {
+  const { submit, scores } = await tested();
+  deaths = 1;
+  assert.equal((await runOf("instructor", await submit("INPUT"))).score, 7);
+  deaths = 3;
+  assert.equal((await runOf("student", await submit("INPUT"))).failure, "runner");
+  assert.deepEqual(
+    (await scores()).map(({ score, newGrade }) => [score, newGrade]),
+    [[null, null]],
+  );
+  assert.ok((await built.test.events()).some(({ type }) => type === "autograder.failed"));
+});
+
+test("points given by hand stay on top when fixed tests are rerun", async () => {
+  const { assignmentId, submit, scores } = await tested();
+  const [work] = [await submit("1"), await submit("INPUT", "classmate")];
+  await settle();
+  await buildGrade(built, work, { points: 5, feedback: "Neat." });
+  await send("instructor", "setTests", { assignmentId, version: 1, program: program("1") });
+  await send("instructor", "rerunTests", { assignmentId });
+  await settle();
+  const changes = (await scores()).map(({ submissionId, newGrade }) => ({
+    submissionId,
+    newGrade: newGrade ?? 0,
+  }));
+  assert.deepEqual(changes.map(({ newGrade }) => newGrade).sort(), [3, 9]);
+  assert.equal((await send("instructor", "applyTestScores", { assignmentId, changes })).applied, 2);
+  assert.equal((await send("instructor", "applyTestScores", { assignmentId, changes })).applied, 0);
+  const { work: graded } = await built.test.must<OutputOf<"assignments.getSubmission">>(
+    built.people.instructor.token,
+    "assignments.getSubmission",
+    { submissionId: work.submissionId },
+  );
+  assert.deepEqual([graded.grade?.points, graded.grade?.feedback], [9, "Neat."]);
+});
+
+test("an attempt over the daily limit is scored, but its student sees nothing", async () => {
+  const { submit } = await tested({ runsPerDay: 1 });
+  await runOf("student", await submit("0"));
+  const work = await submit("INPUT");
+  const run = await runOf("student", work);
+  assert.deepEqual([run.isWithheld, run.tests, (await runOf("instructor", work)).score], [true, [], 7]);
+});
+
+test("an autograder's visibility is followed, and results that can't be read are never a zero", async () => {
+  const { assignmentId, submit } = await tested();
+  const uploadId = await built.test.upload(built.people.instructor.id, "grader.zip", await autograderZip());
+  await send("instructor", "uploadAutograder", { assignmentId, uploadId });
+  const tests = [
+    { name: 1, score: "1.5", max_score: 2, visibility: "visible" },
+    { score: 2 },
+    { score: 1, visibility: "Hidden" },
+  ];
+  const work = await submit(JSON.stringify({ visibility: "after_published", output: "Secret", tests }));
+  const run = await runOf("student", work);
+  assert.deepEqual([run.tests.map(({ points }) => points), run.output.text, run.log], [[1.5], "", ""]);
+  assert.equal((await runOf("instructor", work)).score, 4.5);
+  for (const broken of ["{", "{}", '{"score": ""}']) {
+    const { failure, score } = await runOf("instructor", await submit(broken));
+    assert.deepEqual([failure, score], ["bad_results", null]);
+  }
+});
+
+test("an archive with a link or a path that leads outside is refused", async () => {
+  const outside = Buffer.from(
+    (await zipOf({ "xx/main.py": "1" })).toString("latin1").replaceAll("xx/", "../"),
+    "latin1",
+  );
+  for (const archive of [outside, await zipOf({ "main.py": "/etc/passwd" }, 0o120777)])
+    await assert.rejects(unzip(archive, 1_000), UnusableFiles);
+  await assert.rejects(unzip(await zipOf({ "main.py": "0".repeat(1_001) }), 1_000), UnusableFiles);
+});
