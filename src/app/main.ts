@@ -20,7 +20,7 @@ import { readCommandLine, type Takes } from "./command-line.ts";
 import { NodeRefused } from "./control-socket.ts";
 import { exits } from "./lifecycle/run-node.ts";
 import { type Config, ConfigError, describeConfig, type Provenance, readConfig } from "./settings/config.ts";
-import { isTutoringServer } from "./settings/roles.ts";
+import { hasSchool } from "./settings/roles.ts";
 import { WebBuildFailed, WebNotBuilt } from "./web-build.ts";
 
 interface NodeCommand {
@@ -48,10 +48,12 @@ const nodeCommands: readonly NodeCommand[] = [
   {
     name: "serve",
     summary: "Runs the school in the data folder.",
-    run: async (config) =>
-      isTutoringServer(config)
-        ? (await import("./lifecycle/serve-tutor.ts")).serveTutor(config)
-        : (await import("./lifecycle/serve.ts")).serve(config),
+    async run(config) {
+      if (hasSchool(config)) return (await import("./lifecycle/serve.ts")).serve(config);
+      return config.roles.includes("runner")
+        ? (await import("./lifecycle/serve-runner.ts")).serveRunner(config)
+        : (await import("./lifecycle/serve-tutor.ts")).serveTutor(config);
+    },
   },
   {
     name: "start",
@@ -183,7 +185,7 @@ async function main(words: readonly string[]): Promise<number> {
   const rest = words.slice(command.name.split(" ").length);
   const { operand, flags, sources } = readCommandLine(command.name, rest, command.takes ?? {});
   const { config, provenance } = readConfig(sources);
-  if (!command.opensNoSchool && !isTutoringServer(config))
+  if (!command.opensNoSchool && hasSchool(config))
     await (await import("./lifecycle/other-releases.ts")).requireKnownRelease(config);
   return command.run(config, { provenance, operand, flags, given: sources.flags });
 }

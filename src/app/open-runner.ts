@@ -4,6 +4,7 @@ import { addressRules } from "#engines/outbound/addresses.ts";
 import type { ContainerEngine } from "#engines/sandbox/engine.ts";
 import { languages } from "#engines/sandbox/languages.ts";
 import type { Runner } from "#engines/sandbox/port.ts";
+import { remoteRunner } from "#engines/sandbox/remote/client.ts";
 import { createRunner } from "#engines/sandbox/runner.ts";
 import type { Config } from "./settings/config.ts";
 
@@ -25,6 +26,8 @@ async function openEngine(config: Config): Promise<ContainerEngine> {
 
 /** No engine is looked for until an assignment has tests. */
 export function openRunner(config: Config): Runner | null {
+  const { runnerUrl: url, runnerToken: token } = config;
+  if (url !== null && token !== null) return remoteRunner({ url, token });
   if (config.runnerEngine === "off") return null;
   return createRunner({ images: config.runnerImages, openEngine: () => openEngine(config) });
 }

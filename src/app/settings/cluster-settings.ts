@@ -2,7 +2,7 @@
 import { isIP } from "node:net";
 import { hostAndPort, port, setting, webOrigin, wholeNumber } from "./setting.ts";
 
-const roles = ["web", "live", "worker", "tutor"] as const;
+const roles = ["web", "live", "worker", "tutor", "runner"] as const;
 
 export type Role = (typeof roles)[number];
 
@@ -84,8 +84,8 @@ export const processSettings = {
   roles: setting<readonly Role[]>({
     name: "roles",
     summary:
-      "What this node does: web serves people and programs, live only holds their connections for live updates and games, worker runs background jobs. With only tutor, it runs language models for a school on other nodes.",
-    takes: "any of web, live, worker and tutor, separated by commas",
+      "What this node does: web serves people and programs, live only holds their connections for live updates and games, worker runs background jobs. With only tutor, it runs language models for a school on other nodes. With only runner, it runs students' code for one.",
+    takes: "any of web, live, worker, tutor and runner, separated by commas",
     fallback: ["web", "live", "worker"],
     parse: rolesOf,
   }),

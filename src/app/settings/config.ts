@@ -70,7 +70,7 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
     faults.push(
       "LYCEUM_CONTENT_URL also needs LYCEUM_PUBLIC_URL, and must have another host name than that.",
     );
-  if (faults.length === 0) faults.push(...modelFaults(config as Config));
+  if (faults.length === 0) faults.push(...modelFaults(config as Config), ...runnerFaults(config as Config));
   if (faults.length > 0) throw new ConfigError(faults.join("\n"));
   return { config: config as Config, provenance: provenance as Provenance };
 }
@@ -91,6 +91,12 @@ function* modelFaults(config: Config): Iterable<string> {
   if (tutorUrl !== null && tutorToken === null) yield "LYCEUM_TUTOR_URL also needs LYCEUM_TUTOR_TOKEN.";
   if (modelName !== null && (modelUrl === null || looksHosted(modelUrl, modelName)))
     yield "LYCEUM_MODEL_NAME must be a model that runs at LYCEUM_MODEL_URL.";
+}
+
+function* runnerFaults({ roles, runnerUrl, runnerToken }: Config): Iterable<string> {
+  if (roles.includes("runner") && roles.length > 1)
+    yield "The role runner can't be combined with others. Without LYCEUM_RUNNER_URL, a node runs tests itself.";
+  if (runnerUrl !== null && runnerToken === null) yield "LYCEUM_RUNNER_URL also needs LYCEUM_RUNNER_TOKEN.";
 }
 
 /** The name of the settings file in a data folder. */

@@ -1,7 +1,7 @@
 /** The settings for the chat model and the embedding model. */
 import { chatUrl, embeddingsUrl, isPrivateUrl, serverUrl } from "#engines/chat/addresses.ts";
 import { defaultHub } from "#engines/model-files/hub.ts";
-import { nonEmpty, setting, webOrigin, wholeNumber } from "./setting.ts";
+import { nonEmpty, serverAddress, setting, sharedToken, wholeNumber } from "./setting.ts";
 
 export const chatModelSettings = {
   modelUrl: setting<string | null>({
@@ -52,18 +52,12 @@ export const chatModelSettings = {
   tutorUrl: setting<string | null>({
     name: "tutor-url",
     summary: "The gRPC address of a tutoring server, which then makes all calls to chat models.",
-    takes: "https://host:port, or http:// on this machine",
-    fallback: null,
-    parse: (text) =>
-      /^(https:|http:\/\/(localhost|127\.0\.0\.1|\[::1\]):)/.test(text) ? webOrigin(text) : null,
+    ...serverAddress,
   }),
   tutorToken: setting<string | null>({
     name: "tutor-token",
     summary: "The secret that a school and its tutoring server share.",
-    takes: "at least 32 characters without spaces",
-    fallback: null,
-    parse: (text) => (/^[!-~]{32,}$/.test(text) ? text : null),
-    secret: true,
+    ...sharedToken,
   }),
 } as const;
 

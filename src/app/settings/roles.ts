@@ -19,6 +19,8 @@ const needsOf: Readonly<Record<Role, Needs>> = {
   worker: { serves: "monitoring", background: true, searchAndModels: true },
   // Alone, it has no school: see `lifecycle/serve-tutor.ts`. With other roles, it's a node without `tutor-url`.
   tutor: { serves: "monitoring", background: false, searchAndModels: false },
+  // It's always alone: see `lifecycle/serve-runner.ts`.
+  runner: { serves: "monitoring", background: false, searchAndModels: false },
 };
 
 const widestFirst = ["everything", "sockets"] as const;
@@ -33,9 +35,9 @@ export function needsOfRoles(roles: Config["roles"]): Needs {
   };
 }
 
-/** Whether the node is a tutoring server for a school on other nodes. */
-export function isTutoringServer({ roles }: Pick<Config, "roles">): boolean {
-  return roles.every((role) => role === "tutor");
+/** False for a tutoring server and a runner, which work for a school on other nodes. */
+export function hasSchool({ roles }: Pick<Config, "roles">): boolean {
+  return roles.some((role) => role !== "tutor" && role !== "runner");
 }
 
 /** Longer than the usual interval of a load balancer's health checks, times the failures that it waits for. */

@@ -1,7 +1,7 @@
 /** The settings for running students' code. */
 import { ImageName } from "#engines/sandbox/port.ts";
 import { networks } from "./serving-settings.ts";
-import { setting } from "./setting.ts";
+import { serverAddress, setting, sharedToken } from "./setting.ts";
 
 const engines = ["auto", "podman", "docker", "off"] as const;
 
@@ -19,6 +19,17 @@ function parseImages(text: string): Images | null {
 }
 
 export const runnerSettings = {
+  runnerUrl: setting({
+    name: "runner-url",
+    summary:
+      "The address of a runner on another machine, which then runs all tests of programming assignments.",
+    ...serverAddress,
+  }),
+  runnerToken: setting({
+    name: "runner-token",
+    summary: "The secret that a school and its runner share.",
+    ...sharedToken,
+  }),
   runnerEngine: setting<(typeof engines)[number]>({
     name: "runner-engine",
     summary:

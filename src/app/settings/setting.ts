@@ -43,3 +43,21 @@ export function webOrigin(text: string): string | null {
     ? trimmed
     : null;
 }
+
+type Kind = Omit<Setting<string | null>, "name" | "summary">;
+
+/** Of a tutoring server or a runner. */
+export const serverAddress: Kind = {
+  takes: "https://host:port, or http:// on this machine",
+  fallback: null,
+  parse: (text) =>
+    /^(https:|http:\/\/(localhost|127\.0\.0\.1|\[::1\]):)/.test(text) ? webOrigin(text) : null,
+};
+
+/** What such a server recognizes its school by. */
+export const sharedToken: Kind = {
+  takes: "at least 32 characters without spaces",
+  fallback: null,
+  parse: (text) => (/^[!-~]{32,}$/.test(text) ? text : null),
+  secret: true,
+};

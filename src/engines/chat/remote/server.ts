@@ -1,10 +1,10 @@
 /** The tutoring server's gRPC service. It stores nothing but model files, and only answers callers that have its token. */
-import { hash, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createSecureServer, createServer, type Http2Session } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { Code } from "@connectrpc/connect";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
+import { hasToken } from "../../bearer-token.ts";
 import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.ts";
 import { continueTrace } from "../../telemetry/spans.ts";
 import type { ModelHost } from "../host.ts";
@@ -52,11 +52,8 @@ export async function startTutoringServer(
         getFingerprint: async () => ({ fingerprint: (await models.fingerprint()) ?? undefined }),
       }),
   });
-  const digest = (text: string) => hash("sha256", text, "buffer");
-  // Before the body is read, so that strangers can't fill the memory.
   const admit: typeof answer = (request, response) => {
-    if (timingSafeEqual(digest(request.headers.authorization ?? ""), digest(`Bearer ${token}`)))
-      return answer(request, response);
+    if (hasToken(request.headers, token)) return answer(request, response);
     response.writeHead(200, {
       "content-type": "application/grpc",
       "grpc-status": Code.Unauthenticated,
