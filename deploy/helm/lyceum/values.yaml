@@ -95,6 +95,22 @@ tutor:
     requests: { cpu: "4", memory: 8Gi }
     limits: { memory: 16Gi }
 
+# Tests programming assignments, with a Job for each run in a namespace of its own. It needs LYCEUM_RUNNER_TOKEN in
+# settingsSecret. See docs/operate/runner.md.
+runner:
+  enabled: false
+  replicas: 1
+  # A Secret with tls.crt, tls.key and ca.crt for the name RELEASE-runner. Default: cert-manager creates one.
+  tlsSecret: ""
+  # Settings of the runner alone, such as runner-images, runner-networks and private-networks.
+  settings: {}
+  # It keeps up to 12 GB of built autograders.
+  resources:
+    requests: { cpu: 250m, memory: 512Mi, ephemeral-storage: 16Gi }
+    limits: { memory: 3Gi }
+  # For all runs together.
+  quota: { pods: "32", limits.cpu: "32", limits.memory: 64Gi }
+
 ingress:
   enabled: true
   # Default: the default class of your Kubernetes cluster.

@@ -21,6 +21,8 @@ export function dataPathsOf(config: Config) {
     models: join(data, "models"),
     /** What was measured about embedding models. If it's deleted, they're measured again. */
     calibrations: join(data, "calibrations"),
+    /** What autograders have installed, on Kubernetes. If it's deleted, they're built again. */
+    autograders: join(data, "autograders"),
     masterKey: resolve(config.masterKey ?? join(data, "master.key")),
     /** The node's identity in its cluster, with its certificate. */
     cluster,

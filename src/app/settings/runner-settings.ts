@@ -3,7 +3,7 @@ import { ImageName } from "#engines/sandbox/port.ts";
 import { networks } from "./serving-settings.ts";
 import { serverAddress, setting, sharedToken } from "./setting.ts";
 
-const engines = ["auto", "podman", "docker", "off"] as const;
+const engines = ["auto", "podman", "docker", "kubernetes", "off"] as const;
 
 type Images = Partial<Record<ImageName, string>>;
 
@@ -34,9 +34,16 @@ export const runnerSettings = {
     name: "runner-engine",
     summary:
       "What runs the tests of programming assignments. With auto, it's Podman or Docker, whichever works.",
-    takes: "auto, podman, docker or off",
+    takes: "auto, podman, docker, kubernetes or off",
     fallback: "auto",
     parse: (text) => engines.find((engine) => engine === text) ?? null,
+  }),
+  runnerNamespace: setting({
+    name: "runner-namespace",
+    summary: "With runner-engine=kubernetes, the namespace in which tests run. The Helm chart creates it.",
+    takes: "the name of a namespace",
+    fallback: "lyceum-runs",
+    parse: (text) => (/^[a-z0-9][a-z0-9-]{0,62}$/.test(text) ? text : null),
   }),
   runnerImages: setting<Images>({
     name: "runner-images",

@@ -15,7 +15,7 @@ export interface LocalEngineOptions {
 }
 
 /** What installing packages, and running a student's code as another user, need. */
-const rootCapabilities = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "SETGID", "SETUID"];
+export const rootCapabilities = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "SETGID", "SETUID"];
 /** A compiler and conda fit. */
 const setupMebibytes = 16 * diskMebibytes;
 

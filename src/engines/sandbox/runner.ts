@@ -48,8 +48,11 @@ async function timed(
 
 /** An engine that has lost its container also ends with a status, which must not count against the student. */
 async function requireAlive(container: Container, executions: readonly Execution[]): Promise<void> {
-  if (executions.some(({ ending, status }) => ending === "memory" || (ending === "exited" && status !== 0)))
-    requireSuccess(await container.run("true"));
+  if (!executions.some(({ ending, status }) => ending === "memory" || (ending === "exited" && status !== 0)))
+    return;
+  const check = await container.run("true");
+  // For these limits, Kubernetes ends the whole container.
+  if (check.ending !== "memory" && check.ending !== "disk") requireSuccess(check);
 }
 
 export function createRunner({ openEngine, images }: RunnerOptions): Runner {

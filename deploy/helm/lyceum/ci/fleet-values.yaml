@@ -9,6 +9,9 @@ env: { OTEL_EXPORTER_OTLP_ENDPOINT: "http://collector:4318" }
 fleet: { filesClaim: lyceum-files }
 autoscaling: { metrics: adapter }
 tutor: { enabled: true, tlsSecret: tutor-tls }
+runner:
+  enabled: true
+  settings: { runner-networks: "10.30.0.5, fd00:30::/64", private-networks: 198.51.100.0/24 }
 ingress: { className: traefik, clusterIssuer: letsencrypt }
 networkPolicy: { allowedNamespaces: [traefik, monitoring] }
 nodeSelector: { kubernetes.io/os: linux }

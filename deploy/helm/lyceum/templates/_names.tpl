@@ -49,8 +49,14 @@ kind: Deployment
 {{- end }}
 {{- end }}
 
-{{- define "lyceum.tutorTlsSecret" -}}
-{{ .Values.tutor.tlsSecret | default (printf "%s-tutor-tls" (include "lyceum.name" .)) }}
+{{/* Of the tutoring server or the runner. Takes (list $ ROLE). */}}
+{{- define "lyceum.tlsSecret" -}}
+{{ (get (first .).Values (last .)).tlsSecret | default (printf "%s-%s-tls" (include "lyceum.name" (first .)) (last .)) }}
+{{- end }}
+
+{{/* Where students' code runs. */}}
+{{- define "lyceum.runsNamespace" -}}
+{{ printf "%s-%s" .Release.Namespace (include "lyceum.name" .) | trunc 58 }}-runs
 {{- end }}
 
 {{/* The storage class that the chart creates, if any. Classes have no namespace, so its name includes that. */}}

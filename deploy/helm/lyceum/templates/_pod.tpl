@@ -62,6 +62,12 @@ data: /data/school
 roles: tutor
 tls-cert: /secrets/tutor/tls.crt
 tls-key: /secrets/tutor/tls.key
+{{- else if eq $component "runner" }}
+roles: runner
+runner-engine: kubernetes
+runner-namespace: {{ include "lyceum.runsNamespace" $ }}
+tls-cert: /secrets/runner/tls.crt
+tls-key: /secrets/runner/tls.key
 {{- else }}
 node-name: $(POD_NAME)
 master-key: /secrets/school/master-key
@@ -71,6 +77,9 @@ trusted-proxies: {{ join "," $.Values.trustedProxies | quote }}
 drain-seconds: 10
 {{- if $.Values.tutor.enabled }}
 tutor-url: https://{{ $name }}-tutor:50051
+{{- end }}
+{{- if $.Values.runner.enabled }}
+runner-url: https://{{ $name }}-runner:8080
 {{- end }}
 {{- if eq $component "node" }}
 {{- $domain := printf "%s-peers.%s.svc:50061" $name $.Release.Namespace }}
@@ -89,15 +98,22 @@ blobs-url: file:///files
 {{- end }}
 {{- end }}
 
-{{/* The pod of a node, a role of a fleet, or the tutoring server. Takes (list $ COMPONENT RESOURCES). */}}
+{{/* The pod of a node, a role of a fleet, the tutoring server or the runner. Takes (list $ COMPONENT RESOURCES). */}}
 {{- define "lyceum.pod" -}}
 {{- $ := first . }}
 {{- $component := index . 1 }}
 {{- $isTutor := eq $component "tutor" }}
-{{- $hasFiles := and $.Values.fleet.filesClaim (eq $.Values.size "fleet") (not $isTutor) }}
+{{- $isRunner := eq $component "runner" }}
+{{- $hasSchool := not (or $isTutor $isRunner) }}
+{{- /* The servers whose certificate it has or trusts. */}}
+{{- $servers := list }}
+{{- range list "tutor" "runner" }}
+{{- if and (get $.Values .).enabled (or $hasSchool (eq . $component)) }}{{ $servers = append $servers . }}{{ end }}
+{{- end }}
+{{- $hasFiles := and $.Values.fleet.filesClaim (eq $.Values.size "fleet") $hasSchool }}
 {{- $selector := include "lyceum.componentSelector" (list $ $component) }}
 {{- $settings := include "lyceum.ownSettings" (list $ $component) | fromYaml }}
-{{- $settings = mergeOverwrite $settings (ternary $.Values.tutor.settings $.Values.settings $isTutor) -}}
+{{- $settings = mergeOverwrite $settings (ternary $.Values (get $.Values $component) $hasSchool).settings -}}
 metadata:
   labels: {{- $selector | nindent 4 }}
   {{- with $.Values.podAnnotations }}
@@ -105,7 +121,7 @@ metadata:
   {{- end }}
 spec:
   {{- include "lyceum.podBasics" $ | nindent 2 }}
-  serviceAccountName: {{ include "lyceum.name" $ }}
+  serviceAccountName: {{ include "lyceum.name" $ }}{{ if $isRunner }}-runner{{ end }}
   # After draining, a node takes up to 15 seconds to finish its requests.
   terminationGracePeriodSeconds: {{ add 20 (get $settings "drain-seconds" | int) }}
   affinity:
@@ -124,11 +140,24 @@ spec:
             labelSelector:
               matchLabels: {{- $selector | nindent 16 }}
         {{- end }}
+  {{- if gt (len $servers) 1 }}
+  # Node reads additional authorities from one file only.
+  initContainers:
+    - name: authorities
+      {{- include "lyceum.containerBasics" $ | nindent 6 }}
+      resources: {{- toYaml (last .) | nindent 8 }}
+      command: [sh, -c, "awk 1 /secrets/*/ca.crt > /tmp/ca.crt"]
+      volumeMounts:
+        - { name: tmp, mountPath: /tmp }
+        {{- range $servers }}
+        - { name: {{ . }}-tls, mountPath: /secrets/{{ . }}, readOnly: true }
+        {{- end }}
+  {{- end }}
   containers:
     - name: lyceum
       {{- include "lyceum.containerBasics" $ | nindent 6 }}
       resources: {{- toYaml (last .) | nindent 8 }}
-      {{- if and $.Values.settingsSecret (not $isTutor) }}
+      {{- if and $.Values.settingsSecret $hasSchool }}
       envFrom:
         - secretRef: { name: {{ $.Values.settingsSecret }} }
       {{- end }}
@@ -136,13 +165,13 @@ spec:
         - name: POD_NAME
           valueFrom: { fieldRef: { fieldPath: metadata.name } }
         {{- include "lyceum.settingsEnv" $settings | trim | nindent 8 }}
-        {{- if $isTutor }}
+        {{- if not $hasSchool }}
         # It reads what students write, so it gets none of the other secrets.
-        - name: LYCEUM_TUTOR_TOKEN
-          valueFrom: { secretKeyRef: { name: {{ $.Values.settingsSecret }}, key: LYCEUM_TUTOR_TOKEN } }
-        {{- else if $.Values.tutor.enabled }}
+        - name: LYCEUM_{{ upper $component }}_TOKEN
+          valueFrom: { secretKeyRef: { name: {{ $.Values.settingsSecret }}, key: LYCEUM_{{ upper $component }}_TOKEN } }
+        {{- else if $servers }}
         - name: NODE_EXTRA_CA_CERTS
-          value: /secrets/tutor/ca.crt
+          value: {{ if gt (len $servers) 1 }}/tmp/ca.crt{{ else }}/secrets/{{ first $servers }}/ca.crt{{ end }}
         {{- end }}
         {{- range $name, $value := $.Values.env }}
         - name: {{ $name }}
@@ -159,6 +188,7 @@ spec:
         - { name: peer, containerPort: 50061 }
         {{- end }}
       {{- $alive := ternary "tcpSocket: { port: grpc }" "httpGet: { path: /healthz, port: http }" $isTutor }}
+      {{- if $isRunner }}{{ $alive = replace " }" ", scheme: HTTPS }" $alive }}{{ end }}
       # The port only opens once a new node has its data or its search index, which can take minutes.
       startupProbe:
         {{ $alive }}
@@ -178,11 +208,14 @@ spec:
       volumeMounts:
         - { name: data, mountPath: /data }
         - { name: tmp, mountPath: /tmp }
-        {{- if not $isTutor }}
+        {{- if $hasSchool }}
         - { name: master-key, mountPath: /secrets/school, readOnly: true }
         {{- end }}
-        {{- if $.Values.tutor.enabled }}
-        - { name: tutor-tls, mountPath: /secrets/tutor, readOnly: true }
+        {{- range $servers }}
+        - { name: {{ . }}-tls, mountPath: /secrets/{{ . }}, readOnly: true }
+        {{- end }}
+        {{- if $isRunner }}
+        - { name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true }
         {{- end }}
         {{- if $hasFiles }}
         - { name: files, mountPath: /files }
@@ -193,15 +226,22 @@ spec:
     {{- if ne $component "node" }}
     - { name: data, emptyDir: {} }
     {{- end }}
-    {{- if not $isTutor }}
+    {{- if $hasSchool }}
     {{- include "lyceum.masterKeyVolume" $ | nindent 4 }}
     {{- end }}
-    {{- if $.Values.tutor.enabled }}
-    - name: tutor-tls
+    {{- if $isRunner }}
+    - name: account
+      projected:
+        sources:
+          - serviceAccountToken: { path: token }
+          - configMap: { name: kube-root-ca.crt }
+    {{- end }}
+    {{- range $servers }}
+    - name: {{ . }}-tls
       secret:
-        secretName: {{ include "lyceum.tutorTlsSecret" $ }}
+        secretName: {{ include "lyceum.tlsSecret" (list $ .) }}
         defaultMode: 0400
-        {{- if not $isTutor }}
+        {{- if $hasSchool }}
         items: [{ key: ca.crt, path: ca.crt }]
         {{- end }}
     {{- end }}

@@ -14,8 +14,8 @@
 {{- if not .Values.image.repository }}
 {{- $problems = append $problems "Set image.repository to the place where you pushed the image." }}
 {{- end }}
-{{- if and (or $isFleet .Values.tutor.enabled) (not .Values.settingsSecret) }}
-{{- $problems = append $problems "Set settingsSecret. A fleet needs LYCEUM_DATABASE_URL in it, and a tutoring server LYCEUM_TUTOR_TOKEN." }}
+{{- if and (or $isFleet .Values.tutor.enabled .Values.runner.enabled) (not .Values.settingsSecret) }}
+{{- $problems = append $problems "Set settingsSecret. A fleet needs LYCEUM_DATABASE_URL in it, a tutoring server LYCEUM_TUTOR_TOKEN, and a runner LYCEUM_RUNNER_TOKEN." }}
 {{- end }}
 {{- if and .Values.cluster.encryption.cloud .Values.cluster.storageClass }}
 {{- $problems = append $problems "Set either cluster.encryption.cloud or cluster.storageClass. The first creates a class of its own." }}
@@ -37,7 +37,7 @@
 {{- end }}
 {{- /* Values end up in Git, and in the description of every pod. */}}
 {{- range $name, $value := .Values.settings }}
-{{- if or (has $name (list "tutor-token" "demo-password")) (regexMatch "://[^/]*@" (toString $value)) }}
+{{- if or (has $name (list "tutor-token" "runner-token" "demo-password")) (regexMatch "://[^/]*@" (toString $value)) }}
 {{- $problems = append $problems (printf "The setting %s contains a secret. Put it in your settingsSecret as LYCEUM_%s." $name ($name | upper | replace "-" "_")) }}
 {{- end }}
 {{- end }}
@@ -55,7 +55,7 @@
 {{- end }}
 {{- with $secret := .Values.settingsSecret }}
 {{- $found := lookup "v1" "Secret" $namespace $secret }}
-{{- $needed := dict "LYCEUM_DATABASE_URL" $isFleet "LYCEUM_TUTOR_TOKEN" $.Values.tutor.enabled }}
+{{- $needed := dict "LYCEUM_DATABASE_URL" $isFleet "LYCEUM_TUTOR_TOKEN" $.Values.tutor.enabled "LYCEUM_RUNNER_TOKEN" $.Values.runner.enabled }}
 {{- $_ := set $needed "LYCEUM_BLOBS_URL" (and $isFleet (not $.Values.fleet.filesClaim) (not (get $.Values.settings "blobs-url"))) }}
 {{- if not $found }}
 {{- $problems = append $problems (printf "Create the Secret %s in the namespace %s, or change settingsSecret." $secret $namespace) }}

@@ -12,7 +12,7 @@ spec:
         - podSelector:
             matchLabels: {{- include "lyceum.selector" . | nindent 14 }}
 ---
-# The peer port and the tutoring server stay closed to everyone else.
+# The peer port, the tutoring server and the runner stay closed to everyone else.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {{- include "lyceum.metadata" (list $ "public") | nindent 2 }}

@@ -16,7 +16,7 @@ import { heartbeatMs, partsHeader, readAtMost, replyBytesMax, sourceMissing } fr
 export interface RemoteRunnerOptions {
   readonly url: string;
   readonly token: string;
-  /** After this long without a byte, the runner counts as dead. */
+  /** After this long without a byte, the runner counts as dead. While sending, Node waits up to twice as long. */
   readonly silentMsMax?: number;
 }
 
@@ -29,7 +29,7 @@ interface Message {
 const nothing = new Uint8Array();
 
 /** Each call has its own connection, and closing that cancels the run. */
-export function remoteRunner({ url, token, silentMsMax = 5 * heartbeatMs }: RemoteRunnerOptions): Runner {
+export function remoteRunner({ url, token, silentMsMax = 3 * heartbeatMs }: RemoteRunnerOptions): Runner {
   function post(method: keyof Runner, parts: readonly Uint8Array[], signal: AbortSignal) {
     const headers = {
       authorization: `Bearer ${token}`,
