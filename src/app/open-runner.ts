@@ -11,11 +11,17 @@ import { dataPathsOf } from "./settings/data-paths.ts";
 
 async function openKubernetes(config: Config, image: string): Promise<ContainerEngine> {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env;
-  if (host === undefined) throw new Unavailable("With runner-engine=kubernetes, the runner must be in a pod.");
+  if (host === undefined)
+    throw new Unavailable("With runner-engine=kubernetes, the runner must be in a pod.");
   const { kubernetesApi } = await import("#engines/sandbox/kubernetes/api.ts");
   const { openKubernetesEngine } = await import("#engines/sandbox/kubernetes/kubernetes-engine.ts");
   const api = kubernetesApi({ host, port: Number(port) });
-  return openKubernetesEngine({ api, image, namespace: config.runnerNamespace, folder: dataPathsOf(config).autograders });
+  return openKubernetesEngine({
+    api,
+    image,
+    namespace: config.runnerNamespace,
+    folder: dataPathsOf(config).autograders,
+  });
 }
 
 async function openEngine(config: Config): Promise<ContainerEngine> {

@@ -38,7 +38,10 @@ const channels = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 };
 const Status = z.object({
   status: z.string(),
   message: z.string().default(""),
-  details: z.object({ causes: z.array(z.object({ reason: z.string().optional(), message: z.string() })) }).partial().optional(),
+  details: z
+    .object({ causes: z.array(z.object({ reason: z.string().optional(), message: z.string() })) })
+    .partial()
+    .optional(),
 });
 
 function exitStatusOf(json: string): number {

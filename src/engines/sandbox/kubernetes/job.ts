@@ -31,7 +31,11 @@ function manifestOf(name: string, spec: JobSpec): object {
   const seconds = Math.ceil(spec.seconds);
   // A user of its own, because the kernel counts the processes of a user across all pods.
   const user = isProgram ? randomInt(2 ** 20, 2 ** 30) : 0;
-  const limits = { cpu: "1", memory: `${spec.mebibytes}Mi`, "ephemeral-storage": `${spec.storageMebibytes}Mi` };
+  const limits = {
+    cpu: "1",
+    memory: `${spec.mebibytes}Mi`,
+    "ephemeral-storage": `${spec.storageMebibytes}Mi`,
+  };
   const container = {
     name: "run",
     image: spec.image,
@@ -57,7 +61,9 @@ function manifestOf(name: string, spec: JobSpec): object {
     ...(spec.hasGvisor && { runtimeClassName: "gvisor" }),
     ...(spec.purpose !== "setup" && { dnsPolicy: "None", dnsConfig: { nameservers: ["127.0.0.1"] } }),
     containers: [container],
-    volumes: isProgram ? [{ name: "tmp", emptyDir: { medium: "Memory", sizeLimit: `${diskMebibytes}Mi` } }] : [],
+    volumes: isProgram
+      ? [{ name: "tmp", emptyDir: { medium: "Memory", sizeLimit: `${diskMebibytes}Mi` } }]
+      : [],
   };
   return {
     apiVersion: "batch/v1",
@@ -73,12 +79,19 @@ function manifestOf(name: string, spec: JobSpec): object {
 }
 
 const Why = z.object({ reason: z.string().default(""), message: z.string().default("") });
-const State = z.object({ waiting: Why.optional(), running: z.object({}).optional(), terminated: Why.optional() });
+const State = z.object({
+  waiting: Why.optional(),
+  running: z.object({}).optional(),
+  terminated: Why.optional(),
+});
 const Pods = z.object({
   items: z.array(
     z.object({
       metadata: z.object({ name: z.string() }),
-      status: Why.extend({ phase: z.string(), containerStatuses: z.array(z.object({ state: State })).default([]) }),
+      status: Why.extend({
+        phase: z.string(),
+        containerStatuses: z.array(z.object({ state: State })).default([]),
+      }),
     }),
   ),
 });
@@ -91,7 +104,10 @@ export async function startJob(api: KubernetesApi, spec: JobSpec, signal: AbortS
   await using cleanUp = new AsyncDisposableStack();
   await api.call("POST", jobs, manifestOf(name, spec));
   // If this fails, the result still counts, and the Job's deadline removes it.
-  cleanUp.defer(async () => void (await api.call("DELETE", `${jobs}/${name}?propagationPolicy=Background`).catch(() => {})));
+  cleanUp.defer(
+    async () =>
+      void (await api.call("DELETE", `${jobs}/${name}?propagationPolicy=Background`).catch(() => {})),
+  );
 
   async function findPod() {
     const [pod] = Pods.parse(await api.call("GET", `${pods}?labelSelector=job-name%3D${name}`)).items;
@@ -109,7 +125,11 @@ export async function startJob(api: KubernetesApi, spec: JobSpec, signal: AbortS
     const pod = await findPod();
     if (pod?.running) {
       const kept = cleanUp.move();
-      return { podPath: `${pods}/${pod.name}`, exceededLimit, [Symbol.asyncDispose]: () => kept.disposeAsync() };
+      return {
+        podPath: `${pods}/${pod.name}`,
+        exceededLimit,
+        [Symbol.asyncDispose]: () => kept.disposeAsync(),
+      };
     }
     const why = pod?.terminated ?? pod?.waiting ?? pod;
     if (pod?.phase === "Failed" || /Err|BackOff|Invalid/.test(why?.reason ?? ""))

@@ -40,10 +40,23 @@ function commandsIn(api: KubernetesApi, job: Job, limits: string, signal: AbortS
   let exceeded: "memory" | "disk" | null = null;
 
   async function exec(script: string, options: RunOptions & Streams): Promise<Execution> {
-    const { args = [], stdin = "", input = [], seconds = 120, bytesMax = outputBytesMax, keepsEnd, write } = options;
+    const {
+      args = [],
+      stdin = "",
+      input = [],
+      seconds = 120,
+      bytesMax = outputBytesMax,
+      keepsEnd,
+      write,
+    } = options;
     const stop = new AbortController();
     const texts = { stdout: Buffer.alloc(0), stderr: Buffer.alloc(0) };
-    const ended = (ending: Execution["ending"], status: number) => ({ ending, status, stdout: String(texts.stdout), stderr: String(texts.stderr) });
+    const ended = (ending: Execution["ending"], status: number) => ({
+      ending,
+      status,
+      stdout: String(texts.stdout),
+      stderr: String(texts.stderr),
+    });
     async function* allInput() {
       yield Buffer.from(`${limits} exec sh -c ${[script, "sh", ...args].map(quoted).join(" ")}\n`);
       yield typeof stdin === "string" ? Buffer.from(stdin) : stdin;
@@ -58,7 +71,12 @@ function commandsIn(api: KubernetesApi, job: Job, limits: string, signal: AbortS
     const timer = setTimeout(() => stop.abort("time"), 1_000 * seconds);
     try {
       const until = AbortSignal.any([signal, stop.signal]);
-      const status = await api.exec(job.podPath, { command: launcher, stdin: allInput(), onOutput, signal: until });
+      const status = await api.exec(job.podPath, {
+        command: launcher,
+        stdin: allInput(),
+        onOutput,
+        signal: until,
+      });
       return ended(stop.signal.reason ?? "exited", status);
     } catch (error) {
       signal.throwIfAborted();
@@ -115,7 +133,8 @@ export async function openKubernetesEngine(options: KubernetesEngineOptions): Pr
     const spec = { image, purpose: "program", mebibytes: 192, seconds: 300, storageMebibytes: 64 } as const;
     await using job = await startJob(api, { ...spec, namespace, hasGvisor }, signal);
     const run = commandsIn(api, job, "", signal);
-    const probe = (code: string) => run('python3 -c "$@"', { args: [code, api.address.host, String(api.address.port)] });
+    const probe = (code: string) =>
+      run('python3 -c "$@"', { args: [code, api.address.host, String(api.address.port)] });
     return {
       network: requireSuccess(await probe(probes.network)) === "held\n",
       processes: requireSuccess(await probe(probes.processes)) === "held\n",
@@ -128,14 +147,28 @@ export async function openKubernetesEngine(options: KubernetesEngineOptions): Pr
 
   async function start(spec: ContainerSpec, signal: AbortSignal): Promise<Container> {
     await using layer = await layers.open(spec.image);
-    if (layer === null && spec.purpose === "autograder") throw new Unavailable("The autograder has to be built again.");
+    if (layer === null && spec.purpose === "autograder")
+      throw new Unavailable("The autograder has to be built again.");
     await using cleanUp = new AsyncDisposableStack();
     const disk = spec.purpose === "setup" ? layerMebibytesMax : diskMebibytes;
     // Small files take more space on a disk than in an archive.
-    const withLayer = layer && { image: layer.base, seconds: spec.seconds + copySeconds, storageMebibytes: disk + 2 * layer.mebibytes };
-    const job = cleanUp.use(await startJob(api, { ...spec, namespace, hasGvisor, storageMebibytes: disk, ...withLayer }, signal));
+    const withLayer = layer && {
+      image: layer.base,
+      seconds: spec.seconds + copySeconds,
+      storageMebibytes: disk + 2 * layer.mebibytes,
+    };
+    const job = cleanUp.use(
+      await startJob(api, { ...spec, namespace, hasGvisor, storageMebibytes: disk, ...withLayer }, signal),
+    );
     if (layer !== null)
-      requireSuccess(await commandsIn(api, job, "", signal)(layerScripts.restore, { input: layer.read(), seconds: copySeconds }));
+      requireSuccess(
+        await commandsIn(
+          api,
+          job,
+          "",
+          signal,
+        )(layerScripts.restore, { input: layer.read(), seconds: copySeconds }),
+      );
     const limits = [
       `ulimit -c 0; ulimit -f ${disk * 2_048};`,
       holds.memory ? "" : `ulimit -d ${spec.mebibytes * 1_024};`,
@@ -148,11 +181,19 @@ export async function openKubernetesEngine(options: KubernetesEngineOptions): Pr
     return {
       run,
       saveAs: (name) =>
-        layers.save(name, spec.image, async (write) => void requireSuccess(await run(layerScripts.save, { write, seconds: copySeconds }))),
+        layers.save(
+          name,
+          spec.image,
+          async (write) => void requireSuccess(await run(layerScripts.save, { write, seconds: copySeconds })),
+        ),
       [Symbol.asyncDispose]: () => kept.disposeAsync(),
     };
   }
 
   const unenforced = SandboxLimit.options.filter((limit) => !holds[limit]);
-  return { status: { engine: "kubernetes", problem: "", hasGvisor, unenforced }, start, hasImage: layers.has };
+  return {
+    status: { engine: "kubernetes", problem: "", hasGvisor, unenforced },
+    start,
+    hasImage: layers.has,
+  };
 }

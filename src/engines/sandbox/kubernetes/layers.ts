@@ -36,7 +36,9 @@ export function layersIn(folder: string) {
 
   async function makeRoom(): Promise<void> {
     const paths = (await readdir(folder)).map((name) => join(folder, name));
-    const files = await Promise.all(paths.map(async (path) => ({ path, size: 0, mtimeMs: 0, ...(await statOf(path)) })));
+    const files = await Promise.all(
+      paths.map(async (path) => ({ path, size: 0, mtimeMs: 0, ...(await statOf(path)) })),
+    );
     let bytes = 0;
     for (const { path, size } of files.sort((a, b) => b.mtimeMs - a.mtimeMs)) {
       bytes += size;
@@ -62,7 +64,11 @@ export function layersIn(folder: string) {
     },
 
     /** `produce` writes the output of `layerScripts.save`. */
-    async save(image: string, base: string, produce: (write: (chunk: Buffer) => Promise<void>) => Promise<void>) {
+    async save(
+      image: string,
+      base: string,
+      produce: (write: (chunk: Buffer) => Promise<void>) => Promise<void>,
+    ) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const part = join(folder, randomUUID());
       try {
@@ -71,7 +77,8 @@ export function layersIn(folder: string) {
         let bytes = 0;
         await produce((chunk) => {
           bytes += chunk.length;
-          if (bytes > layerMebibytesMax * 1024 ** 2) throw new Unavailable("setup.sh has installed more than 4 GB.");
+          if (bytes > layerMebibytesMax * 1024 ** 2)
+            throw new Unavailable("setup.sh has installed more than 4 GB.");
           return file.appendFile(chunk);
         });
         await file.sync();

@@ -43,6 +43,9 @@ function checkChart(workbench: Workbench): void {
     render(workbench, valuesFile("cluster"), "--set=settings.content-url=https://content.example"),
     /- host: "content.example"/,
   );
+  const runner = render(workbench, valuesFile("fleet"), "--show-only=templates/runner.yaml");
+  assert.match(runner, /except:.*- 198\.51\.100\.0\/24\s+- ipBlock: \{ cidr: "10\.30\.0\.5\/32"/s);
+  assert.doesNotMatch(runner, /master-key|envFrom/);
 
   for (const [wrong, message] of [
     ["publicUrl=", /Set publicUrl/],
@@ -54,6 +57,7 @@ function checkChart(workbench: Workbench): void {
     ["cluster.encryption.key=mine", /Set cluster.encryption.cloud/],
     ["backups.keep=0", /keep.*minimum/],
     ["size=fleet", /Set settingsSecret/],
+    ["runner.enabled=true", /LYCEUM_RUNNER_TOKEN/],
     ["fleet.web.minReplicas=20", /fleet.web.minReplicas must be between/],
     ["canary.enabled=true", /A canary needs size: fleet/],
     ["autoscaling.metrics=keda", /Set monitoring.prometheusUrl/],
