@@ -1,9 +1,9 @@
 /** The settings for running students' code. */
 import { ImageName } from "#engines/sandbox/port.ts";
 import { networks } from "./serving-settings.ts";
-import { setting } from "./setting.ts";
+import { serverAddress, setting, sharedToken } from "./setting.ts";
 
-const engines = ["auto", "podman", "docker", "off"] as const;
+const engines = ["auto", "podman", "docker", "kubernetes", "off"] as const;
 
 type Images = Partial<Record<ImageName, string>>;
 
@@ -19,13 +19,31 @@ function parseImages(text: string): Images | null {
 }
 
 export const runnerSettings = {
+  runnerUrl: setting({
+    name: "runner-url",
+    summary:
+      "The address of a runner on another machine, which then runs all tests of programming assignments.",
+    ...serverAddress,
+  }),
+  runnerToken: setting({
+    name: "runner-token",
+    summary: "The secret that a school and its runner share.",
+    ...sharedToken,
+  }),
   runnerEngine: setting<(typeof engines)[number]>({
     name: "runner-engine",
     summary:
       "What runs the tests of programming assignments. With auto, it's Podman or Docker, whichever works.",
-    takes: "auto, podman, docker or off",
+    takes: "auto, podman, docker, kubernetes or off",
     fallback: "auto",
     parse: (text) => engines.find((engine) => engine === text) ?? null,
+  }),
+  runnerNamespace: setting({
+    name: "runner-namespace",
+    summary: "With runner-engine=kubernetes, the namespace in which tests run. The Helm chart creates it.",
+    takes: "the name of a namespace",
+    fallback: "lyceum-runs",
+    parse: (text) => (/^[a-z0-9][a-z0-9-]{0,62}$/.test(text) ? text : null),
   }),
   runnerImages: setting<Images>({
     name: "runner-images",
