@@ -51,6 +51,7 @@ export const uncoveredTables: Excuses = {
     "paper_exams",
     "paper_pages",
   ],
+  "What the test runner says about its machine.": ["runner_state"],
   "Only says when peer reviews are next allocated. No read uses it.": ["review_checks"],
   "They need another LMS, and only repeat grades that are covered.": [
     "lti_contexts",

@@ -1,6 +1,7 @@
 /** Who tries to find out what. */
 import type { Pair } from "./pair.ts";
 import { assignedSecrets } from "./secrets/assigned.ts";
+import { autograderSecrets } from "./secrets/autograders.ts";
 import { examSecrets, roomSecrets } from "./secrets/exam.ts";
 import { fileSecrets } from "./secrets/files.ts";
 import { paperSecrets } from "./secrets/papers.ts";
@@ -24,6 +25,7 @@ const all = {
     // One of them mutes `friend`, so those that follow can't use that person.
     ...personalSecrets,
     ...paperSecrets,
+    ...autograderSecrets,
   ],
   variesTexts: true,
 };

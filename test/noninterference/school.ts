@@ -9,6 +9,7 @@ import { dayMs, minuteMs } from "#base/time-units.ts";
 import { createOutbound } from "#engines/outbound/outbound.ts";
 import { connectMember, type TestMember } from "#kernel/rooms/testing/members.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
+import { scriptedRunner } from "#slices/autograders/fixtures.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { type BuiltPerson, buildPerson, buildSchool, fixturePassword } from "#slices/identity/fixtures.ts";
 import { type Ids, type Person, type Role, type Scene, type Secret, secretWord } from "./secret.ts";
@@ -50,6 +51,7 @@ export class School {
         authenticator: createAuthenticator,
         random: { bytes },
         outbound: { ...network, request },
+        runner: scriptedRunner,
       }),
     );
     await school.#addPeople();

@@ -3,6 +3,7 @@
 import type { PersonKey } from "../../src/app/demo/school.ts";
 import { buildSurvey } from "../../src/slices/surveys/fixtures.ts";
 import { addSampleWebsite } from "../../src/slices/websites/fixtures.ts";
+import { autograderPagesOf } from "./assignments/autograder-pages.ts";
 import { paperExamPagesOf } from "./assignments/paper-exam-pages.ts";
 import type { Demo } from "./demo.ts";
 import { quizPagesOf } from "./quiz-pages.ts";
@@ -206,6 +207,7 @@ export async function pagesOf(
     { name: "practice", who: "mira", path: `${at}/practice` },
     { name: "problem-sheets", who: "ines", path: `${at}/problems` },
     ...(await paperExamPagesOf(demo, courseId)),
+    ...(await autograderPagesOf(demo, courseId)),
     { name: "practice-round", who: "mira", path: `${at}/practice/rounds/${roundId}` },
     { name: "practice-cards", who: "mira", path: `${at}/practice/cards` },
     { name: "practice-setup", who: "ines", path: `${at}/practice/setup` },

@@ -59,7 +59,7 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
       ? [`--memory=${mebibytes}m`, `--memory-swap=${mebibytes}m`]
       : [`--ulimit=data=${mebibytes * 1024 ** 2}`],
     can.hasProcesses
-      ? [`--pids-limit=${processesMax}`, `--ulimit=nproc=${16 * processesMax}`]
+      ? [`--pids-limit=${processesMax}`, `--ulimit=nproc=${(isProgram ? 1 : 16) * processesMax}`]
       : [`--ulimit=nproc=${processesMax}`],
     can.hasCpus ? ["--cpus=1"] : [],
     can.hasQuota && !isProgram ? [`--storage-opt=size=${diskOf(spec)}m`] : [],
@@ -75,10 +75,17 @@ async function abilitiesOf({ tool, image }: LocalEngineOptions): Promise<Abiliti
   requireSuccess(await inside([], "true"));
   const shows = async (flag: string, files: string, value: number) =>
     (await inside([flag], `cd /sys/fs/cgroup && cat ${files}`)).stdout.split(/\s/).includes(String(value));
+  const hasGvisor = hasSucceeded(await inside(["--runtime=runsc"], "true"));
+  // gVisor hides the cgroups, and can be told to ignore them. `tail` keeps a whole line in memory.
+  const limited = ["--runtime=runsc", "--memory=128m", "--memory-swap=128m"];
+  const hasCgroups =
+    !hasGvisor || !hasSucceeded(await inside(limited, "head -c 400000000 /dev/zero | tail -n 1 > /dev/null"));
   return {
-    hasGvisor: hasSucceeded(await inside(["--runtime=runsc"], "true")),
-    hasMemory: await shows("--memory=128m", "memory.max memory/memory.limit_in_bytes", 128 * 1024 ** 2),
-    hasProcesses: await shows("--pids-limit=77", "pids.max pids/pids.max", 77),
+    hasGvisor,
+    hasMemory:
+      hasCgroups &&
+      (await shows("--memory=128m", "memory.max memory/memory.limit_in_bytes", 128 * 1024 ** 2)),
+    hasProcesses: hasCgroups && (await shows("--pids-limit=77", "pids.max pids/pids.max", 77)),
     hasCpus: await shows("--cpus=0.5", "cpu.max cpu/cpu.cfs_quota_us", 50_000),
     hasQuota: hasSucceeded(await inside(["--storage-opt=size=64m"], "! head -c 96000000 /dev/zero > /full")),
   };
@@ -130,7 +137,14 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
           name,
         ])),
     );
-    const lasting = ["--entrypoint=sleep", spec.image, String(Math.ceil(spec.seconds))];
+    // The first process inherits orphans, which count against the limit until they are reaped.
+    const lasting = [
+      "--entrypoint=env",
+      spec.image,
+      "--ignore-signal=CHLD",
+      "sleep",
+      String(Math.ceil(spec.seconds)),
+    ];
     requireSuccess(
       await runCommand(
         [

@@ -116,7 +116,9 @@ export function createRunner({
     };
   }
 
-  function build(autograder: Autograder, signal: AbortSignal): Promise<Build> {
+  /** Others can be waiting for the same build, so it goes on if one caller gives up. */
+  function build(autograder: Autograder): Promise<Build> {
+    const signal = AbortSignal.timeout(2_000 * setup.seconds);
     const running =
       building.get(autograder.digest) ??
       runSetup(autograder, signal).finally(() => building.delete(autograder.digest));
@@ -169,6 +171,7 @@ export function createRunner({
       seconds,
       keepsEnd: true,
     });
+    if (execution.ending === "memory") await requireAlive(container, [execution]);
     if (execution.ending !== "exited") return { execution, results: null };
     const read = await container.run(
       "test -f /autograder/results/results.json && cat /autograder/results/results.json",
@@ -191,7 +194,7 @@ export function createRunner({
       ),
     runProgram: (order, signal) => inTurn(() => runProgram(order, signal)),
     async runAutograder(order, signal) {
-      const built = await build(order.autograder, signal);
+      const built = await build(order.autograder);
       return {
         build: built,
         ...(built.isBuilt ? await inTurn(() => runBuilt(order, signal)) : { execution: null, results: null }),

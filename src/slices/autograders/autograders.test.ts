@@ -17,6 +17,7 @@ import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
+import { sendFile } from "#slices/materials/fixtures.ts";
 import { autograderZip, scriptedRunner, zipOf } from "./fixtures.ts";
 import { autogradersSlice } from "./slice.ts";
 
@@ -163,7 +164,7 @@ test("an attempt over the daily limit is scored, but its student sees nothing", 
 
 test("an autograder's visibility is followed, and results that can't be read are never a zero", async () => {
   const { assignmentId, submit } = await tested();
-  const uploadId = await built.test.upload(built.people.instructor.id, "grader.zip", await autograderZip());
+  const uploadId = await sendFile(built, built.people.instructor, "grader.zip", await autograderZip());
   await send("instructor", "uploadAutograder", { assignmentId, uploadId });
   const tests = [
     { name: 1, score: "1.5", max_score: 2, visibility: "visible" },

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JsonObject } from "#base/json.ts";
 import { printedPdf, samplePdf } from "#engines/documents/sample-pdfs.ts";
+import { autograderZip } from "#slices/autograders/fixtures.ts";
 import { rosterOf, schoolRows } from "#slices/rosters/fixtures.ts";
 import type { ScannedExam } from "./paper-exam.ts";
 import { looseSheet, scanExam } from "./paper-exam.ts";
@@ -21,6 +22,7 @@ const text = (fileName: string, lines: readonly string[]): SentFile => ({
 const pdf: SentFile = { fileName: "Chapter 1.pdf", content: samplePdf(3, 70_001) };
 const recording = fromDemo("08-a-shadow-through-the-day.webm");
 const roster: SentFile = { fileName: "roster.zip", content: await rosterOf(schoolRows(["bo"])) };
+const autograder: SentFile = { fileName: "autograder.zip", content: await autograderZip() };
 const office = fromDemo("05-writing-your-report.docx");
 
 export interface Hand {
@@ -195,6 +197,8 @@ export function handsOf({ exam, assignmentId, quiz, recordingId }: Things): Read
     "assignments.submitForStudent": { by: "teacher", file: pdf },
     "assignments.addFeedbackFile": { by: "teacher", file: pdf },
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
+    "autograders.uploadAutograder": { by: "teacher", file: autograder },
+    "autograders.trySolution": { by: "teacher", file: text("main.py", ["print(3)"]) },
     "problems.uploadSheet": { by: "teacher", file: pdf },
     "paper-exams.uploadBlankExam": { by: "teacher", file: pdf, input: { examId: exam.homeworkId } },
     "paper-exams.uploadScans": {
