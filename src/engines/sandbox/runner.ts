@@ -101,8 +101,8 @@ export function createRunner({
     const unpack =
       "mkdir -p /autograder/source /autograder/submission /autograder/results && tar -xC /autograder/source";
     requireSuccess(await container.run(unpack, { stdin: autograder.source }));
-    // Gradescope also accepts the line ends of Windows in these two.
-    const script = `cd /autograder && sed -i 's/\\r$//' source/setup.sh source/run_autograder && install source/run_autograder . &&
+    // Like Gradescope, this accepts the line ends of Windows in these two, and runs setup.sh in the root folder.
+    const script = `cd /autograder && sed -i 's/\\r$//' source/setup.sh source/run_autograder && install source/run_autograder . && cd / &&
       { ! command -v apt-get > /dev/null || apt-get -qq update; DEBIAN_FRONTEND=noninteractive bash /autograder/source/setup.sh; } 2>&1`;
     const execution = await timed(container, script, { seconds: setup.seconds, keepsEnd: true });
     if (hasSucceeded(execution)) await container.saveAs(imageOf(autograder));

@@ -31,12 +31,9 @@ export async function autograderPagesOf(demo: Demo, courseId: string) {
   const results = await testProgram({ runner: scriptedRunner, signal: new AbortController().signal }, { program, seconds: 1, mebibytes: 256 }, [
     { path: "main.py", content: Buffer.from("<<<Hours of daylight:\nINPUT>>>") },
   ]);
-  await soon(() =>
-    demo.kernel.store.write(async ({ database }) => {
+  await soon(async () => { await demo.kernel.store.write(async ({ database }) => {
       const run = present(await runOf(tablesOf(database), { submission_id: submissionId, attempt: 1 }), "it's in line");
-      await setRun(tablesOf(database), run, { state: "done", edition: 1, results, score_hundredths: 600 });
-    }),
-  );
+      await setRun(tablesOf(database), run, { state: "done", edition: 1, results, score_hundredths: 600 }); }); });
   const path = `/courses/${courseId}/assignments/${assignmentId}`;
   return [
     { name: "tests", who: "ines", path: `${path}/tests` },
