@@ -80,7 +80,7 @@ export function addComposed(
     .option("--server <address>", "use this server")
     .action(async (...given: unknown[]) => {
       const operands = takes === undefined || given[0] === undefined ? [] : [given[0]].flat().map(String);
- const operand = operands.length === 0 ? undefined : operands.join(" ");
+      const operand = operands.length === 0 ? undefined : operands.join(" ");
       const options = given[takes === undefined ? 0 : 1] as Record<string, unknown> & CommonOptions;
       const run = await openRun(dependencies, options);
       const keys = new CommandKeys(run);

@@ -32,7 +32,7 @@ export const submitCommand: ComposedCommand = {
 
 type Receipt = OutputOf<"assignments.submitDraft">;
 
-/** Separate files are best, because graders can comment on their lines. A folder, or too many files, become one ZIP. */
+/** A folder, or more files than the assignment takes, become one ZIP. */
 async function submit(hands: Hands, assignmentId: string, paths: readonly string[]): Promise<Receipt> {
   const files = await filesIn(paths);
   const { filesMax } = (await hands.call("assignments.getAssignment", {

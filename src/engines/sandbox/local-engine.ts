@@ -105,7 +105,8 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
   /** Without a quota, the container's size is looked at every few seconds. */
   async function watchDisk(name: string, mebibytes: number, signal: AbortSignal): Promise<void> {
     for (;;) {
-      await sleep(2_000, null, { signal });
+      // Measuring takes longer for a larger container, and holds up the others.
+      await sleep(mebibytes > diskMebibytes ? 15_000 : 2_000, null, { signal });
       const { stdout } = await runCommand(
         [tool, "container", "inspect", "--size", "--format={{.SizeRw}}", name],
         { signal },

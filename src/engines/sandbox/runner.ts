@@ -48,6 +48,8 @@ async function timed(
     args: [String(seconds), script, ...args],
     seconds: seconds + slackSeconds,
   });
+  // An engine can be blocked for this long, as Podman is while it saves an image. That must not fail a test.
+  if (execution.ending === "time") throw new Unavailable("The container engine didn't answer in time.");
   if (execution.ending !== "exited" || execution.status !== 137) return execution;
   // The kernel ends a process that has too much memory with the same signal.
   return { ...execution, ending: performance.now() - began >= 1_000 * seconds ? "time" : "memory" };

@@ -77,4 +77,9 @@ export {
   reviewedAssignments,
   type Submitter,
 } from "./submissions/reviewed-work.ts";
-export { feedbackField, feedbackLengthMax, pointsField, submissionIdField } from "./submissions/submission-schema.ts";
+export {
+  feedbackField,
+  feedbackLengthMax,
+  pointsField,
+  submissionIdField,
+} from "./submissions/submission-schema.ts";

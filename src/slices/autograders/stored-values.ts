@@ -15,14 +15,9 @@ const testText = z.string().max(20_000);
 export const ProgramTests = z
   .strictObject({
     language: ProgrammingLanguage,
-    mainFile: z
-      .string()
-      .trim()
-      .max(200)
-      .default("")
-      .meta({
-        description: "The file to start, if a submission has several. By default, the one called main.",
-      }),
+    mainFile: z.string().trim().max(200).default("").meta({
+      description: "The file to start, if a submission has several. By default, the one called main.",
+    }),
     tests: z
       .array(
         z

@@ -13,7 +13,13 @@ const program = ProgramTests.parse({
   tests: [
     { name: "A day in March", input: "12", expected: "Hours of daylight:\n12", points: 4 },
     { name: "The polar night", input: "-1", expected: "Hours of daylight:\n0", points: 4 },
-    { name: "Midsummer", input: "24", expected: "Hours of daylight:\n24", points: 2, visibility: "after_published" },
+    {
+      name: "Midsummer",
+      input: "24",
+      expected: "Hours of daylight:\n24",
+      points: 2,
+      visibility: "after_published",
+    },
   ],
 });
 
@@ -26,14 +32,29 @@ export async function autograderPagesOf(demo: Demo, courseId: string) {
     published: true,
   });
   await demo.call("ines", "autograders.setTests", { assignmentId, version: 0, program });
-  const { version } = await demo.call<{ version: number }>("mira", "assignments.saveDraft", { assignmentId, version: 0, text: "print(input())" });
-  const { submissionId } = await demo.call<{ submissionId: string }>("mira", "assignments.submitDraft", { assignmentId, version });
-  const results = await testProgram({ runner: scriptedRunner, signal: new AbortController().signal }, { program, seconds: 1, mebibytes: 256 }, [
-    { path: "main.py", content: Buffer.from("<<<Hours of daylight:\nINPUT>>>") },
-  ]);
-  await soon(async () => { await demo.kernel.store.write(async ({ database }) => {
-      const run = present(await runOf(tablesOf(database), { submission_id: submissionId, attempt: 1 }), "it's in line");
-      await setRun(tablesOf(database), run, { state: "done", edition: 1, results, score_hundredths: 600 }); }); });
+  const { version } = await demo.call<{ version: number }>("mira", "assignments.saveDraft", {
+    assignmentId,
+    version: 0,
+    text: "print(input())",
+  });
+  const { submissionId } = await demo.call<{ submissionId: string }>("mira", "assignments.submitDraft", {
+    assignmentId,
+    version,
+  });
+  const results = await testProgram(
+    { runner: scriptedRunner, signal: new AbortController().signal },
+    { program, seconds: 1, mebibytes: 256 },
+    [{ path: "main.py", content: Buffer.from("<<<Hours of daylight:\nINPUT>>>") }],
+  );
+  await soon(async () => {
+    await demo.kernel.store.write(async ({ database }) => {
+      const run = present(
+        await runOf(tablesOf(database), { submission_id: submissionId, attempt: 1 }),
+        "it's in line",
+      );
+      await setRun(tablesOf(database), run, { state: "done", edition: 1, results, score_hundredths: 600 });
+    });
+  });
   const path = `/courses/${courseId}/assignments/${assignmentId}`;
   return [
     { name: "tests", who: "ines", path: `${path}/tests` },

@@ -5,7 +5,7 @@ import { present } from "#base/assert.ts";
 import { datesOf, fromHundredths, loadHistory, reviewedAssignments } from "#slices/assignments/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { isTrial } from "../rows.ts";
-import { Results } from "../stored-values.ts";
+import type { Results } from "../stored-values.ts";
 import type { Db, RunRow } from "../tables.ts";
 
 /** Gradescope's ids are numbers. */

@@ -6,9 +6,9 @@ import type { AutograderOutcome } from "#engines/sandbox/port.ts";
 import type { TestOutput } from "../stored-values.ts";
 import {
   noResults,
-  Results,
+  type Results,
   shortened,
-  TestResult,
+  type TestResult,
   TestVisibility,
   textLengthFor,
 } from "../stored-values.ts";

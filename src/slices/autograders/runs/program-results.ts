@@ -4,10 +4,10 @@ import { type NamedFile, packFiles } from "#engines/sandbox/pack-files.ts";
 import type { Execution, Runner } from "#engines/sandbox/port.ts";
 import {
   noResults,
-  ProgramTests,
-  Results,
+  type ProgramTests,
+  type Results,
   shortened,
-  TestResult,
+  type TestResult,
   TestVisibility,
   textLengthFor,
 } from "../stored-values.ts";

@@ -24,7 +24,7 @@ import {
   settingsOf,
 } from "../rows.ts";
 import { handPointsOf } from "../scores.ts";
-import { noResults, Results, shortened } from "../stored-values.ts";
+import { noResults, type Results, shortened } from "../stored-values.ts";
 import type { Db, RunRow, Writing } from "../tables.ts";
 import { job } from "../tables.ts";
 import { loadOrder, runTests } from "./run-tests.ts";

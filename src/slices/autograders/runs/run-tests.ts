@@ -8,7 +8,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { loadAttempt, reviewedAssignments } from "#slices/assignments/api.ts";
 import { autograderOf, fileNamed, isTrial, runOf, trialOf } from "../rows.ts";
-import { noResults, Results, shortened } from "../stored-values.ts";
+import { noResults, type Results, shortened } from "../stored-values.ts";
 import type { Db, RunRow } from "../tables.ts";
 import { metadataOf } from "./gradescope-metadata.ts";
 import { readOutcome } from "./gradescope-results.ts";

@@ -13,8 +13,8 @@ import {
   withoutTopFolder,
 } from "#engines/sandbox/pack-files.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { FileReference } from "#kernel/files/held-blobs.ts";
-import { ProgramTests } from "../stored-values.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
+import type { ProgramTests } from "../stored-values.ts";
 
 /** Of a submission or an autograder, packed or unpacked. */
 export const filesBytesMax = 100_000_000;

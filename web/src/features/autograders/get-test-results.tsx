@@ -39,7 +39,13 @@ export function MyResults({ assignment, runsPerDay, submissionId }: MyResultsPro
   );
 }
 
-function Submitted({ assignment, submissionId }: { readonly assignment: Assignment; readonly submissionId: string }) {
+function Submitted({
+  assignment,
+  submissionId,
+}: {
+  readonly assignment: Assignment;
+  readonly submissionId: string;
+}) {
   const { courseId, title, timeZone } = assignment;
   const found = useRead("autograders.getTestResults", { submissionId });
   const isOpenCourse = useIsOpen();
@@ -53,11 +59,17 @@ function Submitted({ assignment, submissionId }: { readonly assignment: Assignme
             <RunView
               run={run}
               isStaff={false}
-              help={(test, at) => mayAsk && <AskAbout id={`ask-test-${at}`} courseId={courseId} about={failureText(title, test)} />}
+              help={(test, at) =>
+                mayAsk && (
+                  <AskAbout id={`ask-test-${at}`} courseId={courseId} about={failureText(title, test)} />
+                )
+              }
             />
             {runsLeft !== null && (
               <p className="soft">
-                {nextRunAt === null ? text("tests.runsLeft", { count: runsLeft }) : text("tests.nextRun", { when: dateTimeIn(nextRunAt, timeZone) })}
+                {nextRunAt === null
+                  ? text("tests.runsLeft", { count: runsLeft })
+                  : text("tests.nextRun", { when: dateTimeIn(nextRunAt, timeZone) })}
               </p>
             )}
           </div>
@@ -74,7 +86,9 @@ export function GraderResults({ submissionId }: { readonly submissionId: string 
       {({ run }) =>
         run && (
           <section className="stack-tight" aria-labelledby="test-results">
-            <h2 id="test-results">{text("tests.results")}</h2>
+            <h2 id="test-results" className="item-title">
+              {text("tests.results")}
+            </h2>
             <RunView run={run} isStaff />
           </section>
         )

@@ -3,7 +3,7 @@ import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
-import { PageHead } from "../../ui/elements.tsx";
+
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { useRunnerCheck } from "./tests-frame.tsx";
@@ -14,10 +14,10 @@ export function RunnerPage() {
   useRunnerCheck();
   const found = useRead("autograders.getTestRunner", {});
   return (
-    <>
-      <PageHead title={text("runner.title")} lead={<p className="soft">{text("runner.lead")}</p>} />
+    <div className="stack">
+      <p className="soft">{text("runner.lead")}</p>
       <Loaded of={found}>{(runner) => <Runner {...runner} />}</Loaded>
-    </>
+    </div>
   );
 }
 
@@ -32,10 +32,15 @@ function Runner({ readiness, status, isChecking }: ReadOutput<"autograders.getTe
       {engine === null ? (
         <Notice tone="warm" title={text("runner.notReady")}>
           <p>{text("runner.install")}</p>
-          <p className="soft" dir="ltr">{status.problem}</p>
+          <p className="soft" dir="ltr">
+            {status.problem}
+          </p>
         </Notice>
       ) : (
-        <Notice tone={isReady ? "good" : "warm"} title={text(isReady ? "runner.ready" : "runner.waitsForYou", { engine: engineNames[engine] })}>
+        <Notice
+          tone={isReady ? "good" : "warm"}
+          title={text(isReady ? "runner.ready" : "runner.waitsForYou", { engine: engineNames[engine] })}
+        >
           <p>{text(status.hasGvisor ? "runner.gvisor" : "runner.noGvisor")}</p>
         </Notice>
       )}
@@ -53,11 +58,19 @@ function Runner({ readiness, status, isChecking }: ReadOutput<"autograders.getTe
       <ErrorNotice error={accept.error ?? check.error} />
       <div className="row">
         {unenforced.length > 0 && (
-          <Button look={isReady ? "plain" : "primary"} isPending={accept.isPending} onPress={() => void accept.run({ limits: isReady ? [] : unenforced }).catch(() => undefined)}>
+          <Button
+            look={isReady ? "plain" : "primary"}
+            isPending={accept.isPending}
+            onPress={() => void accept.run({ limits: isReady ? [] : unenforced }).catch(() => undefined)}
+          >
             {text(isReady ? "runner.stop" : "runner.accept")}
           </Button>
         )}
-        <Button icon="again" isPending={check.isPending} onPress={() => void check.run({}).catch(() => undefined)}>
+        <Button
+          icon="again"
+          isPending={check.isPending}
+          onPress={() => void check.run({}).catch(() => undefined)}
+        >
           {text("runner.check")}
         </Button>
         {isChecking && engine === null && <span className="faint">{text("runner.keepsChecking")}</span>}

@@ -62,10 +62,19 @@ function Start(props: TestsProps) {
 }
 
 function UploadAutograder({ assignment: { assignmentId } }: TestsProps) {
-  const uploads = useUploads(async (uploadId, _file, key) => void (await runCommand("autograders.uploadAutograder", { assignmentId, uploadId }, key)));
+  const uploads = useUploads(
+    async (uploadId, _file, key) =>
+      void (await runCommand("autograders.uploadAutograder", { assignmentId, uploadId }, key)),
+  );
   return (
     <div className="stack-tight">
-      <UploadField uploads={uploads} room={1} accept={[".zip"]} label={text("tests.dropAutograder")} hint={text("tests.dropAutograderHint")} />
+      <UploadField
+        uploads={uploads}
+        room={1}
+        accept={[".zip"]}
+        label={text("tests.dropAutograder")}
+        hint={text("tests.dropAutograderHint")}
+      />
       <Notice title={text("tests.exposed")}>
         <p>{text("tests.exposedHint")}</p>
       </Notice>
@@ -83,14 +92,27 @@ function Setup(props: TestsProps) {
   const close = () => setDialog(null);
   return (
     <section className="stack-tight" aria-label={text("tests.title")}>
-      <p className="item-title">{program === null ? autograder?.fileName : text("tests.count", { count: program.tests.length })}</p>
+      <p className="item-title">
+        {program === null ? autograder?.fileName : text("tests.count", { count: program.tests.length })}
+      </p>
       <p className="soft">
-        {text(program === null ? "tests.runLimits" : "tests.testLimits", { seconds, mebibytes })} {runsPerDay === null ? text("tests.everyAttempt") : text("tests.studentsPerDay", { count: runsPerDay })}
+        {text(program === null ? "tests.runLimits" : "tests.testLimits", { seconds, mebibytes })}{" "}
+        {runsPerDay === null
+          ? text("tests.everyAttempt")
+          : text("tests.studentsPerDay", { count: runsPerDay })}
       </p>
       <ErrorNotice error={error} />
       <div className="row">
         {program === null && (
-          <Button icon="download" onPress={() => void read("autograders.downloadAutograder", { assignmentId }).then(({ url }) => location.assign(url), setError)}>
+          <Button
+            icon="download"
+            onPress={() =>
+              void read("autograders.downloadAutograder", { assignmentId }).then(
+                ({ url }) => location.assign(url),
+                setError,
+              )
+            }
+          >
             {text("tests.download")}
           </Button>
         )}
@@ -118,7 +140,10 @@ function Setup(props: TestsProps) {
       )}
       {assignment.filesMax < 2 && (
         <p className="soft">
-          {text(assignment.filesMax === 0 ? "tests.noFiles" : "tests.oneFile")} <PlaceLink href={`${places.assignment(courseId, assignmentId)}/edit`}>{text("tests.editAssignment")}</PlaceLink>
+          {text(assignment.filesMax === 0 ? "tests.noFiles" : "tests.oneFile")}{" "}
+          <PlaceLink href={`${places.assignment(courseId, assignmentId)}/edit`}>
+            {text("tests.editAssignment")}
+          </PlaceLink>
         </p>
       )}
       {dialog === "limits" && <LimitsDialog {...props} onClose={close} />}
@@ -138,18 +163,46 @@ function Setup(props: TestsProps) {
 
 const limitsForm = formFor("autograders.setTests", ["seconds", "mebibytes", "runsPerDay"]);
 
-function LimitsDialog({ assignment: { assignmentId }, tests, onClose }: TestsProps & { readonly onClose: () => void }) {
+function LimitsDialog({
+  assignment: { assignmentId },
+  tests,
+  onClose,
+}: TestsProps & { readonly onClose: () => void }) {
   return (
-    <FormDialog form={limitsForm} title={text("tests.limits")} draft={`test-limits:${assignmentId}`} given={{ assignmentId, version: tests.version }} onClose={onClose}>
-      <NumberField {...limitsForm.field("seconds")} isRequired label={text(tests.program === null ? "tests.runSeconds" : "tests.testSeconds")} defaultValue={String(tests.seconds)} />
-      <NumberField {...limitsForm.field("mebibytes")} isRequired label={text("tests.memory")} defaultValue={String(tests.mebibytes)} />
-      <NumberField {...limitsForm.field("runsPerDay")} label={text("tests.runsPerDay")} hint={text("tests.runsPerDayHint")} defaultValue={String(tests.runsPerDay ?? "")} />
+    <FormDialog
+      form={limitsForm}
+      title={text("tests.limits")}
+      draft={`test-limits:${assignmentId}`}
+      given={{ assignmentId, version: tests.version }}
+      onClose={onClose}
+    >
+      <NumberField
+        {...limitsForm.field("seconds")}
+        isRequired
+        label={text(tests.program === null ? "tests.runSeconds" : "tests.testSeconds")}
+        defaultValue={String(tests.seconds)}
+      />
+      <NumberField
+        {...limitsForm.field("mebibytes")}
+        isRequired
+        label={text("tests.memory")}
+        defaultValue={String(tests.mebibytes)}
+      />
+      <NumberField
+        {...limitsForm.field("runsPerDay")}
+        label={text("tests.runsPerDay")}
+        hint={text("tests.runsPerDayHint")}
+        defaultValue={String(tests.runsPerDay ?? "")}
+      />
     </FormDialog>
   );
 }
 
 function Trial({ assignment: { assignmentId, pointsMax }, tests: { trial, solution, program } }: TestsProps) {
-  const uploads = useUploads(async (uploadId, _file, key) => void (await runCommand("autograders.trySolution", { assignmentId, uploadId }, key)));
+  const uploads = useUploads(
+    async (uploadId, _file, key) =>
+      void (await runCommand("autograders.trySolution", { assignmentId, uploadId }, key)),
+  );
   const isWorking = trial?.state === "waiting" || trial?.state === "running";
   const isBuilt = solution === null && trial?.state === "done" && trial.failure === null;
   return (
@@ -157,11 +210,20 @@ function Trial({ assignment: { assignmentId, pointsMax }, tests: { trial, soluti
       <h2 id="trial">{text("tests.trial")}</h2>
       {solution !== null && <p className="soft">{text("tests.triedOn", { file: solution.fileName })}</p>}
       {program === null && isBuilt && <Notice tone="good" title={text("tests.built")} />}
-      {trial !== null && (solution !== null || (program === null && !isBuilt)) && <RunView run={trial} isStaff />}
+      {trial !== null && (solution !== null || (program === null && !isBuilt)) && (
+        <RunView run={trial} isStaff />
+      )}
       {program === null && isWorking && <p className="faint">{text("tests.building")}</p>}
-      {(trial?.score ?? 0) > pointsMax && <Notice tone="warm">{text("tests.overMax", { max: pointsText(pointsMax) })}</Notice>}
+      {(trial?.score ?? 0) > pointsMax && (
+        <Notice tone="warm">{text("tests.overMax", { max: pointsText(pointsMax) })}</Notice>
+      )}
       <IfOpen>
-        <UploadField uploads={uploads} room={1} label={text("tests.dropSolution")} hint={text("tests.dropSolutionHint")} />
+        <UploadField
+          uploads={uploads}
+          room={1}
+          label={text("tests.dropSolution")}
+          hint={text("tests.dropSolutionHint")}
+        />
       </IfOpen>
     </section>
   );

@@ -44,7 +44,9 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt }, scores }: Score
   const rerun = useCommand("autograders.rerunTests");
   const apply = useCommand("autograders.applyTestScores");
   const [asked, setAsked] = useState<readonly { submissionId: string; newGrade: number }[] | null>(null);
-  const changes = scores.flatMap(({ submissionId, newGrade }) => (newGrade === null ? [] : { submissionId, newGrade }));
+  const changes = scores.flatMap(({ submissionId, newGrade }) =>
+    newGrade === null ? [] : { submissionId, newGrade },
+  );
   const waiting = scores.filter(({ isDone }) => !isDone).length;
   const failed = scores.filter(({ isDone, failure }) => isDone && failure !== null).length;
   const outdated = scores.filter(({ isOutdated }) => isOutdated).length;
@@ -67,12 +69,20 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt }, scores }: Score
           <Button look="primary" isDisabled={changes.length === 0} onPress={() => setAsked(changes)}>
             {text("scores.apply")}
           </Button>
-          <Button icon="again" isPending={rerun.isPending} onPress={() => void rerun.run({ assignmentId }).catch(() => undefined)}>
+          <Button
+            icon="again"
+            isPending={rerun.isPending}
+            onPress={() => void rerun.run({ assignmentId }).catch(() => undefined)}
+          >
             {text("scores.rerun")}
           </Button>
         </IfOpen>
         <span className="soft" role="status">
-          {waiting > 0 ? text("scores.waiting", { count: waiting }) : changes.length === 0 ? text("scores.noChanges") : text("scores.changes", { count: changes.length })}
+          {waiting > 0
+            ? text("scores.waiting", { count: waiting })
+            : changes.length === 0
+              ? text("scores.noChanges")
+              : text("scores.changes", { count: changes.length })}
         </span>
       </div>
       <ConfirmDialog
@@ -84,14 +94,17 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt }, scores }: Score
         onConfirm={applyAll}
       >
         <p>{text("scores.applyHint")}</p>
-        {(untilAt ?? dueAt ?? Number.POSITIVE_INFINITY) > Date.now() && <Notice tone="warm">{text("scores.stillOpen")}</Notice>}
+        {(untilAt ?? dueAt ?? Number.POSITIVE_INFINITY) > Date.now() && (
+          <Notice tone="warm">{text("scores.stillOpen")}</Notice>
+        )}
       </ConfirmDialog>
     </>
   );
 }
 
 /** What needs a look comes first. */
-const urgencyOf = ({ failure, grade, newGrade }: TestScore) => (failure !== null ? 2 : grade !== null && newGrade !== null ? 1 : 0);
+const urgencyOf = ({ failure, grade, newGrade }: TestScore) =>
+  failure !== null ? 2 : grade !== null && newGrade !== null ? 1 : 0;
 
 function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresProps) {
   const points = (value: number | null) => (value === null ? null : pointsText(value));
@@ -104,19 +117,32 @@ function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresPr
         {
           title: text("scores.student"),
           isLead: true,
-          cell: ({ submissionId, name }) => <PlaceLink href={places.grade(courseId, assignmentId, submissionId)}>{name}</PlaceLink>,
+          cell: ({ submissionId, name }) => (
+            <PlaceLink href={places.grade(courseId, assignmentId, submissionId)}>{name}</PlaceLink>
+          ),
         },
         {
           title: text("scores.score"),
           align: "end",
           cell: ({ isDone, failure, score }) =>
-            !isDone ? <Badge>{text("scores.testing")}</Badge> : failure === null ? points(score) : <Badge tone="warm">{text("scores.noScore")}</Badge>,
+            !isDone ? (
+              <Badge>{text("scores.testing")}</Badge>
+            ) : failure === null ? (
+              points(score)
+            ) : (
+              <Badge tone="warm">{text("scores.noScore")}</Badge>
+            ),
         },
         { title: text("scores.grade"), align: "end", cell: ({ grade }) => points(grade) },
         {
           title: text("scores.newGrade"),
           align: "end",
-          cell: ({ newGrade, isGradedByHand }) => (isGradedByHand ? <span className="faint">{text("scores.byHand")}</span> : newGrade === null ? null : <strong>{points(newGrade)}</strong>),
+          cell: ({ newGrade, isGradedByHand }) =>
+            isGradedByHand ? (
+              <span className="faint">{text("scores.byHand")}</span>
+            ) : newGrade === null ? null : (
+              <strong>{points(newGrade)}</strong>
+            ),
         },
       ]}
     />

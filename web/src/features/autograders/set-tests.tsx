@@ -18,7 +18,12 @@ import { TestsFrame, type TestsProps } from "./tests-frame.tsx";
 
 const form = formFor("autograders.setTests", ["program.language", "program.mainFile"]);
 const languageNames = { python: "Python", java: "Java", c: "C", cpp: "C++", javascript: "JavaScript" };
-const visibilities = ["visible", "after_due_date", "after_published", "hidden"] as const satisfies TestResult["visibility"][];
+const visibilities = [
+  "visible",
+  "after_due_date",
+  "after_published",
+  "hidden",
+] as const satisfies TestResult["visibility"][];
 
 const columns = ["id", "name", "input", "expected", "points", "visibility"] as const;
 type Row = Record<(typeof columns)[number], string>;
@@ -45,7 +50,10 @@ function Editor({ assignment, tests: { program, autograder, ...saved }, path }: 
     version: saved.version,
     field: "tests",
     parse: textRows<Row>(columns),
-    initial: () => program?.tests.map((test, at) => ({ ...test, id: String(at), points: String(test.points) })) ?? [newRow(1)],
+    initial: () =>
+      program?.tests.map((test, at) => ({ ...test, id: String(at), points: String(test.points) })) ?? [
+        newRow(1),
+      ],
   });
   const tests = rows.map(({ name, input, expected, points, visibility }) => ({
     name,
@@ -61,7 +69,11 @@ function Editor({ assignment, tests: { program, autograder, ...saved }, path }: 
       draft={draft}
       version={version}
       onSubmit={async (values, key) => {
-        await runCommand("autograders.setTests", { assignmentId, version, program: { ...values, tests } }, key);
+        await runCommand(
+          "autograders.setTests",
+          { assignmentId, version, program: { ...values, tests } },
+          key,
+        );
         history.push(path);
       }}
     >
@@ -70,8 +82,17 @@ function Editor({ assignment, tests: { program, autograder, ...saved }, path }: 
           {autograder !== null && <Notice tone="warm">{text("tests.replacesAutograder")}</Notice>}
           <p className="soft">{text("tests.editLead")}</p>
           <div className="test-pair">
-            <Select {...form.choice("language", (value) => languageNames[value])} label={text("tests.language")} defaultValue={program?.language ?? "python"} />
-            <TextField {...form.field("mainFile")} label={text("tests.mainFile")} hint={text("tests.mainFileHint")} defaultValue={program?.mainFile ?? ""} />
+            <Select
+              {...form.choice("language", (value) => languageNames[value])}
+              label={text("tests.language")}
+              defaultValue={program?.language ?? "python"}
+            />
+            <TextField
+              {...form.field("mainFile")}
+              label={text("tests.mainFile")}
+              hint={text("tests.mainFileHint")}
+              defaultValue={program?.mainFile ?? ""}
+            />
           </div>
           {rows.map((row, at) => (
             <TestFields
@@ -83,12 +104,20 @@ function Editor({ assignment, tests: { program, autograder, ...saved }, path }: 
             />
           ))}
           <div className="row row-apart">
-            <Button icon="plus" isDisabled={rows.length >= limitOf("autograders.setTests", "program.tests.length")} onPress={() => setRows([...rows, newRow(rows.length + 1)])}>
+            <Button
+              icon="plus"
+              isDisabled={rows.length >= limitOf("autograders.setTests", "program.tests.length")}
+              onPress={() => setRows([...rows, newRow(rows.length + 1)])}
+            >
               {text("tests.add")}
             </Button>
-            <p className="soft">{text("tests.total", { points: pointsText(total), max: pointsText(assignment.pointsMax) })}</p>
+            <p className="soft">
+              {text("tests.total", { points: pointsText(total), max: pointsText(assignment.pointsMax) })}
+            </p>
           </div>
-          {tests.some(({ visibility }) => visibility === "after_due_date") && assignment.untilAt === null && <Notice tone="warm">{text("tests.noClosingDate")}</Notice>}
+          {tests.some(({ visibility }) => visibility === "after_due_date") && assignment.untilAt === null && (
+            <Notice tone="warm">{text("tests.noClosingDate")}</Notice>
+          )}
           <div className="row">
             <Button type="submit" look="primary" isPending={isPending}>
               {text("save")}
@@ -112,14 +141,29 @@ interface TestFieldsProps {
 
 function TestFields({ row, number, onChange, onRemove }: TestFieldsProps) {
   // The list keeps its rows itself.
-  const bound = (column: keyof Row) => ({ value: row[column], onChange: (value: string) => onChange({ [column]: value }), isKept: false });
-  const lines = { rows: 3, maxLength: limitOf("autograders.setTests", "program.tests.input"), spellCheck: "false" };
+  const bound = (column: keyof Row) => ({
+    value: row[column],
+    onChange: (value: string) => onChange({ [column]: value }),
+    isKept: false,
+  });
+  const lines = {
+    rows: 3,
+    maxLength: limitOf("autograders.setTests", "program.tests.input"),
+    spellCheck: "false",
+  };
   return (
     <fieldset className="card stack-tight" aria-label={text("tests.numbered", { number })}>
-      <TextField {...bound("name")} label={text("tests.name")} isRequired maxLength={limitOf("autograders.setTests", "program.tests.name")} />
+      <TextField
+        {...bound("name")}
+        label={text("tests.name")}
+        isRequired
+        maxLength={limitOf("autograders.setTests", "program.tests.name")}
+      />
       <div className="test-pair">
         <TextField {...bound("input")} {...lines} label={text("tests.input")} />
         <TextField {...bound("expected")} {...lines} label={text("tests.expected")} isRequired />
+      </div>
+      <div className="test-pair">
         <NumberField {...bound("points")} label={text("tests.points")} min={0} step={0.01} isRequired />
         <Select
           label={text("tests.shown", { number })}

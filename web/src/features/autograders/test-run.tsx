@@ -52,12 +52,15 @@ export function RunView({ run, isStaff, help }: RunViewProps) {
 function Summary({ run, isStaff }: RunViewProps) {
   const { state, place, failure, score, tests } = run;
   if (run.isWithheld) return <Notice>{text("tests.withheld")}</Notice>;
-  if (state === "paused") return <Notice tone="warm">{text(isStaff ? "tests.pausedForStaff" : "tests.paused")}</Notice>;
+  if (state === "paused")
+    return <Notice tone="warm">{text(isStaff ? "tests.pausedForStaff" : "tests.paused")}</Notice>;
   if (state !== "done")
     return (
       <p className="row test-waiting">
         <Icon name="clock" />
-        {place === null ? text(state === "running" ? "tests.running" : "tests.waiting") : text("tests.place", { place })}
+        {place === null
+          ? text(state === "running" ? "tests.running" : "tests.waiting")
+          : text("tests.place", { place })}
       </p>
     );
   if (failure !== null)
@@ -70,8 +73,15 @@ function Summary({ run, isStaff }: RunViewProps) {
   const max = tests.reduce((sum, { pointsMax }) => sum + (pointsMax ?? 0), 0);
   const points = score === null ? "" : pointsText(score);
   const parts = [
-    checked.length > 0 && text("tests.passedCount", { passed: checked.filter(({ isPassed }) => isPassed).length, count: checked.length }),
-    score !== null && (max >= score && max > 0 && !run.hasHiddenTests ? text("tests.scoreOf", { points, max: pointsText(max) }) : text("tests.scoreIs", { points })),
+    checked.length > 0 &&
+      text("tests.passedCount", {
+        passed: checked.filter(({ isPassed }) => isPassed).length,
+        count: checked.length,
+      }),
+    score !== null &&
+      (max >= score && max > 0 && !run.hasHiddenTests
+        ? text("tests.scoreOf", { points, max: pointsText(max) })
+        : text("tests.scoreIs", { points })),
   ];
   return <p className="item-title">{parts.filter(Boolean).join(" · ") || text("tests.finished")}</p>;
 }
@@ -88,12 +98,18 @@ function OneTest({ test, isStaff, isOpen, children }: OneTestProps) {
   const head = (
     <>
       {isPassed !== null && (
-        <span className="test-state" data-passed={isPassed} role="img" aria-label={text(isPassed ? "tests.passed" : "tests.failed")}>
+        <span
+          className="test-state"
+          data-passed={isPassed}
+          role="img"
+          aria-label={text(isPassed ? "tests.passed" : "tests.failed")}
+        >
           <Icon name={isPassed ? "check" : "close"} />
         </span>
       )}
       <span className="grow">
-        {test.name} {isStaff && visibility !== "visible" && <Badge>{text(`tests.visibility.${visibility}`)}</Badge>}
+        {test.name}{" "}
+        {isStaff && visibility !== "visible" && <Badge>{text(`tests.visibility.${visibility}`)}</Badge>}
       </span>
       {points !== null && (
         <span className="number faint" dir="ltr">
@@ -121,7 +137,13 @@ function OneTest({ test, isStaff, isOpen, children }: OneTestProps) {
 
 function Output({ text: source, isMarkdown }: TestResult["output"]) {
   if (source.trim() === "") return null;
-  return isMarkdown ? <Markdown source={source} /> : <pre className="test-output" dir="ltr">{source}</pre>;
+  return isMarkdown ? (
+    <Markdown source={source} />
+  ) : (
+    <pre className="test-output" dir="ltr">
+      {source}
+    </pre>
+  );
 }
 
 /** Both outputs in full, next to each other, with the lines that only one of them has highlighted. */

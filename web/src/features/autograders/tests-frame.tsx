@@ -20,7 +20,13 @@ export interface TestsProps {
   readonly path: string;
 }
 
-export function TestsFrame({ title, children }: { readonly title: string; readonly children: (props: TestsProps) => ReactNode }) {
+export function TestsFrame({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: (props: TestsProps) => ReactNode;
+}) {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
   const foundAssignment = useRead("assignments.getAssignment", { assignmentId });
   const foundTests = useRead("autograders.getTests", { assignmentId });
@@ -59,7 +65,11 @@ export function useRunnerCheck(): void {
   useEffect(() => check(), []);
 }
 
-function RunnerProblem({ readiness }: { readonly readiness: Exclude<TestsProps["tests"]["runner"], "ready"> }) {
+function RunnerProblem({
+  readiness,
+}: {
+  readonly readiness: Exclude<TestsProps["tests"]["runner"], "ready">;
+}) {
   useRunnerCheck();
   const isAdmin = useMe().person.roles.includes("admin");
   if (readiness === "unchecked") return <Notice>{text("runner.checking")}</Notice>;

@@ -3,7 +3,10 @@ import { useRead } from "../../client/data.ts";
 import { lazyPart } from "../../shared/lazy-part.ts";
 
 /** Null for an assignment without tests. */
-export function useTestTerms({ courseId, assignmentId }: Readonly<Record<"courseId" | "assignmentId", string>>) {
+export function useTestTerms({
+  courseId,
+  assignmentId,
+}: Readonly<Record<"courseId" | "assignmentId", string>>) {
   const enabled = useRead("courses.listFilledParts", { courseId }).data?.parts.includes("tests") === true;
   const { data } = useRead("autograders.getTestTerms", { assignmentId }, { enabled });
   return data?.isTested ? data : null;

@@ -10,9 +10,9 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { text } from "../../../ui/text.ts";
 import { ActivityHead } from "../../activities/activity/activity-head.tsx";
+import { useTestTerms } from "../../autograders/tests-on-page.ts";
 import { PreviewCourse } from "../../courses/course/preview-course.tsx";
 import { WhatStaysOpen } from "../../materials/contents/what-stays-open.tsx";
-import { useTestTerms } from "../../autograders/tests-on-page.ts";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
@@ -44,7 +44,11 @@ export function AssignmentPage() {
     run: () => history.push(`${path}/peer-review`),
   };
   const isTested = useTestTerms({ courseId, assignmentId }) !== null;
-  const addTests = { id: "tests", label: text("assignments.addTests"), run: () => history.push(`${path}/tests`) };
+  const addTests = {
+    id: "tests",
+    label: text("assignments.addTests"),
+    run: () => history.push(`${path}/tests`),
+  };
   const actions = [...(isTested ? [] : [addTests]), ...(hasPeerReview ? [] : [peerReview])];
   return (
     <Loaded of={assignment}>

@@ -64,7 +64,8 @@ export function GradeForm({ found, testScore, graderId, onStale, onNext }: Grade
   const saved = savedGrade(work, work.grade ?? own ?? null);
   const max = found.assignment.pointsMax;
   const isNew = saved.points === "" || (work.grade !== null && work.grade.attempt !== work.attempt);
-  const start = isNew && testScore !== null ? { ...saved, points: String(Math.min(Math.max(0, testScore), max)) } : saved;
+  const start =
+    isNew && testScore !== null ? { ...saved, points: String(Math.min(Math.max(0, testScore), max)) } : saved;
   const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, start);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
@@ -188,7 +189,11 @@ export function GradeForm({ found, testScore, graderId, onStale, onNext }: Grade
       {rubric === null ? (
         <TextField
           label={text("grading.points")}
-          hint={testScore === null ? text("deduction.pointsHint", { max: pointsText(max) }) : text("grading.withTests", { points: pointsText(testScore), max: pointsText(max) })}
+          hint={
+            testScore === null
+              ? text("deduction.pointsHint", { max: pointsText(max) })
+              : text("grading.withTests", { points: pointsText(testScore), max: pointsText(max) })
+          }
           inputMode="decimal"
           autoComplete="off"
           value={shown.points}

@@ -13,11 +13,11 @@ import { IconButton } from "../../../ui/button.tsx";
 import { Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { GraderResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { StaffSubmission } from "../submissions/staff-submission.tsx";
-import { GraderResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { FeedbackFiles } from "./feedback-files.tsx";
 import { GradeForm } from "./grade-form.tsx";
 import { GradeHistory } from "./grade-history.tsx";
@@ -98,7 +98,11 @@ function Desk({ found, onStale }: DeskProps) {
   const next = goTo(found.nextSubmissionId);
   usePagingKeys(previous, next);
   const isTested = useTestTerms(assignment) !== null;
-  const run = useRead("autograders.getTestResults", { submissionId: work.submissionId }, { enabled: isTested }).data?.run;
+  const run = useRead(
+    "autograders.getTestResults",
+    { submissionId: work.submissionId },
+    { enabled: isTested },
+  ).data?.run;
   // Saving leads to the next submission that waits for the same.
   const afterSaving = found.queue === null ? next : goTo(found.nextInQueueId);
 
@@ -155,10 +159,17 @@ function Desk({ found, onStale }: DeskProps) {
           {work.byStaff && <StaffSubmission record={work.byStaff} timeZone={assignment.timeZone} />}
           <ProvisionalGrades found={found} />
           <fieldset className="bare" disabled={!isOpenCourse}>
-            <GradeForm found={found} testScore={run?.score ?? null} graderId={me.person.id} onStale={onStale} onNext={afterSaving} />
+            <GradeForm
+              found={found}
+              testScore={run?.score ?? null}
+              graderId={me.person.id}
+              onStale={onStale}
+              onNext={afterSaving}
+            />
           </fieldset>
           {isTested && <GraderResults submissionId={work.submissionId} />}
-<FeedbackFiles submissionId={work.submissionId}
+          <FeedbackFiles
+            submissionId={work.submissionId}
             studentId={work.studentId}
             files={found.feedbackFiles}
           />

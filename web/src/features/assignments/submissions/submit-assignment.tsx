@@ -72,8 +72,14 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
             ) : (
               queued.submission === undefined && <Received mine={found} timeZone={timeZone} />
             )}
-            {tests !== null && <MyResults assignment={assignment} runsPerDay={tests.runsPerDay} submissionId={found.submission?.isSubmitted ? found.submission.submissionId : null} />}
-<Terms terms={found.terms} assignment={assignment} />
+            {tests !== null && (
+              <MyResults
+                assignment={assignment}
+                runsPerDay={tests.runsPerDay}
+                submissionId={found.submission?.isSubmitted ? found.submission.submissionId : null}
+              />
+            )}
+            <Terms terms={found.terms} assignment={assignment} />
             {queued.submission !== undefined ? (
               <>
                 <NotArrived entry={queued.submission} terms={found.terms} timeZone={timeZone} />
