@@ -21,6 +21,7 @@ const ownLimits = {
   "rows.tsx: min={-100}": "a percentage, while the input has a share",
   "place-scanned-pages.tsx: min={1}": "gives phones a keyboard with only digits",
   "save-paper-questions.tsx: min={0}": "gives phones a keyboard without a minus",
+  "set-tests.tsx: min={0}": "gives phones a keyboard without a minus",
   "settings-fields.tsx: max={100}": "the largest deduction, while the input has what remains",
   "settings-fields.tsx: min={1}": "megabytes, and a late penalty that is turned on",
   "type-fields.tsx: min={0}": "a percentage, while the input has a share",

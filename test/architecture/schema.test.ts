@@ -95,6 +95,8 @@ const notPersonal: Readonly<Record<string, string>> = {
   "paper_files.file_name": "only a paper's PDF is named after its student, and it's erased with the paper",
   "paper_stacks.title": "the name of a file of scans; a student's own is erased with their paper",
   "problem_sheets.title": "course content",
+  "autograder_files.name": "what the file is to its assignment",
+  "autograder_files.file_name": "course content",
   "problem_files.name": "what the file is to its sheet",
   "problem_files.file_name": "course content",
   "live_classes.title": "course content",

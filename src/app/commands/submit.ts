@@ -19,7 +19,7 @@ export const submitCommand: ComposedCommand = {
     { flags: "--no-wait", about: "don't wait for the tests" },
   ],
   async run(hands, { operands, options }) {
-    const assignmentId = /[0-9a-f-]{36}(?!.*[0-9a-f-]{36})/.exec(String(options.assignment))?.[0];
+    const assignmentId = String(options.assignment).match(/[0-9a-f-]{36}/g)?.at(-1);
     if (assignmentId === undefined)
       throw usage("Which assignment is this for?", "Add --assignment with the address of its page.");
     const receipt = await submit(hands, assignmentId, operands);

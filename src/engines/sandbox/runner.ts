@@ -118,7 +118,7 @@ export function createRunner({
     };
   }
 
-  /** Others can be waiting for the same build, so it goes on if one caller gives up. */
+  /** Others can be waiting for the same build, so it goes on if one caller cancels. */
   function build(autograder: Autograder): Promise<Build> {
     const signal = AbortSignal.timeout(2_000 * setup.seconds);
     const running =

@@ -21,14 +21,14 @@ export async function autograderInputs(
       published: true,
     },
   );
-  const uploadId = await kernel.upload(instructor.id, "autograder.zip", await autograderZip());
+  const uploadId = await kernel.upload(`person:${instructor.id}`, "autograder.zip", await autograderZip());
   await kernel.must(instructor.token, "autograders.uploadAutograder", { assignmentId, uploadId });
   const { submissionId } = await kernel.must<{ submissionId: string }>(
     student.token,
     "assignments.submitAssignment",
     {
       assignmentId,
-      uploadId: await kernel.upload(student.id, "main.py", Buffer.from("print(3)")),
+      uploadId: await kernel.upload(`person:${student.id}`, "main.py", Buffer.from("print(3)")),
     },
   );
   const upload = { assignmentId, uploadId: "any" };

@@ -1,4 +1,4 @@
-/** Programs for the proof of autograders. The hostile ones stop by themselves, in case a limit doesn't hold. */
+/** Programs for the proof of autograders. The hostile ones are bounded, in case a limit doesn't hold. */
 import type { TestFailure } from "#slices/autograders/stored-values.ts";
 
 /** Each reads two numbers, and prints their sum. */
