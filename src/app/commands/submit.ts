@@ -2,7 +2,7 @@
 import { createWriteStream } from "node:fs";
 import { mkdtempDisposable, readdir, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { ComposedCommand, Hands } from "#api/cli/composed-command.ts";
 import { usage } from "#api/cli/failure.ts";
@@ -19,13 +19,15 @@ export const submitCommand: ComposedCommand = {
     { flags: "--no-wait", about: "don't wait for the tests" },
   ],
   async run(hands, { operands, options }) {
-    const assignmentId = String(options.assignment).match(/[0-9a-f-]{36}/g)?.at(-1);
+    const assignmentId = String(options.assignment)
+      .match(/[0-9a-f-]{36}/g)
+      ?.at(-1);
     if (assignmentId === undefined)
       throw usage("Which assignment is this for?", "Add --assignment with the address of its page.");
     const receipt = await submit(hands, assignmentId, operands);
-    hands.say(`Submitted as attempt ${receipt.attempt}${receipt.late ? " (late)" : ""}.`);
+    hands.say(`Submitted as attempt ${receipt.attempt}${receipt.late ? " (late)" : ""}.\n`);
     const run = options.wait === false ? null : await waitForTests(hands, receipt);
-    hands.show({ receipt, run }, run === null ? receipt.receipt : textOf(run));
+    hands.show({ receipt, run }, `${run === null ? receipt.receipt : textOf(run)}\n`);
     return 0;
   },
 };
@@ -60,24 +62,31 @@ async function submit(hands: Hands, assignmentId: string, paths: readonly string
   return await one(join(folder.path, "submission.zip"));
 }
 
-/** Of a folder, it leaves out links and hidden files, such as .git and .env. */
-async function filesIn(paths: readonly string[]) {
-  const files: { path: string; name: string; bytes: number }[] = [];
-  for (const given of paths) {
-    const found = await stat(given).catch(() => null);
-    if (found === null) throw usage(`There is no file or folder "${given}".`);
-    if (!found.isDirectory()) files.push({ path: given, name: basename(given), bytes: found.size });
+/** Their names start at the folder that holds them all. Of a folder, it leaves out links and hidden files, such as .git and .env. */
+async function filesIn(given: readonly string[]) {
+  const paths: string[] = [];
+  for (const each of given.map((path) => resolve(path))) {
+    const found = await stat(each).catch(() => null);
+    if (found === null) throw usage(`There is no file or folder "${each}".`);
+    if (!found.isDirectory()) paths.push(each);
     for (const entry of found.isDirectory()
-      ? await readdir(given, { recursive: true, withFileTypes: true })
+      ? await readdir(each, { recursive: true, withFileTypes: true })
       : []) {
       const path = join(entry.parentPath, entry.name);
-      const name = relative(paths.length === 1 ? given : resolve(given, ".."), path).replaceAll("\\", "/");
-      if (entry.isFile() && !/(^|\/)\./.test(name))
-        files.push({ path, name, bytes: (await stat(path)).size });
+      if (entry.isFile() && !path.slice(each.length).includes(`${sep}.`)) paths.push(path);
     }
   }
-  if (files.length === 0) throw usage("There are no files to submit.");
-  return files;
+  if (paths[0] === undefined) throw usage("There are no files to submit.");
+  // An autograder can expect the folders that are in a submitted folder.
+  let top = given.length === 1 && paths[0] !== resolve(...given) ? resolve(...given) : dirname(paths[0]);
+  while (top !== dirname(top) && paths.some((path) => !path.startsWith(top + sep))) top = dirname(top);
+  return Promise.all(
+    paths.map(async (path) => ({
+      path,
+      name: relative(top, path).replaceAll(sep, "/"),
+      bytes: (await stat(path)).size,
+    })),
+  );
 }
 
 async function waitForTests(hands: Hands, { submissionId, attempt }: Receipt): Promise<TestRun | null> {
@@ -94,7 +103,7 @@ async function waitForTests(hands: Hands, { submissionId, attempt }: Receipt): P
       running: "Running the tests.",
       paused: "The tests can't run right now. Your submission counts, and you don't have to wait.",
     }[run.state];
-    if (news !== said) hands.say(news);
+    if (news !== said) hands.say(`${news}\n`);
     said = news;
   }
 }
@@ -129,16 +138,23 @@ function linesOf({ name, points, pointsMax, isPassed, failure, output, differenc
   ];
 }
 
-function textOf({ isWithheld, failure, output, tests, score, hasHiddenTests, log }: TestRun): string {
+function textOf({
+  isWithheld,
+  failure,
+  problem,
+  output,
+  tests,
+  score,
+  hasHiddenTests,
+  log,
+}: TestRun): string {
   if (isWithheld)
     return "You've used today's test runs. This attempt counts, and you'll see its results with your grade.";
-  if (failure === "files") return output.text;
-  if (failure !== null)
-    return `The tests couldn't score this attempt. ${failures[failure] ?? ""} It counts as submitted, and your instructor has been told.`.replace(
-      "  ",
-      " ",
-    );
+  if (failure === "files") return problem;
+  const noScore =
+    "The tests couldn't score this attempt. It counts as submitted, and your instructor has been told.";
   const ending = [
+    ...(failure === null ? [] : [failures[failure] ?? [], noScore].flat()),
     ...(score === null ? [] : [`Score: ${score}`]),
     ...(hasHiddenTests ? ["There are also hidden tests."] : []),
   ];

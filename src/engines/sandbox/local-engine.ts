@@ -119,7 +119,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
     await using cleanUp = new AsyncDisposableStack();
     const name = `lyceum-${randomUUID()}`;
     const proxy = spec.purpose === "setup" ? cleanUp.use(await openSetupProxy(isAllowed)) : null;
-    const mounts = proxy === null ? [] : [`--volume=${proxy.folder}:${proxyFolder}:z`];
+    const mounts = proxy === null ? [] : [`--volume=${proxy.folder}:${proxyFolder}:ro,z`];
     // Only for commands, or they would be saved with the image.
     const variables =
       proxy === null

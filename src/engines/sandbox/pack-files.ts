@@ -15,6 +15,7 @@ export class UnusableFiles extends Error {
 }
 
 const filesMax = 5_000;
+const [pathLengthMax, depthMax] = [500, 30];
 /** In the upper half of an entry's attributes (APPNOTE 4.4.15). */
 const [typeBits, regularFile] = [0o170000, 0o100000];
 
@@ -26,7 +27,7 @@ export async function unzip(archive: Buffer, bytesMax: number): Promise<NamedFil
     const zip = await yauzl.fromBufferPromise(archive, { lazyEntries: true });
     if (zip.entryCount > filesMax) throw new UnusableFiles(`The archive has more than ${filesMax} files.`);
     for await (const entry of namedEntries(zip)) {
-      const path = entry.fileName;
+      const path = entry.fileName.slice(0, pathLengthMax + 1);
       if (path.endsWith("/") || path.startsWith("__MACOSX/")) continue;
       if (![0, regularFile].includes((entry.externalFileAttributes >>> 16) & typeBits))
         throw new UnusableFiles(`${path} is a link. Put the file itself into the archive.`);
@@ -60,10 +61,12 @@ export function packFiles(files: readonly NamedFile[]): Promise<Buffer> {
   const byPath = new Map(files.map(({ path, content }) => [path, content]));
   const tar = pack();
   for (const [name, content] of byPath) {
+    if (name.length > pathLengthMax) throw new UnusableFiles("A file's path is too long.");
     const parts = name.split("/");
-    const isInFile = parts.some((_, at) => at > 0 && byPath.has(parts.slice(0, at).join("/")));
+    const isMisplaced =
+      parts.length > depthMax || parts.some((_, at) => at > 0 && byPath.has(parts.slice(0, at).join("/")));
     if (
-      isInFile ||
+      isMisplaced ||
       parts.some(
         (part) => ["", ".", ".."].includes(part) || part.includes("\0") || Buffer.byteLength(part) > 255,
       )

@@ -5,11 +5,18 @@
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import { chmod, mkdtemp, rm } from "node:fs/promises";
-import { createServer, request } from "node:http";
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  request,
+  type ServerResponse,
+} from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pipeline } from "node:stream";
+import type { Duplex } from "node:stream";
+import { pipeline } from "node:stream/promises";
 
 export const proxyFolder = "/run/lyceum";
 export const proxyUrl = "http://127.0.0.1:3128";
@@ -36,6 +43,9 @@ while (1) {
 
 const refusal = "Only public addresses and the school's mirror can be reached.";
 
+/** Node throws if a message announces trailers that it can't have. */
+const withoutTrailer = ({ trailer: _, ...headers }: IncomingHttpHeaders) => headers;
+
 /** Mount `folder` at `proxyFolder`. */
 export async function openSetupProxy(
   isAllowed: (address: string) => boolean,
@@ -46,29 +56,55 @@ export async function openSetupProxy(
       ? { host: found.address, port: Number(url.port || usualPort) }
       : null;
   }
-  const server = createServer({ requestTimeout: 0 }, async (incoming, reply) => {
+  const closing = new AbortController();
+
+  async function forward(incoming: IncomingMessage, reply: ServerResponse): Promise<void> {
     const url = URL.parse(incoming.url ?? "");
     const target = await targetOf(url, 80);
     if (url === null || target === null) return void reply.writeHead(403).end(refusal);
     const { method, headers } = incoming;
-    const outgoing = request({ ...target, method, headers, path: url.pathname + url.search }, (answer) =>
-      pipeline(answer, reply.writeHead(answer.statusCode ?? 502, answer.rawHeaders), () => {}),
-    );
-    outgoing.on("error", () => reply.destroy());
-    incoming.pipe(outgoing);
-  });
-  const closing = new AbortController();
-  server.on("connect", async ({ url }, client, head) => {
-    client.on("error", () => {});
+    const outgoing = request({
+      ...target,
+      method,
+      headers: withoutTrailer(headers),
+      path: url.pathname + url.search,
+      signal: closing.signal,
+    });
+    const answering = once(outgoing, "response") as Promise<[IncomingMessage]>;
+    const [[answer]] = await Promise.all([
+      answering,
+      pipeline(
+        incoming,
+        outgoing.on("error", () => {}),
+      ),
+    ]);
+    await pipeline(answer, reply.writeHead(answer.statusCode ?? 502, withoutTrailer(answer.headers)));
+  }
+
+  async function tunnel({ url }: IncomingMessage, client: Duplex, head: Buffer): Promise<void> {
     const target = await targetOf(URL.parse(`https://${url}`), 443);
     if (target === null) return void client.end(`HTTP/1.1 403 Forbidden\r\n\r\n${refusal}`);
-    const remote = connect({ ...target, signal: closing.signal }, () => {
-      client.write("HTTP/1.1 200 OK\r\n\r\n");
-      remote.write(head);
-      pipeline(client, remote, client, () => {});
-    });
-    remote.on("error", () => client.destroy());
-  });
+    const remote = connect({ ...target, signal: closing.signal }).on("error", () => {});
+    await once(remote, "connect");
+    client.write("HTTP/1.1 200 OK\r\n\r\n");
+    remote.write(head);
+    await Promise.all([pipeline(client, remote), pipeline(remote, client)]);
+  }
+
+  // Both ends are untrusted, so whatever fails only ends its own connection.
+  const server = createServer(
+    { requestTimeout: 0 },
+    (incoming, reply) => void forward(incoming, reply).catch(() => reply.destroy()),
+  );
+  server.on(
+    "connect",
+    (incoming, client, head) =>
+      void tunnel(
+        incoming,
+        client.on("error", () => {}),
+        head,
+      ).catch(() => client.destroy()),
+  );
   server.maxConnections = 128;
   const outer = await mkdtemp(join(tmpdir(), "lyceum-setup-"));
   // Only this user can enter the outer folder. In the container, apt downloads as a user of its own.

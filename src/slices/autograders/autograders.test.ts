@@ -7,7 +7,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import { Unavailable } from "#engines/errors.ts";
-import { UnusableFiles, unzip } from "#engines/sandbox/pack-files.ts";
+import { packFiles, UnusableFiles, unzip } from "#engines/sandbox/pack-files.ts";
 import type { Runner, RunnerStatus } from "#engines/sandbox/port.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
@@ -19,6 +19,7 @@ import { coursesSlice } from "#slices/courses/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { sendFile } from "#slices/materials/fixtures.ts";
 import { autograderZip, scriptedRunner, zipOf } from "./fixtures.ts";
+import { findProgram } from "./runs/submitted-files.ts";
 import { autogradersSlice } from "./slice.ts";
 
 let built: BuiltCourse;
@@ -92,7 +93,8 @@ async function runOf(as: Persona, { submissionId }: { submissionId: string }) {
 }
 
 test("a hidden test runs last, and neither it nor the score is shown before its time", async () => {
-  const work = await (await tested()).submit("INPUT");
+  const { assignmentId, submit } = await tested();
+  const work = await submit("INPUT");
   const early = await runOf("student", work);
   assert.deepEqual(orders.at(-1)?.inputs, ["1\n", "2\n"]);
   assert.deepEqual(
@@ -101,6 +103,9 @@ test("a hidden test runs last, and neither it nor the score is shown before its 
   );
   assert.equal((await runOf("assistant", work)).score, 7);
   await built.test.clock.advance(dayMs);
+  assert.equal((await runOf("student", work)).score, null, "late work is still possible");
+  const closing = { assignmentId, version: 1, untilAt: built.test.clock.now() };
+  await built.test.must(built.people.instructor.token, "assignments.updateAssignment", closing);
   assert.equal((await runOf("student", work)).score, 7);
 });
 
@@ -175,6 +180,8 @@ test("an autograder's visibility is followed, and results that can't be read are
   const run = await runOf("student", work);
   assert.deepEqual([run.tests.map(({ points }) => points), run.output.text, run.log], [[1.5], "", ""]);
   assert.equal((await runOf("instructor", work)).score, 4.5);
+  const unloaded = JSON.stringify({ score: 0, tests: [{ name: "Failed to import", status: "failed" }] });
+  assert.equal((await runOf("student", await submit(unloaded))).failure, "incomplete");
   for (const broken of ["{", "{}", '{"score": ""}']) {
     const { failure, score } = await runOf("instructor", await submit(broken));
     assert.deepEqual([failure, score], ["bad_results", null]);
@@ -189,4 +196,39 @@ test("an archive with a link or a path that leads outside is refused", async () 
   for (const archive of [outside, await zipOf({ "main.py": "/etc/passwd" }, 0o120777)])
     await assert.rejects(unzip(archive, 1_000), UnusableFiles);
   await assert.rejects(unzip(await zipOf({ "main.py": "0".repeat(1_001) }), 1_000), UnusableFiles);
+});
+
+test("deep paths and huge notebooks are refused before they can cost anything", async () => {
+  await assert.rejects(
+    async () => packFiles([{ path: `${"a/".repeat(32_000)}x`, content: Buffer.alloc(0) }]),
+    /too long/,
+  );
+  const content = Buffer.from(
+    JSON.stringify({ cells: Array(2_001).fill({ cell_type: "code", source: "" }) }),
+  );
+  assert.throws(
+    () => findProgram([{ path: "main.ipynb", content }], { language: "python", mainFile: "" }),
+    UnusableFiles,
+  );
+});
+
+test("a score above the assignment's points isn't mistaken for a deduction by hand", async () => {
+  const { assignmentId, submit, scores } = await tested();
+  const worth = async (points: number, version: number) => {
+    await send("instructor", "setTests", {
+      assignmentId,
+      version,
+      program: { language: "python", tests: [{ name: "All", expected: "", points }] },
+    });
+    await send("instructor", "rerunTests", { assignmentId });
+    await settle();
+  };
+  const work = await submit("");
+  await worth(12, 1);
+  await buildGrade(built, work, { points: 10 });
+  await worth(10, 2);
+  assert.deepEqual(
+    (await scores()).map(({ score, newGrade }) => [score, newGrade]),
+    [[10, null]],
+  );
 });

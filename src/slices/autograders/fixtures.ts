@@ -16,7 +16,10 @@ export const autograderZip = (script = "true") =>
   zipOf({ "setup.sh": "true", run_autograder: `#!/bin/sh\n${script}` });
 
 /** What a fake program or autograder prints is what its submission has between <<< and >>>. */
-const scriptIn = (files: Uint8Array) => Buffer.from(files).toString().split(/<<<|>>>/)[1] ?? null;
+const scriptIn = (files: Uint8Array) =>
+  Buffer.from(files)
+    .toString()
+    .split(/<<<|>>>/)[1] ?? null;
 const exited = (stdout: string) => ({ ending: "exited", status: 0, stdout, stderr: "" }) as const;
 
 export const scriptedRunner: Runner = {

@@ -5,18 +5,21 @@ import type { Time } from "#base/time.ts";
 import { hasPassed } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import {
   assignmentIdField,
   datesOf,
   fromHundredths,
+  loadAttempt,
   loadHistory,
   seesAssignment,
   seesSubmission,
   submissionIdField,
 } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { runOf, runsOfSubmission, settingsOf } from "./rows.ts";
+import { runOf, runsOfSubmission, settingsOf, trialOf } from "./rows.ts";
 import { countedRuns } from "./runs/follow-submissions.ts";
+import { newGradeOf } from "./scores.ts";
 import { noResults, Results, TestFailure, TestResult, TestVisibility } from "./stored-values.ts";
 import type { Db, RunRow } from "./tables.ts";
 import { operation } from "./tables.ts";
@@ -31,6 +34,7 @@ export const TestRun = z
       .boolean()
       .meta({ description: "It was over the daily limit, so the results come with the grade." }),
     failure: TestFailure.nullable().meta({ description: "Why there is no score." }),
+    problem: serverText.meta({ description: "What is wrong with the files, or empty." }),
     score: z
       .number()
       .nullable()
@@ -45,14 +49,14 @@ export type TestRun = z.output<typeof TestRun>;
 
 type History = NonNullable<Awaited<ReturnType<typeof loadHistory>>>;
 
-/** How far a student can see for one attempt. Tests wait for the closing date, if there is one, so that no late work profits. */
+/** How far a student can see for one attempt. Tests wait for the closing date, because late work could copy their answers. */
 export function reachOf(
   { assignment, dates, releasedAttempt }: History,
   attempt: number,
   now: Time,
 ): TestVisibility {
   if (releasedAttempt !== null && attempt <= releasedAttempt) return "after_published";
-  const ends = [dates, datesOf(assignment)].map(({ untilAt, dueAt }) => untilAt ?? dueAt);
+  const ends = [dates, datesOf(assignment)].map(({ untilAt }) => untilAt);
   return ends.every((at) => at !== null && hasPassed(at, now)) ? "after_due_date" : "visible";
 }
 
@@ -75,12 +79,24 @@ export function shownRun(run: RunRow | undefined, reach: TestVisibility): TestRu
     place: null,
     isWithheld,
     failure: isWithheld ? null : failure,
+    problem: failure === "files" ? results.output.text : "",
     score: score !== null && showsScore ? fromHundredths(score) : null,
     hasHiddenTests,
     tests,
-    output: sees(results.visibility) ? results.output : noResults.output,
+    output: sees(results.visibility) && failure !== "files" ? results.output : noResults.output,
     log: sees(results.logVisibility) ? results.log : "",
   };
+}
+
+/** For anonymous grading. Files are often named after their student, and error messages name files. */
+function withoutFileNames(run: TestRun, files: readonly { readonly fileName: string }[]): TestRun {
+  const stems = files
+    .map(({ fileName }) => fileName.slice(0, fileName.lastIndexOf(".") + 1))
+    .filter((stem) => stem.length > 1);
+  const hide = (text: string) => stems.reduce((left, stem) => left.replaceAll(stem, "submission."), text);
+  const hideIn = (output: TestRun["output"]) => ({ ...output, text: hide(output.text) });
+  const tests = run.tests.map((test) => ({ ...test, output: hideIn(test.output) }));
+  return { ...run, tests, output: hideIn(run.output), log: hide(run.log), problem: hide(run.problem) };
 }
 
 async function placeOf(db: Db, run: RunRow | undefined): Promise<number | null> {
@@ -110,6 +126,10 @@ export const getResults = operation({
   }),
   output: z.object({
     run: TestRun.nullable().meta({ description: "Null if it isn't tested." }),
+    newGrade: z
+      .number()
+      .nullable()
+      .meta({ description: "For graders: as in `listTestScores`, for the latest attempt." }),
     runsLeft: z.int().nullable().meta({
       description: "For a student with a daily limit: how many more attempts would get results now.",
     }),
@@ -124,20 +144,37 @@ export const getResults = operation({
     const attempt = history?.attempts.findLast(
       (each) => wanted === undefined || each.attempt === wanted,
     )?.attempt;
-    const nothing = { run: null, runsLeft: null, nextRunAt: null };
+    const nothing = { run: null, newGrade: null, runsLeft: null, nextRunAt: null };
     if (!settings || !history || attempt === undefined) return nothing;
     const run = await runOf(db, { submission_id: row.id, attempt });
     if (run === undefined && (attempt !== row.attempt || row.withdrawn_at !== null)) return nothing;
-    if (isStaff) return { ...nothing, run: shownRun(run, "hidden") };
+    if (isStaff) {
+      const all = shownRun(run, "hidden");
+      const files = history.assignment.hides_names
+        ? ((await loadAttempt(db, row.id, attempt))?.files ?? [])
+        : [];
+      return {
+        ...nothing,
+        run: withoutFileNames(all, files),
+        newGrade: await newGradeOf(db, history.assignment, row.id),
+      };
+    }
 
     const runs = await runsOfSubmission(db, row.id);
-    const shown = { ...shownRun(run, reachOf(history, attempt, now)), place: await placeOf(db, run) };
+    const shown = {
+      ...shownRun(
+        run && { ...run, is_withheld: run.is_withheld && settings.runs_per_day !== null },
+        reachOf(history, attempt, now),
+      ),
+      place: await placeOf(db, run),
+    };
     // It's behind an earlier attempt that can't run.
     if (run?.state === "held" && runs.some(({ state }) => state === "stalled")) shown.state = "paused";
     if (settings.runs_per_day === null) return { ...nothing, run: shown };
     const used = countedRuns(runs, history.attempts, now);
     const blocking = used.at(-settings.runs_per_day);
     return {
+      ...nothing,
       run: shown,
       runsLeft: Math.max(0, settings.runs_per_day - used.length),
       nextRunAt: blocking === undefined ? null : blocking + dayMs,
@@ -150,10 +187,20 @@ export const getTerms = operation({
   summary: "Shows whether submissions to an assignment are tested, and how often.",
   kind: "read",
   input: z.strictObject({ assignmentId: assignmentIdField }),
-  output: z.object({ isTested: z.boolean(), runsPerDay: z.int().nullable() }),
+  output: z.object({
+    isTested: z.boolean(),
+    runsPerDay: z.int().nullable(),
+    isBroken: z.boolean().meta({ description: "For staff: whether the autograder couldn't be built." }),
+  }),
   policy: seesAssignment,
-  async handle({ input, db }) {
+  async handle({ input, db, found }) {
     const settings = await settingsOf(db, input.assignmentId);
-    return { isTested: settings !== undefined, runsPerDay: settings?.runs_per_day ?? null };
+    const trial =
+      settings && teaches(found.access) ? await runOf(db, trialOf(input.assignmentId)) : undefined;
+    return {
+      isBroken: trial?.state === "done" && trial.failure === "build",
+      isTested: settings !== undefined,
+      runsPerDay: settings?.runs_per_day ?? null,
+    };
   },
 });

@@ -5,7 +5,7 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import type { GivenGrade } from "#contributions/gradable.ts";
+import type { GivenGrade, GradableTask } from "#contributions/gradable.ts";
 import {
   assignmentIdField,
   fromHundredths,
@@ -27,14 +27,17 @@ type Scored = Pick<RunRow, "score_hundredths" | "grade_hundredths" | "hand_hundr
 /** Before deductions. */
 const startOf = (grade: GivenGrade) => toHundredths(grade.details?.startPoints ?? grade.points);
 
+const within = ({ pointsMax }: GradableTask, hundredths: number) =>
+  Math.min(Math.max(0, hundredths), toHundredths(pointsMax));
+
 /**
  * The part of a grade that was given by hand. A grader who has entered points since the score last changed saw that score.
  * Null if the grade has nothing to do with the tests: it's from a rubric, or was given without a score.
  */
-function byHand(run: Scored, grade: GivenGrade): number | null {
+function byHand(run: Scored, grade: GivenGrade, task: GradableTask): number | null {
   if (grade.levels.length > 0) return null;
   if (startOf(grade) === run.grade_hundredths) return run.hand_hundredths;
-  return run.score_hundredths === null ? null : startOf(grade) - run.score_hundredths;
+  return run.score_hundredths === null ? null : startOf(grade) - within(task, run.score_hundredths);
 }
 
 const taskOf = (db: Db, courseId: string, workId: string) =>
@@ -42,10 +45,10 @@ const taskOf = (db: Db, courseId: string, workId: string) =>
 
 /** What to store with a run just before its score changes. */
 export async function handPointsOf(db: Db, run: RunRow): Promise<Partial<Scored>> {
-  const [answer] =
-    (await (await taskOf(db, run.course_id, run.assignment_id))?.answers([run.submission_id])) ?? [];
-  if (!answer?.grade || answer.edition !== String(run.attempt)) return {};
-  return { grade_hundredths: startOf(answer.grade), hand_hundredths: byHand(run, answer.grade) };
+  const task = await taskOf(db, run.course_id, run.assignment_id);
+  const [answer] = (await task?.answers([run.submission_id])) ?? [];
+  if (task === null || !answer?.grade || answer.edition !== String(run.attempt)) return {};
+  return { grade_hundredths: startOf(answer.grade), hand_hundredths: byHand(run, answer.grade, task) };
 }
 
 /** Each submission with its latest run, and the points that its grade should have if it has others. */
@@ -61,12 +64,9 @@ async function loadScores(
   const scores = (await task.answers(ids)).map((answer) => {
     const run = byAttempt.get(`${answer.id} ${answer.edition}`);
     const start = answer.grade && startOf(answer.grade);
-    const hand = run === undefined ? null : answer.grade === null ? 0 : byHand(run, answer.grade);
+    const hand = run === undefined ? null : answer.grade === null ? 0 : byHand(run, answer.grade, task);
     const score = run?.state === "done" && task.byHandBecause === null ? run.score_hundredths : null;
-    const sum =
-      score === null || hand === null
-        ? start
-        : Math.min(Math.max(0, score + hand), toHundredths(task.pointsMax));
+    const sum = score === null || hand === null ? start : within(task, within(task, score) + hand);
     return { answer, run, start, hand, next: sum === start ? null : sum };
   });
   return { scores, hasTwoGraders: task.byHandBecause !== null };
@@ -74,6 +74,15 @@ async function loadScores(
 
 const pointsOf = (hundredths: number | null | undefined) =>
   typeof hundredths === "number" ? fromHundredths(hundredths) : null;
+
+/** What a grader starts from: the points that applying the score would give. Null if that would change nothing. */
+export async function newGradeOf(
+  db: Db,
+  assignment: Parameters<typeof loadScores>[1],
+  submissionId: string,
+): Promise<number | null> {
+  return pointsOf((await loadScores(db, assignment, [submissionId])).scores[0]?.next);
+}
 
 export const listScores = operation({
   name: "autograders.listTestScores",

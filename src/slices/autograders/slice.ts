@@ -24,7 +24,7 @@ import { autogradersPerson } from "./person-life.ts";
 import { getResults, getTerms } from "./results.ts";
 import { acceptLimits, checkRunner, getRunner } from "./runner.ts";
 import { followSubmissions, rerunJob } from "./runs/follow-submissions.ts";
-import { checkJob, runJob } from "./runs/queue.ts";
+import { checkJob, runJob, trialJob } from "./runs/queue.ts";
 import { applyScores, listScores } from "./scores.ts";
 import type { AutogradersTables } from "./tables.ts";
 import { autogradersTables } from "./tables.ts";
@@ -96,7 +96,7 @@ export const autogradersSlice = {
   migrations,
   tables: autogradersTables,
   subscribers: [followSubmissions],
-  jobs: [runJob, checkJob, rerunJob, deleteRunsJob],
+  jobs: [runJob, trialJob, checkJob, rerunJob, deleteRunsJob],
   course: autogradersLife,
   person: autogradersPerson,
   contributes: [testsFailedNotification, testsPart],

@@ -42,11 +42,11 @@ const limits = Execution.shape.ending.exclude(["exited"]).options;
 
 /** Why a run has no score, or why one test failed. */
 export const TestFailure = z
-  .enum([...limits, "crash", "files", "build", "no_results", "bad_results", "runner"])
+  .enum([...limits, "crash", "files", "build", "no_results", "bad_results", "incomplete", "runner"])
   .meta({
     id: "TestFailure",
     description:
-      "A limit was reached, the program ended with an error (`crash`), the `files` can't be tested, `setup.sh` failed (`build`), the autograder wrote no results or invalid ones, or the `runner` kept failing.",
+      "A limit was reached, the program ended with an error (`crash`), the `files` can't be tested, `setup.sh` failed (`build`), the autograder wrote no results or invalid ones, it gave a zero without finishing (`incomplete`), or the `runner` kept failing.",
   });
 export type TestFailure = z.output<typeof TestFailure>;
 

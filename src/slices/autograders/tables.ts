@@ -53,7 +53,7 @@ export const autogradersTables = declareTables({
       attempt: integer,
       course_id: text,
       assignment_id: text,
-      /** `held` behind another attempt of the same submission, or `stalled` until a runner is ready. */
+      /** `held` behind another attempt of the same submission, or `stalled` until a runner is ready and the autograder is built. */
       state: text.as<"held" | "waiting" | "stalled" | "running" | "done">(),
       /** Reruns have a line of their own. */
       is_rerun: flag,

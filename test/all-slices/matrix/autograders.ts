@@ -23,6 +23,8 @@ export async function autograderInputs(
   );
   const uploadId = await kernel.upload(`person:${instructor.id}`, "autograder.zip", await autograderZip());
   await kernel.must(instructor.token, "autograders.uploadAutograder", { assignmentId, uploadId });
+  // Jobs take random bytes, so they must run at the same point in every school.
+  await kernel.kernel.settle();
   const { submissionId } = await kernel.must<{ submissionId: string }>(
     student.token,
     "assignments.submitAssignment",
@@ -31,6 +33,7 @@ export async function autograderInputs(
       uploadId: await kernel.upload(`person:${student.id}`, "main.py", Buffer.from("print(3)")),
     },
   );
+  await kernel.kernel.settle();
   const upload = { assignmentId, uploadId: "any" };
   return {
     getTests: { assignmentId },

@@ -18,7 +18,7 @@ import type { AutogradersTables, RunRow, Writing } from "../tables.ts";
 import { job } from "../tables.ts";
 import { queueRun } from "./queue.ts";
 
-/** The attempts that count toward the daily limit at `now`, by their time. Failures that aren't the student's don't. */
+/** The attempts that count toward the daily limit at `now`, by their time. Those in which no code ran don't. */
 export function countedRuns(
   runs: readonly Pick<RunRow, "attempt" | "is_withheld" | "failure">[],
   attempts: readonly { readonly attempt: number; readonly received_at: number }[],
@@ -26,7 +26,7 @@ export function countedRuns(
 ): number[] {
   const counts = new Set(
     runs
-      .filter((run) => !run.is_withheld && !["files", "build", "runner"].includes(run.failure ?? ""))
+      .filter((run) => !run.is_withheld && !["files", "build"].includes(run.failure ?? ""))
       .map((run) => run.attempt),
   );
   return attempts

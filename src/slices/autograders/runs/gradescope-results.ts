@@ -13,11 +13,13 @@ import {
   textLengthFor,
 } from "../stored-values.ts";
 
+const pointsLimit = 1e6;
+
 /** Autograders in use also write numbers as strings, and names as numbers. */
 const score = z
   .number()
   .or(z.string().trim().min(1).pipe(z.coerce.number<string>()))
-  .pipe(z.number().min(-1e6).max(1e6))
+  .pipe(z.number().min(-pointsLimit).max(pointsLimit))
   .nullish();
 const anyText = z
   .unknown()
@@ -36,20 +38,24 @@ const ResultsFile = z.object({
   visibility,
   stdout_visibility: visibility,
   extra_data: z.unknown().optional(),
+  // They are counted first, because checking each is costly.
   tests: z
-    .array(
-      z.object({
-        score,
-        max_score: score,
-        status: anyText,
-        name: anyText,
-        number: anyText,
-        output: anyText,
-        output_format: anyText,
-        visibility,
-      }),
-    )
+    .array(z.unknown())
     .max(1_000)
+    .pipe(
+      z.array(
+        z.object({
+          score,
+          max_score: score,
+          status: anyText,
+          name: anyText,
+          number: anyText,
+          output: anyText,
+          output_format: anyText,
+          visibility,
+        }),
+      ),
+    )
     .nullish(),
 });
 
@@ -58,10 +64,14 @@ async function outputOf(whole: string, format: string, lengthMax: number): Promi
   const text = shortened(stripVTControlCharacters(whole), lengthMax);
   if (!["html", "simple_format"].includes(format)) return { text, isMarkdown: format === "md" };
   const { htmlToMarkdown } = await import("#engines/crawler/markdown.ts");
-  return {
-    text: shortened(htmlToMarkdown(format === "html" ? text : text.replaceAll("\n", "<br>")), 2 * lengthMax),
-    isMarkdown: true,
-  };
+  try {
+    const markdown = htmlToMarkdown(format === "html" ? text : text.replaceAll("\n", "<br>"));
+    return { text: shortened(markdown, 2 * lengthMax), isMarkdown: true };
+  } catch (error) {
+    // It's nested too deeply.
+    if (!(error instanceof RangeError)) throw error;
+    return { text, isMarkdown: false };
+  }
 }
 
 function parse(text: string): z.output<typeof ResultsFile> | string {
@@ -90,8 +100,11 @@ export async function readOutcome({ build, execution, results }: AutograderOutco
 
   const usual = file.visibility ?? "visible";
   const lengthMax = textLengthFor(1 + (file.tests?.filter(({ output }) => output !== "").length ?? 0));
+  const inOrder = (file.tests ?? []).toSorted((a, b) =>
+    a.number.localeCompare(b.number, "en", { numeric: true }),
+  );
   const tests: TestResult[] = [];
-  for (const { score: points = null, max_score: pointsMax = null, status, ...test } of file.tests ?? []) {
+  for (const { score: points = null, max_score: pointsMax = null, status, ...test } of inOrder) {
     const byPoints = points === null || pointsMax === null ? null : points >= pointsMax;
     tests.push({
       name: shortened(`${test.number} ${test.name}`.trim(), 200),
@@ -105,9 +118,13 @@ export async function readOutcome({ build, execution, results }: AutograderOutco
     });
   }
   const extraData = JSON.stringify(file.extra_data ?? null);
+  const sum = file.score ?? tests.reduce((all, test) => all + (test.points ?? 0), 0);
+  // Test frameworks also write a zero if they couldn't load the tests, which they then list without any points.
+  const isIncomplete =
+    sum === 0 && (execution.status !== 0 || (tests.length > 0 && tests.every(({ pointsMax }) => !pointsMax)));
   return {
-    points: file.score ?? tests.reduce((sum, test) => sum + (test.points ?? 0), 0),
-    failure: null,
+    points: isIncomplete ? null : Math.max(-pointsLimit, Math.min(sum, pointsLimit)),
+    failure: isIncomplete ? "incomplete" : null,
     tests,
     output: await outputOf(file.output, file.output_format, textLengthFor(1)),
     visibility: usual,

@@ -7,7 +7,7 @@ import { z } from "zod";
 import { hourMs, minuteMs } from "#base/time-units.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { RunnerStatus } from "#engines/sandbox/port.ts";
-import type { Lane } from "#kernel/declare/job.ts";
+import type { AnyNodeJobSpec } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { testsFailed } from "../events.ts";
@@ -25,12 +25,10 @@ import {
 } from "../rows.ts";
 import { handPointsOf } from "../scores.ts";
 import { noResults, type Results, shortened } from "../stored-values.ts";
-import type { Db, RunRow, Writing } from "../tables.ts";
+import type { AutogradersTables, Db, RunRow, Writing } from "../tables.ts";
 import { job } from "../tables.ts";
 import { loadOrder, runTests } from "./run-tests.ts";
 
-/** Jobs here only wait: the runner decides how many containers its machine can take. */
-const lane: Lane = { name: "tests", runningMax: 8 };
 /** A submission that brings the runner down each time must not do so forever. */
 const interruptionsMax = 3;
 /** Older attempts keep only their score. */
@@ -47,7 +45,11 @@ async function joinLine({ tx, newId, enqueue }: Writing, run: Queued): Promise<v
   const ticket = newId();
   await setRun(tx, run, { state: "waiting", ticket });
   const batchId = `${run.is_rerun ? "reruns" : "tests"}:${run.assignment_id}`;
-  await enqueue(runJob, { submission_id, attempt, ticket }, { batchId, courseId: run.course_id });
+  await enqueue(
+    isTrial(run) ? trialJob : runJob,
+    { submission_id, attempt, ticket },
+    { batchId, courseId: run.course_id },
+  );
 }
 
 /** The latest attempt goes first, because its student is waiting for it. */
@@ -111,6 +113,11 @@ async function complete(step: Writing, run: RunRow, results: Results): Promise<v
     .execute();
   if (failure !== null && failure !== "files" && !isTrial(run))
     emit(testsFailed, { courseId, assignmentId, edition });
+  const stalled = selectRuns(tx)
+    .where("assignment_id", "=", assignmentId)
+    .where("state", "=", "stalled")
+    .limit(1);
+  if (isTrial(run) && (await stalled.executeTakeFirst()) !== undefined) await planCheck(step, 0);
   await queueNext(step, run.submission_id);
 }
 
@@ -131,11 +138,11 @@ const statusOf = async ({
 /** Without `results`, it has to wait for the runner. `error` is why the runner failed during it, or empty. */
 type Ending = { results: Results | null; error: string };
 
-export const runJob = job<Ticket, Ending, { edition: number }>({
-  name: "autograders.runTests",
-  title: "Test a submission",
+const running: Omit<
+  AnyNodeJobSpec<AutogradersTables, Ticket, Ending, { edition: number }>,
+  "name" | "title"
+> = {
   where: "anyNode",
-  lane,
   // The runner limits the time of each step.
   quietMsMax: 6 * hourMs,
   inputSchema: Ticket,
@@ -149,6 +156,7 @@ export const runJob = job<Ticket, Ending, { edition: number }>({
       return run === undefined ? null : loadOrder(db, run, now);
     });
     if (order === null) return { results: noResults, error: "" };
+    if (order.waitsForBuild) return { results: null, error: "" };
     await save({ edition: order.autograder.edition });
     try {
       return { results: await runTests({ services, runner, signal }, order), error: "" };
@@ -175,6 +183,22 @@ export const runJob = job<Ticket, Ending, { edition: number }>({
     const run = await runWith(step.tx, step.input);
     if (run !== undefined) await complete(step, run, { ...noResults, failure: "runner", log: step.reason });
   },
+};
+
+/** These jobs only wait: the runner decides how many containers its machine can take. */
+export const runJob = job({
+  ...running,
+  name: "autograders.runTests",
+  title: "Test a submission",
+  lane: { name: "tests", runningMax: 8 },
+});
+
+/** It builds the autograder too, so it has a lane of its own. */
+export const trialJob = job({
+  ...running,
+  name: "autograders.tryTests",
+  title: "Try the tests of an assignment",
+  lane: { name: "trials", runningMax: 3 },
 });
 
 /** Has the runner checked within `waitMs`. A planned check that is long overdue was canceled or lost. */
@@ -200,8 +224,14 @@ export const checkJob = job<{ at: number; waitMs: number }, RunnerStatus>({
     const { tx, input, result: status } = step;
     const state = await runnerState(tx);
     await setRunnerState(tx, { status, check_at: state.check_at === input.at ? null : state.check_at });
+    const inTrial = tx
+      .selectFrom("autograders")
+      .innerJoin("test_runs as trial", "trial.submission_id", "autograders.assignment_id")
+      .select("autograders.assignment_id")
+      .where("trial.state", "!=", "done");
     const stalled = await selectRuns(tx)
       .where("state", "=", "stalled")
+      .where((row) => row("attempt", "=", 0).or("assignment_id", "not in", inTrial))
       .orderBy("ticket")
       .limit(resumedPerStep)
       .execute();

@@ -34,6 +34,9 @@ export async function loadOrder(db: Db, run: RunRow, now: number) {
     files: attempt.files,
     archive: await fileNamed(db, run.assignment_id, "autograder"),
     metadata: autograder.program === null ? await metadataOf(db, run, attempt.authorIds, now) : "",
+    // Otherwise it would take a place from other assignments for as long as the build takes.
+    waitsForBuild:
+      autograder.program === null && !isTrial(run) && trial !== undefined && trial.state !== "done",
     onlyBuilds: isTrial(run) && solution === undefined,
     // A build can take half an hour to fail. It's tried again after a change or a rerun.
     failedBuild: trial?.state === "done" && trial.failure === "build" ? trial.results : null,

@@ -47,9 +47,15 @@ export async function packAutograder(services: Pick<Services, "blobs">, file: St
   return packFiles(files);
 }
 
-/** Jupyter's nbformat 4. */
+/** Of all notebooks in a submission. They are parsed in the server's own process. */
+const notebookBytesMax = 5_000_000;
+
+/** Jupyter's nbformat 4. The cells are counted first, because each invalid one is costly. */
 const Notebook = z.object({
-  cells: z.array(z.object({ cell_type: z.string(), source: z.string().or(z.array(z.string())) })),
+  cells: z
+    .array(z.unknown())
+    .max(2_000)
+    .pipe(z.array(z.object({ cell_type: z.string(), source: z.unknown() }))),
 });
 
 /** Its code cells in order, without the lines that only Jupyter understands. */
@@ -60,6 +66,7 @@ function asScript({ path, content }: NamedFile): NamedFile {
       .map(({ source }) =>
         [source]
           .flat()
+          .filter((line) => typeof line === "string")
           .join("")
           .replace(/^[%!].*$/gm, ""),
       );
@@ -78,6 +85,11 @@ export function findProgram(
   // Editors keep copies in hidden folders.
   const own = withoutTopFolder(submitted.filter(({ path }) => !/(^|\/)\.[^/]+\//.test(path)));
   const notebooks = language === "python" ? own.filter(({ path }) => path.endsWith(".ipynb")) : [];
+  if (
+    notebooks.length > 20 ||
+    notebooks.reduce((sum, { content }) => sum + content.length, 0) > notebookBytesMax
+  )
+    throw new UnusableFiles("The notebooks are too large to test. Clear their outputs, and submit again.");
   const files = [...notebooks.map(asScript), ...own];
   const sources = files.filter(({ path }) => endings.includes(extname(path)));
   const wanted = basename(mainFile, extname(mainFile)).toLowerCase() || "main";
@@ -86,6 +98,7 @@ export function findProgram(
     sources.find(({ path }) => basename(path, extname(path)).toLowerCase() === wanted) ??
     (starts.length === 1 || entry !== undefined ? (starts[0] ?? sources[0]) : undefined);
   if (main !== undefined) return { files, main: main.path };
+  if (own.length === 0) throw new UnusableFiles("This attempt has no files. Submit your code as a file.");
   const name = mainFile || `main${endings[0]}`;
   throw new UnusableFiles(`The tests can't tell which file to run. Name it ${name}, and submit again.`);
 }

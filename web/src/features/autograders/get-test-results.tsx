@@ -1,4 +1,5 @@
 /** The results of a submission, for its student and for graders. */
+import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
 import type { Assignment, TestResult } from "../../client/contract.ts";
@@ -79,7 +80,35 @@ function Submitted({
   );
 }
 
-export function GraderResults({ submissionId }: { readonly submissionId: string }) {
+/** An earlier attempt's results, which load when the student opens them. */
+export function AttemptResults(key: { readonly submissionId: string; readonly attempt: number }) {
+  const [enabled, setEnabled] = useState(false);
+  const found = useRead("autograders.getTestResults", key, { enabled });
+  return (
+    <details onToggle={({ currentTarget }) => setEnabled(currentTarget.open)}>
+      <summary>{text("tests.results")}</summary>
+      {enabled && (
+        <Loaded of={found}>
+          {({ run }) =>
+            run === null ? (
+              <p className="soft">{text("tests.notTested")}</p>
+            ) : (
+              <RunView run={run} isStaff={false} />
+            )
+          }
+        </Loaded>
+      )}
+    </details>
+  );
+}
+
+export function GraderResults({
+  submissionId,
+  hasRubric,
+}: {
+  readonly submissionId: string;
+  readonly hasRubric: boolean;
+}) {
   const found = useRead("autograders.getTestResults", { submissionId });
   return (
     <Loaded of={found}>
@@ -89,6 +118,7 @@ export function GraderResults({ submissionId }: { readonly submissionId: string 
             <h2 id="test-results" className="item-title">
               {text("tests.results")}
             </h2>
+            {hasRubric && <p className="soft">{text("tests.withRubric")}</p>}
             <RunView run={run} isStaff />
           </section>
         )

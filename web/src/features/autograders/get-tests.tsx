@@ -6,7 +6,7 @@ import { UploadField } from "../../shared/attachments/upload-field.tsx";
 import { IfOpen, UnlessLimited } from "../../shared/course/if-open.tsx";
 import { useUploads } from "../../shared/files/upload-queue.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
-import { pointsText } from "../../shared/grading/points-text.ts";
+
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
@@ -17,6 +17,7 @@ import { text } from "../../ui/text.ts";
 import { Scores } from "./list-test-scores.tsx";
 import { RunView } from "./test-run.tsx";
 import { TestsFrame, type TestsProps } from "./tests-frame.tsx";
+import { Warnings } from "./tests-warnings.tsx";
 
 export function TestsPage() {
   return (
@@ -27,6 +28,7 @@ export function TestsPage() {
         ) : (
           <>
             <Setup {...props} />
+            <Warnings {...props} />
             <Trial {...props} />
             <UnlessLimited>
               <Scores {...props} />
@@ -198,7 +200,7 @@ function LimitsDialog({
   );
 }
 
-function Trial({ assignment: { assignmentId, pointsMax }, tests: { trial, solution, program } }: TestsProps) {
+function Trial({ assignment: { assignmentId }, tests: { trial, solution, program } }: TestsProps) {
   const uploads = useUploads(
     async (uploadId, _file, key) =>
       void (await runCommand("autograders.trySolution", { assignmentId, uploadId }, key)),
@@ -214,9 +216,6 @@ function Trial({ assignment: { assignmentId, pointsMax }, tests: { trial, soluti
         <RunView run={trial} isStaff />
       )}
       {program === null && isWorking && <p className="faint">{text("tests.building")}</p>}
-      {(trial?.score ?? 0) > pointsMax && (
-        <Notice tone="warm">{text("tests.overMax", { max: pointsText(pointsMax) })}</Notice>
-      )}
       <IfOpen>
         <UploadField
           uploads={uploads}

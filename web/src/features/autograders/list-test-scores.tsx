@@ -40,7 +40,7 @@ export function Scores({ assignment }: TestsProps) {
 
 type ScoresProps = Pick<TestsProps, "assignment"> & { readonly scores: readonly TestScore[] };
 
-function Actions({ assignment: { assignmentId, dueAt, untilAt }, scores }: ScoresProps) {
+function Actions({ assignment: { assignmentId, dueAt, untilAt, pointsMax }, scores }: ScoresProps) {
   const rerun = useCommand("autograders.rerunTests");
   const apply = useCommand("autograders.applyTestScores");
   const [asked, setAsked] = useState<readonly { submissionId: string; newGrade: number }[] | null>(null);
@@ -93,7 +93,13 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt }, scores }: Score
         onClose={() => setAsked(null)}
         onConfirm={applyAll}
       >
-        <p>{text("scores.applyHint")}</p>
+        <p>
+          {text("scores.highest", {
+            points: pointsText(Math.max(0, ...(asked ?? []).map(({ newGrade }) => newGrade))),
+            max: pointsText(pointsMax),
+          })}{" "}
+          {text("scores.applyHint")}
+        </p>
         {(untilAt ?? dueAt ?? Number.POSITIVE_INFINITY) > Date.now() && (
           <Notice tone="warm">{text("scores.stillOpen")}</Notice>
         )}

@@ -26,7 +26,7 @@ export function RunView({ run, isStaff, help }: RunViewProps) {
       <div role="status">
         <Summary run={run} isStaff={isStaff} />
       </div>
-      {failure !== "files" && <Output {...run.output} />}
+      <Output {...run.output} />
       {tests.length > 0 && (
         <ul className="test-list" data-outdated={run.state !== "done" || undefined}>
           {tests.map((test, at) => (
@@ -39,7 +39,7 @@ export function RunView({ run, isStaff, help }: RunViewProps) {
         </ul>
       )}
       {run.hasHiddenTests && <p className="soft">{text("tests.moreHidden")}</p>}
-      {run.log !== "" && (
+      {run.log !== "" && run.state === "done" && (
         <details open={failure !== null}>
           <summary>{text("tests.log")}</summary>
           <Output text={run.log} isMarkdown={false} />
@@ -66,7 +66,12 @@ function Summary({ run, isStaff }: RunViewProps) {
   if (failure !== null)
     return (
       <Notice tone="warm" title={text(`tests.failure.${failure}`)}>
-        {failure === "files" ? <p>{run.output.text}</p> : !isStaff && <p>{text("tests.noZero")}</p>}
+        {failure === "files" && <p>{run.problem}</p>}
+        {failure !== "files" && !isStaff && (
+          <p>
+            {text("tests.noZero")} {failure !== "build" && text("tests.mayBeYours")}
+          </p>
+        )}
       </Notice>
     );
   const checked = tests.filter(({ isPassed }) => isPassed !== null);

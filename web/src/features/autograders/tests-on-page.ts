@@ -14,3 +14,5 @@ export function useTestTerms({
 
 export const MyResults = lazyPart(async () => (await import("./get-test-results.tsx")).MyResults);
 export const GraderResults = lazyPart(async () => (await import("./get-test-results.tsx")).GraderResults);
+
+export const AttemptResults = lazyPart(async () => (await import("./get-test-results.tsx")).AttemptResults);

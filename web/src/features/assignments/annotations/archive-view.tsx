@@ -28,7 +28,13 @@ async function textFilesIn(archive: Uint8Array) {
   const files = Object.entries(entries)
     .filter(([, content]) => !content.includes(0))
     .map(([path, content]) => ({ path, source: new TextDecoder().decode(content) }));
-  return { files, isComplete: files.length === count };
+  // A folder around everything is often named after the student, whose name may be hidden.
+  const top = /^[^/]+\//.exec(files[0]?.path ?? "")?.[0] ?? "";
+  const skipped = files.every(({ path }) => path.startsWith(top)) ? top.length : 0;
+  return {
+    files: files.map((file) => ({ ...file, path: file.path.slice(skipped) })),
+    isComplete: files.length === count,
+  };
 }
 
 interface ArchiveViewProps {
@@ -56,8 +62,7 @@ export function ArchiveView({ file, title, getUrl }: ArchiveViewProps) {
               <div className="stack">
                 {files.map(({ path, source }) => (
                   <div key={path}>
-                    {/* Folders are often named after the student, whose name may be hidden. */}
-                    <p className="item-title">{path.split("/").at(-1)}</p>
+                    <p className="item-title">{path}</p>
                     <TextLines source={source} isNumbered />
                   </div>
                 ))}

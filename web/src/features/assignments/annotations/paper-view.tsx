@@ -42,7 +42,7 @@ function ignorePage(): void {}
 export function paperKind(paper: Paper): "pdf" | "image" | "text" | null {
   const kind = "text" in paper ? "text" : kindOf(paper.file);
   if (isShownArchive(paper)) return "text";
-  // A submitted notebook is shown as its source.
+
   if (kind === "markdown" || ("file" in paper && /\.ipynb$/i.test(paper.file.fileName))) return "text";
   return kind === "pdf" || kind === "image" || kind === "text" ? kind : null;
 }

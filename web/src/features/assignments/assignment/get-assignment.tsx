@@ -8,6 +8,7 @@ import { useRead } from "../../../client/data.ts";
 import { UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { ActivityHead } from "../../activities/activity/activity-head.tsx";
 import { useTestTerms } from "../../autograders/tests-on-page.ts";
@@ -43,7 +44,8 @@ export function AssignmentPage() {
     label: text("assignments.peerReview"),
     run: () => history.push(`${path}/peer-review`),
   };
-  const isTested = useTestTerms({ courseId, assignmentId }) !== null;
+  const tests = useTestTerms({ courseId, assignmentId });
+  const isTested = tests !== null;
   const addTests = {
     id: "tests",
     label: text("assignments.addTests"),
@@ -85,6 +87,7 @@ export function AssignmentPage() {
             )}
           </ActivityHead>
           <div className="stack-wide">
+            {tests?.isBroken && <Notice tone="danger">{text("assignments.testsBroken")}</Notice>}
             {mayTeach && isOpenCourse && (
               <UnlessLimited>
                 <LateDeductions assignmentId={assignmentId} />

@@ -45,8 +45,9 @@ import "../../../shared/grading/grading-messages.ts";
 
 export interface GradeFormProps {
   readonly found: SubmissionToGrade;
-  /** What automatic tests gave. A new grade starts with it. */
+  /** What automatic tests gave, and the grade that follows from it if that isn't saved yet. */
   readonly testScore: number | null;
+  readonly newGrade: number | null;
   /** Whose points to show if two people grade. */
   readonly graderId: string;
   /** Reloads the submission after someone else has changed it. */
@@ -55,7 +56,7 @@ export interface GradeFormProps {
   readonly onNext: (() => void) | null;
 }
 
-export function GradeForm({ found, testScore, graderId, onStale, onNext }: GradeFormProps) {
+export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNext }: GradeFormProps) {
   const isOpenCourse = useIsOpen();
   const { work, rubric, grading, provisionalGrades, gradesGiven } = found;
   const isShared = grading.workflow !== "single";
@@ -63,9 +64,7 @@ export function GradeForm({ found, testScore, graderId, onStale, onNext }: Grade
   const own = provisionalGrades.find(({ grader }) => grader.personId === graderId);
   const saved = savedGrade(work, work.grade ?? own ?? null);
   const max = found.assignment.pointsMax;
-  const isNew = saved.points === "" || (work.grade !== null && work.grade.attempt !== work.attempt);
-  const start =
-    isNew && testScore !== null ? { ...saved, points: String(Math.min(Math.max(0, testScore), max)) } : saved;
+  const start = newGrade === null ? saved : { ...saved, points: String(newGrade) };
   const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, start);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
@@ -101,7 +100,7 @@ export function GradeForm({ found, testScore, graderId, onStale, onNext }: Grade
   const place = useRef<HTMLFormElement>(null);
   useGradeKeys(place, (goesOn) => {
     // Saving again would make it this grader's grade.
-    if (goesOn && !isDirty && found.queue === null && saved.points !== "") onNext?.();
+    if (goesOn && !isDirty && found.queue === null && saved.points !== "" && newGrade === null) onNext?.();
     else if (canSave && !save.isPending) void submit(goesOn);
   });
 

@@ -98,11 +98,11 @@ function Desk({ found, onStale }: DeskProps) {
   const next = goTo(found.nextSubmissionId);
   usePagingKeys(previous, next);
   const isTested = useTestTerms(assignment) !== null;
-  const run = useRead(
+  const tests = useRead(
     "autograders.getTestResults",
     { submissionId: work.submissionId },
     { enabled: isTested },
-  ).data?.run;
+  ).data;
   // Saving leads to the next submission that waits for the same.
   const afterSaving = found.queue === null ? next : goTo(found.nextInQueueId);
 
@@ -161,13 +161,14 @@ function Desk({ found, onStale }: DeskProps) {
           <fieldset className="bare" disabled={!isOpenCourse}>
             <GradeForm
               found={found}
-              testScore={run?.score ?? null}
+              testScore={tests?.run?.score ?? null}
+              newGrade={tests?.newGrade ?? null}
               graderId={me.person.id}
               onStale={onStale}
               onNext={afterSaving}
             />
           </fieldset>
-          {isTested && <GraderResults submissionId={work.submissionId} />}
+          {isTested && <GraderResults submissionId={work.submissionId} hasRubric={found.rubric !== null} />}
           <FeedbackFiles
             submissionId={work.submissionId}
             studentId={work.studentId}

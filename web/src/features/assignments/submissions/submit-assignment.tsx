@@ -19,7 +19,7 @@ import { hasDraft } from "../../../ui/forms/draft.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { MyResults, useTestTerms } from "../../autograders/tests-on-page.ts";
+import { AttemptResults, MyResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { DraftDesk } from "../drafts/draft-desk.tsx";
 import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
@@ -67,7 +67,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
             ) : (
               override !== undefined && <GradebookGrade points={override} pointsMax={assignment.pointsMax} />
             )}
-            {receipt !== null ? (
+            {receipt !== null && receipt.attempt >= (found.submission?.attempts[0]?.attempt ?? 0) ? (
               <Receipt receipt={receipt} timeZone={timeZone} />
             ) : (
               queued.submission === undefined && <Received mine={found} timeZone={timeZone} />
@@ -215,6 +215,7 @@ function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: A
   const withdraw = useCommand("assignments.withdrawSubmission");
   const { assignmentId } = assignment;
   const latest = submission.attempts[0]?.attempt ?? 1;
+  const isTested = useTestTerms(assignment) !== null;
   return (
     <div className="stack-tight">
       {submission.grade === null && (
@@ -231,6 +232,7 @@ function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: A
             assignment={assignment}
             submissionId={submission.submissionId}
             attempt={each}
+            hasResults={isTested && (each.attempt !== latest || !submission.isSubmitted)}
           />
         ))}
       </ul>
@@ -263,9 +265,11 @@ interface AttemptProps {
   readonly assignment: Assignment;
   readonly submissionId: string;
   readonly attempt: Submission["attempts"][number];
+  /** The latest results are shown further up. */
+  readonly hasResults: boolean;
 }
 
-function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
+function Attempt({ assignment, submissionId, attempt: each, hasResults }: AttemptProps) {
   const [error, setError] = useState<unknown>(null);
   const { attempt, files, receivedAt, late, withdrawnAt, receipt } = each;
   const when = dateTimeIn(receivedAt, assignment.timeZone);
@@ -313,6 +317,7 @@ function Attempt({ assignment, submissionId, attempt: each }: AttemptProps) {
             ))}
           </div>
         )}
+        {hasResults && <AttemptResults submissionId={submissionId} attempt={attempt} />}
         {(each.text !== null || receipt !== null) && (
           <details>
             <summary>{text(each.text === null ? "submit.showReceipt" : "submit.showText")}</summary>

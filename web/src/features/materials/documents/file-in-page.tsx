@@ -3,7 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { decodeWithDetector } from "../../../../../src/base/text-encoding.ts";
-import { textTypeOf } from "../../../../../src/base/text-kinds.ts";
+import { notebookType, textTypeOf } from "../../../../../src/base/text-kinds.ts";
 import { shownMarkdown } from "../../../../../src/engines/documents/passages/markdown-file.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { MaterialFile } from "../../../client/contract.ts";
@@ -16,6 +16,7 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { Transcript } from "../captions/transcript.tsx";
 import { EndMark } from "../reading/end-mark.tsx";
+import { NotebookCells } from "./notebook-cells.tsx";
 import { TextLines } from "./text-lines.tsx";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
@@ -93,6 +94,8 @@ function TextInPage({
             <Sheet kind="text">
               {type === "text/markdown" ? (
                 <Markdown source={isMaterial ? shownMarkdown(source) : source} hasAnchors />
+              ) : type === notebookType ? (
+                <NotebookCells source={source} />
               ) : type === "text/vtt" ? (
                 <Transcript subtitles={source} />
               ) : (
