@@ -103,10 +103,7 @@ async function openCourse(school: DemoCaller) {
   const enroll = (email: string) =>
     call(teacher, "courses.enrollPerson", { courseId, email, role: "student" });
   await enroll(student);
-  await school.call(teacher, "courses.publishCourse", {
-    courseId,
-    version: (await call(teacher, "courses.getCourse", { courseId })).version,
-  });
+  await call(teacher, "courses.publishCourse", { courseId });
   const submit = async (who: string, assignmentId: string, name: string, content: string | Buffer) =>
     call(who, "assignments.submitAssignment", {
       assignmentId,
@@ -180,7 +177,7 @@ async function tryPrograms(
     await zipOf({ "main.py": "/etc/passwd" }, 0o120777),
   );
   assert.equal(link.failure, "files");
-  print(`an archive with a link: ${link.output.text}`);
+  print(`an archive with a link: ${link.problem}`);
 }
 
 async function tryAutograder(
