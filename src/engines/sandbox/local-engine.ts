@@ -75,7 +75,8 @@ async function abilitiesOf({ tool, image }: LocalEngineOptions): Promise<Abiliti
   requireSuccess(await inside([], "true"));
   const shows = async (flag: string, files: string, value: number) =>
     (await inside([flag], `cd /sys/fs/cgroup && cat ${files}`)).stdout.split(/\s/).includes(String(value));
-  const hasGvisor = hasSucceeded(await inside(["--runtime=runsc"], "true"));
+  // Podman ignores this flag behind Docker's API, so ask the kernel who it is.
+  const hasGvisor = hasSucceeded(await inside(["--runtime=runsc"], "dmesg | grep -q gVisor"));
   // gVisor hides the cgroups, and can be told to ignore them. `tail` keeps a whole line in memory.
   const limited = ["--runtime=runsc", "--memory=128m", "--memory-swap=128m"];
   const hasCgroups =
