@@ -1,9 +1,10 @@
 /** A row for each stage that needs a chat model: the same questions with and without it. */
-import { chatUrl } from "#engines/chat/addresses.ts";
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
-import type { ChatServer } from "#engines/chat/providers.ts";
-import { serverModel } from "#engines/chat/server-model.ts";
+
 import type { Embedder } from "#engines/embedder/port.ts";
+import { chatUrl } from "#engines/language-models/addresses.ts";
+import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
+import type { ChatServer } from "#engines/language-models/providers.ts";
+import { serverModel } from "#engines/language-models/server-model.ts";
 import { caseOf, type StageTrial, stageTrials } from "./chat-stages.ts";
 import { openCourse } from "./course.ts";
 import { mean, type Report, table } from "./figures.ts";

@@ -1,11 +1,11 @@
 /** Whole conversations, printed for a person to rate, with the calls and tokens that a chat model needed. */
 import { z } from "zod";
-import { chatModel } from "#engines/chat/chat-model.ts";
-import type { ChatModel, Complete } from "#engines/chat/port.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
+import { chatModel } from "#engines/language-models/chat-model.ts";
+import type { ChatModel, Complete } from "#engines/language-models/port.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
-import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import { citationsValid } from "./answers.ts";
 import { type Document, openCourse } from "./course.ts";
 import { mean, type Report, table } from "./figures.ts";

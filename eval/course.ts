@@ -3,12 +3,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { systemClock } from "#base/clock.ts";
-import type { Language } from "#base/languages.ts";
-import { placeAddress } from "#base/place-address.ts";
 import { distressClassifier } from "#engines/distress/distress.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
+import type { Language } from "#shared/languages.ts";
+import { placeAddress } from "#shared/place-address.ts";
+import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
 import {
   embedNext,
   neighborsOf,
@@ -19,7 +20,6 @@ import {
 import { answer } from "#slices/tutor/answer.ts";
 import { intentClassifier } from "#slices/tutor/intents/intent.ts";
 import type { AnswerOptions, Tools } from "#slices/tutor/pipeline/tools.ts";
-import { type WholeAnswer, wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import { asShipped, type Variant } from "./variants.ts";
 
 export interface Document {

@@ -1,11 +1,11 @@
 /** The embedding model that a run measures with: the built-in one, a GGUF file or a server. */
 import { dirname, join } from "node:path";
-import { embeddingsUrl } from "#engines/chat/addresses.ts";
 import { builtInModel, unknownModel } from "#engines/embedder/built-in.ts";
 import { withCalibration } from "#engines/embedder/calibrated.ts";
 import { openEmbedder } from "#engines/embedder/open.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { usualPrefixes } from "#engines/embedder/prefixes.ts";
+import { embeddingsUrl } from "#engines/language-models/addresses.ts";
 import { BadInput } from "./inputs.ts";
 import { withVectorCache } from "./vector-cache.ts";
 

@@ -1,13 +1,13 @@
 /** How long students wait for the first word of an explanation, with a stand-in for a strong model. */
 import { setTimeout } from "node:timers/promises";
-import { chatModel } from "#engines/chat/chat-model.ts";
-import type { Complete } from "#engines/chat/port.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
+import { chatModel } from "#engines/language-models/chat-model.ts";
+import type { Complete } from "#engines/language-models/port.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import { agreeableReply, promptOf } from "#slices/tutor/explanation/testing.ts";
 import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
-import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import type { Course } from "./course.ts";
 import { mean, type Report, table } from "./figures.ts";
 import { openCourseOf, type Question, type QuestionSet, readQuestions } from "./questions.ts";

@@ -4,9 +4,9 @@ import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
-import type { ChatModel } from "#engines/chat/port.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
+import type { ChatModel } from "#engines/language-models/port.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { evaluateGrading } from "./grading.ts";
 
 async function evaluate(text: string, chat: ChatModel | null = null) {

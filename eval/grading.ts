@@ -1,7 +1,7 @@
 /** Plays an instructor who grades the answers that the product offers first, and compares its proposals for the others. */
 import { basename } from "node:path";
-import type { ChatModel } from "#engines/chat/port.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
+import type { ChatModel } from "#engines/language-models/port.ts";
 import { agreementOf } from "#slices/ai-grading/grader/agreement.ts";
 import { answerSpace } from "#slices/ai-grading/grader/answer-space.ts";
 import { proposeByModel } from "#slices/ai-grading/grader/by-model.ts";

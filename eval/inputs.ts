@@ -4,11 +4,11 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { join, parse } from "node:path";
 import type { z } from "zod";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
-import { shownMarkdown } from "#engines/documents/passages/markdown-file.ts";
 import { passagesOfFile } from "#engines/documents/passages/read-file.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
 import { openCsvTable, type TableRow } from "#kernel/csv/csv-table.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
+import { shownMarkdown } from "#shared/text/markdown-file.ts";
 import type { Document } from "./course.ts";
 
 /** A mistake in the options or files, shown without a stack. */

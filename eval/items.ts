@@ -1,9 +1,9 @@
 /** Generated questions: how many each chapter gives, where their keys land, and a sample to read. */
 import { chiSquaredDistributionTable, sample, sum } from "simple-statistics";
 import { type Random, seededRandom } from "#base/random.ts";
-import { chatModel } from "#engines/chat/chat-model.ts";
-import type { ChatModel } from "#engines/chat/port.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
+import { chatModel } from "#engines/language-models/chat-model.ts";
+import type { ChatModel } from "#engines/language-models/port.ts";
 import { contentOf } from "#slices/question-bank/generation/writing/content-of.ts";
 import {
   distractorCount,

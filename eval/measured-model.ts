@@ -1,10 +1,10 @@
 /** The model of `--measure`: with its window, and a count of what it costs. */
-import { looksHosted } from "#engines/chat/addresses.ts";
-import { isOutage } from "#engines/chat/breaker.ts";
-import { chatModel } from "#engines/chat/chat-model.ts";
-import { costOf } from "#engines/chat/cost.ts";
-import { type ChatModel, type Complete, ModelFailure, type Usage } from "#engines/chat/port.ts";
-import { askWindow, assumedWindow } from "#engines/chat/window.ts";
+import { looksHosted } from "#engines/language-models/addresses.ts";
+import { isOutage } from "#engines/language-models/breaker.ts";
+import { chatModel } from "#engines/language-models/chat-model.ts";
+import { costOf } from "#engines/language-models/cost.ts";
+import { type ChatModel, type Complete, ModelFailure, type Usage } from "#engines/language-models/port.ts";
+import { askWindow, assumedWindow } from "#engines/language-models/window.ts";
 import { type ChatOptions, chatOf, serverOf, unusable } from "./chat.ts";
 import { BadInput } from "./inputs.ts";
 

@@ -1,8 +1,8 @@
 /** Retrieval, gate, answers and citations for students' questions about a course. */
 import { eld } from "eld/extrasmall";
 import { z } from "zod";
-import { isLanguage } from "#base/languages.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
+import { isLanguage } from "#shared/languages.ts";
 import type { Outcome } from "#slices/tutor/pipeline/chunks.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
 import { closeness } from "#slices/tutor/quotation/gate.ts";

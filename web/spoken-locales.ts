@@ -1,6 +1,6 @@
 /** React Aria has its own texts in 34 locales. Pages only ever use the languages that Lyceum speaks. */
 import type { Plugin } from "vite";
-import { isLanguage } from "../src/base/languages.ts";
+import { isLanguage } from "../src/shared/languages.ts";
 
 const localeFile = /\/node_modules\/react-(?:aria|aria-components|stately)\/.*\/([a-z]{2})-[A-Z]{2}\.mjs$/;
 

@@ -4,9 +4,9 @@
  */
 import { hash } from "node:crypto";
 import type { Plugin, Rolldown } from "vite";
-import { usableTranslations } from "../src/base/catalog.ts";
-import { type Language, languages } from "../src/base/languages.ts";
 import { readCatalog, translationPath } from "../src/engines/translations/catalog-files.ts";
+import { usableTranslations } from "../src/shared/catalog.ts";
+import { type Language, languages } from "../src/shared/languages.ts";
 
 export function translationsBuild(): Plugin {
   return {

@@ -9,10 +9,10 @@ import { request as requestTls } from "node:https";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { brotliDecompressSync } from "node:zlib";
-import { batchPath } from "#base/batches.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { latestPosition } from "#kernel/run/position.ts";
+import { batchPath } from "#shared/batched-reads.ts";
 import { ClientSocket } from "../game/socket.ts";
 import { addressOf, beforeBatches, type Page, type Read, servedBy } from "./pages.ts";
 

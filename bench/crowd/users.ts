@@ -4,7 +4,8 @@
  */
 import { Agent } from "node:http";
 import { Agent as TlsAgent } from "node:https";
-import { batchesOf, batchPath } from "#base/batches.ts";
+import { batchesOf } from "#base/batches.ts";
+import { batchPath } from "#shared/batched-reads.ts";
 import { type ActionName, actions, type Progress, randomAction, takesQuiz, type User } from "./actions.ts";
 import { Tab } from "./tab.ts";
 

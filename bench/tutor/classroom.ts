@@ -6,7 +6,7 @@ import type { OutputOf } from "#app/client-types.ts";
 import { schoolClient } from "#app/cluster/school-client.ts";
 import { people } from "#app/demo/school.ts";
 import { present } from "#base/assert.ts";
-import { eventsOf } from "#base/stream-events.ts";
+import { eventsOf } from "#shared/stream-events.ts";
 import { password } from "../pages/school.ts";
 
 export type Classroom = Awaited<ReturnType<typeof openClassroom>>;

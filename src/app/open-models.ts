@@ -1,8 +1,8 @@
 /** Chooses where a node's language model work runs. */
 import { basename } from "node:path";
 import type { Clock } from "#base/clock.ts";
-import { localHost, type ModelHost } from "#engines/chat/host.ts";
-import { createModels, type Models } from "#engines/chat/models.ts";
+import { localHost, type ModelHost } from "#engines/language-models/host.ts";
+import { createModels, type Models } from "#engines/language-models/models.ts";
 import { openModelFiles } from "#engines/model-files/open.ts";
 import type { LocalModelFiles } from "#engines/model-files/port.ts";
 import type { Log } from "#kernel/declare/log.ts";
@@ -23,7 +23,7 @@ export async function openModelHost(
 ): Promise<ModelHost> {
   const { tutorUrl: url, tutorToken: token } = config;
   if (url === null || token === null) return localHost({ ...config, clock, files });
-  return (await import("#engines/chat/remote/client.ts")).remoteHost({ url, token });
+  return (await import("#engines/language-models/remote/client.ts")).remoteHost({ url, token });
 }
 
 /** The kernel's service on top of a host. */

@@ -2,7 +2,7 @@
 
 import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
-import { accessSlice } from "#slices/access/slice.ts";
+import { accessExplanationsSlice } from "#slices/access-explanations/slice.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
 import { aiGradingSlice } from "#slices/ai-grading/slice.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
@@ -27,6 +27,7 @@ import { moderationSlice } from "#slices/moderation/slice.ts";
 import { notificationsSlice } from "#slices/notifications/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import { paperExamsSlice } from "#slices/paper-exams/slice.ts";
+import { peerReviewsSlice } from "#slices/peer-reviews/slice.ts";
 import { practiceSlice } from "#slices/practice/slice.ts";
 import { predictionsSlice } from "#slices/predictions/slice.ts";
 import { problemsSlice } from "#slices/problems/slice.ts";
@@ -34,7 +35,6 @@ import { progressSlice } from "#slices/progress/slice.ts";
 import { questionBankSlice } from "#slices/question-bank/slice.ts";
 import { quizzesSlice } from "#slices/quizzes/slice.ts";
 import { recommendationsSlice } from "#slices/recommendations/slice.ts";
-import { reviewsSlice } from "#slices/reviews/slice.ts";
 import { rostersSlice } from "#slices/rosters/slice.ts";
 import { scormSlice } from "#slices/scorm/slice.ts";
 import { searchSlice } from "#slices/search/slice.ts";
@@ -59,7 +59,7 @@ const owners = [
   materialsSlice,
   assignmentsSlice,
   moderationSlice,
-  reviewsSlice,
+  peerReviewsSlice,
   forumSlice,
   gradesSlice,
   notificationsSlice,
@@ -96,7 +96,7 @@ const owners = [
 export const slices = [
   ...owners,
   // It answers questions about the things of all other slices, without knowing them.
-  accessSlice(owners.flatMap((slice: Slice) => slice.things ?? [])),
+  accessExplanationsSlice(owners.flatMap((slice: Slice) => slice.things ?? [])),
 ] as const satisfies readonly Slice[];
 
 /** The number of schema changes in this version of Lyceum. */

@@ -5,7 +5,7 @@
  */
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { createReadStream, createWriteStream, existsSync, readFileSync } from "node:fs";
+import { createReadStream, createWriteStream, existsSync, globSync, readFileSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join, relative, resolve } from "node:path";
@@ -17,42 +17,11 @@ const root = resolve(import.meta.dirname, "../..");
 const web = join(root, "web");
 const dist = join(web, "dist");
 const stampName = ".built-from";
-const inHtmlEngine = (name: string) => `src/engines/html/${name}.ts`;
-/** Rules that pages and server must apply in the same way. They import nothing, so no server code comes with them. */
-export const sharedWithWeb = [
-  "src/base/batches.ts",
-  "src/slices/question-bank/item/regions.ts",
-  "src/slices/question-bank/item/image-ids.ts",
-  "src/slices/grades/totals/best-drops.ts",
-  "src/slices/grades/totals/calculation.ts",
-  "src/slices/grades/totals/total.ts",
-  "src/slices/tutor/pipeline/whole-answer.ts",
-  "src/base/markdown-blocks.ts",
-  "src/base/markdown-rules.ts",
-  "src/base/place-address.ts",
-  "src/base/catalog.ts",
-  "src/base/certainty.ts",
-  "src/base/folding.ts",
-  "src/base/languages.ts",
-  "src/base/plain-text.ts",
-  "src/base/push-message.ts",
-  "src/base/short-text.ts",
-  "src/base/browser/sign-out-cookie.ts",
-  "src/base/browser/exam-browser.ts",
-  "src/base/stream-events.ts",
-  "src/base/subtitles.ts",
-  "src/base/typed-math.ts",
-  "src/base/text-encoding.ts",
-  "src/base/text-kinds.ts",
-  "src/base/time-units.ts",
-  "src/base/typed-number.ts",
-  "src/kernel/audit/final-refusal.ts",
-  ...["characters", "code", "collapsed", "convert", "for-markdown", "formatting"].map(inHtmlEngine),
-  ...["formulas", "hidden", "lists", "tables", "tex", "tree"].map(inHtmlEngine),
-  "src/engines/documents/documents/list-labels.ts",
-  "src/engines/documents/passages/markdown-file.ts",
-  "src/engines/documents/visible/legibility.ts",
-];
+/** The files outside `web` that pages may import: all of `src/shared`, and the parts of `src/base` that they need. */
+export const sharedWithWeb = globSync(["src/shared/**/*.ts", "src/base/{batches,folding,time-units}.ts"], {
+  cwd: root,
+  exclude: ["**/*.test.ts"],
+}).map((file) => file.replaceAll("\\", "/"));
 /** What the build uses in addition to `web`. */
 const alsoInputs = ["package-lock.json", ...sharedWithWeb];
 const compressible = /\.(js|mjs|css|html|svg|json|webmanifest|wasm|txt|map)$/;

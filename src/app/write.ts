@@ -1,6 +1,6 @@
 /**
  * Writes the generated files (`npm run write`): the gRPC contract in `proto/`, the guides to settings and closed book, the
- * list of contributions, and the vectors of the classifiers' examples.
+ * lists of contributions and routes, and the vectors of the classifiers' examples.
  * With `--check`, it writes nothing and fails if a file is out of date. With `--release`, it also saves the contract as
  * `proto/released.binpb`. From then on, `buf breaking` refuses changes that would break its clients.
  */
@@ -14,6 +14,7 @@ import { createRegistry } from "#kernel/run/registry.ts";
 import { closedBookPage } from "./closed-book-page.ts";
 import { contributionsPage } from "./contributions-page.ts";
 import { updateExampleVectors } from "./example-vectors.ts";
+import { featureRoutesFile } from "./feature-routes.ts";
 import { settingsPage } from "./settings/settings-page.ts";
 import { slices } from "./slices.ts";
 
@@ -32,6 +33,7 @@ async function wantedFiles(): Promise<Map<string, string | null>> {
     ["docs/operate/settings.md", settingsPage()],
     ["docs/teach/closed-book.md", closedBookPage(slices)],
     ["docs/design/contributions.md", await contributionsPage(slices)],
+    ["web/src/app/frame/feature-routes.ts", featureRoutesFile()],
   ]);
   for (const [name, text] of generatedFiles(buildContract(createRegistry(slices), readFieldNumbers())))
     wanted.set(`proto/${name}`, text);

@@ -4,9 +4,3 @@
 export function* batchesOf<Item>(items: readonly Item[], size: number): Generator<Item[]> {
   for (let start = 0; start < items.length; start += size) yield items.slice(start, start + size);
 }
-
-/** Where clients send several reads as one request. */
-export const batchPath = "/api/v1/reads";
-
-/** More than any page starts with. */
-export const readsPerBatchMax = 20;

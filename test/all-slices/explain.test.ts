@@ -25,7 +25,7 @@ before(async () => {
 after(() => kernel.close());
 
 const catalogs = globSync(
-  join(import.meta.dirname, "../../web/src/features/{access/en/access,*/en/labels}.json"),
+  join(import.meta.dirname, "../../web/src/features/{access-explanations/en/access,*/en/labels}.json"),
 );
 const messages: Record<string, string> = Object.assign(
   {},

@@ -15,7 +15,7 @@ import {
   newActivity,
   recordAllFacts,
 } from "#slices/activities/api.ts";
-import { onlyMembers, teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff, onlyMembers } from "#slices/courses/api.ts";
 
 const tables = declareTables({
   posters: table({
@@ -38,7 +38,7 @@ const setPoster = operation({
   kind: "command",
   input: z.strictObject({ courseId: z.string(), id: z.string(), title: z.string(), points: z.int() }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle(context) {
     const { courseId, id, title, points } = context.input;
     const settings = { title, published: true, graded: points > 0, points_max_hundredths: 100 * points };

@@ -4,126 +4,29 @@
  */
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import test from "node:test";
 import { sharedWithWeb } from "#app/web-build.ts";
 import { assertNoCycles, filesUnder, importsOf, root } from "./imports.ts";
+import { sliceFolders } from "./slice-folders.ts";
 
 /** Who may import whom, from the bottom up. Every folder may import its own files and the folders listed. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   base: [],
+  shared: ["base"],
   raft: ["base"],
-  engines: ["base", "raft"],
-  kernel: ["base", "engines"],
-  contributions: ["base", "engines", "kernel"],
-  slices: ["base", "engines", "kernel", "contributions"],
-  api: ["base", "engines", "kernel"],
-  app: ["base", "raft", "engines", "kernel", "contributions", "slices", "api"],
+  engines: ["base", "shared", "raft"],
+  kernel: ["base", "shared", "engines"],
+  contributions: ["base", "shared", "engines", "kernel"],
+  slices: ["base", "shared", "engines", "kernel", "contributions"],
+  api: ["base", "shared", "engines", "kernel"],
+  app: ["base", "shared", "raft", "engines", "kernel", "contributions", "slices", "api"],
 };
 
-/** Which slice may use which through its `api.ts`. There must be no cycles. */
-const sliceMayUse: Readonly<Record<string, readonly string[]>> = {
-  identity: [],
-  cluster: [],
-  system: ["cluster"],
-  courses: ["identity"],
-  activities: ["identity", "courses"],
-  sso: ["identity", "courses"],
-  observers: ["identity", "courses"],
-  materials: ["identity", "courses", "activities", "language-models"],
-  consent: ["identity", "courses", "observers"],
-  assignments: ["identity", "courses", "activities", "observers", "materials"],
-  calendar: ["identity", "courses"],
-  moderation: ["identity", "courses"],
-  reviews: ["identity", "courses", "activities", "assignments", "moderation"],
-  forum: ["identity", "courses", "activities", "materials", "assignments", "moderation"],
-  grades: ["identity", "courses", "activities", "observers"],
-  notifications: ["identity", "courses", "consent"],
-  search: ["courses"],
-  "ai-grading": [
-    "identity",
-    "courses",
-    "activities",
-    "materials",
-    "assignments",
-    "search",
-    "language-models",
-  ],
-  "language-models": ["identity", "courses", "consent"],
-  tutor: [
-    "identity",
-    "courses",
-    "activities",
-    "materials",
-    "assignments",
-    "grades",
-    "search",
-    "language-models",
-    "consent",
-  ],
-  "question-bank": [
-    "assistants",
-    "identity",
-    "courses",
-    "activities",
-    "materials",
-    "assignments",
-    "search",
-    "language-models",
-  ],
-  slides: ["assistants", "identity", "courses", "materials", "search", "language-models", "question-bank"],
-  quizzes: ["identity", "courses", "activities", "materials", "assignments", "question-bank"],
-  games: ["identity", "courses", "activities", "question-bank", "quizzes"],
-  "live-classes": ["identity", "courses", "activities", "materials", "calendar", "chat", "moderation"],
-  predictions: ["identity", "consent"],
-  skills: [
-    "identity",
-    "courses",
-    "activities",
-    "materials",
-    "search",
-    "question-bank",
-    "predictions",
-    "consent",
-  ],
-  autograders: ["identity", "courses", "activities", "assignments"],
-  "paper-exams": ["identity", "courses", "activities", "assignments", "problems"],
-  problems: [
-    "courses",
-    "activities",
-    "materials",
-    "search",
-    "question-bank",
-    "skills",
-    "language-models",
-    "consent",
-    "tutor",
-  ],
-  practice: [
-    "assistants",
-    "problems",
-    "language-models",
-    "courses",
-    "activities",
-    "materials",
-    "search",
-    "question-bank",
-    "skills",
-  ],
-  progress: ["identity", "courses", "activities", "observers", "predictions", "skills", "practice"],
-  recommendations: ["identity", "courses", "activities", "search", "skills", "practice"],
-  chat: ["identity", "courses", "moderation", "tutor", "consent"],
-  lti: ["identity", "courses", "activities", "materials", "consent"],
-  rosters: ["identity", "courses"],
-  webhooks: ["identity", "courses", "consent"],
-  surveys: ["identity", "courses", "activities"],
-  scorm: ["courses", "activities", "materials"],
-  "course-import": ["identity", "courses", "activities", "materials", "grades", "question-bank"],
-  websites: ["courses"],
-  assistants: ["courses", "materials", "search"],
-  access: ["identity", "courses"],
-};
+/** Which slice may use which through its `api.ts`, by folder. */
+const sliceMayUse = Object.fromEntries(sliceFolders.map(({ folder, slice }) => [folder, slice?.uses ?? []]));
+const folderOfSlice = new Map(sliceFolders.map(({ name, folder }) => [name, folder]));
 
 /** Names that say nothing about the content. */
 const emptyNames = ["index.ts", "utils.ts", "util.ts", "helpers.ts", "types.ts", "common.ts", "misc.ts"];
@@ -136,8 +39,10 @@ const isTest = (file: string) =>
   file.includes("/testing/");
 const imports = sources.flatMap(importsOf);
 
-test("imports go down only: base < raft < engines < kernel < contributions < slices, api < app", () => {
-  const wrong = imports.filter(({ from, to }) => {
+test("imports go down only: base < shared, raft < engines < kernel < contributions < slices, api < app", () => {
+  const wrong = imports.filter(({ from, to, line }) => {
+    // Like pages, shared code works with the types of the API.
+    if (from.startsWith("src/shared/") && line.startsWith("import type ")) return false;
     if (!to.startsWith("src/") || isTest(from)) return false;
     const [room, target] = [from.split("/")[1] ?? "", to.split("/")[1] ?? ""];
     return room !== target && !(mayImport[room] ?? []).includes(target);
@@ -196,7 +101,7 @@ test("every folder has fewer than 40 files", () => {
   );
 });
 
-test("a slice meets another only through its api.ts, and only where the table allows", () => {
+test("a slice meets another only through its api.ts, and only if it says that it uses it", () => {
   const wrong = imports.filter(({ from, to }) => {
     if (!from.startsWith("src/slices/") || !to.startsWith("src/slices/") || isTest(from)) return false;
     const [slice, other] = [from.split("/")[2] ?? "", to.split("/")[2] ?? ""];
@@ -206,15 +111,16 @@ test("a slice meets another only through its api.ts, and only where the table al
   assert.deepEqual(
     wrong.map(({ from, to }) => `${from} imports ${to}`),
     [],
-    "Offer what is needed in the other slice's api.ts and allow it in sliceMayUse, or follow its events.",
+    "Offer what is needed in the other slice's api.ts and add that slice to `uses` in your slice.ts, or follow its events.",
   );
 });
 
-test("the table of slices has no cycles and names every slice", () => {
-  const folders = readdirSync(join(root, "src/slices"), { withFileTypes: true }).filter((entry) =>
-    entry.isDirectory(),
+test("every slice is registered, and none use each other in a cycle", () => {
+  assert.deepEqual(
+    sliceFolders.filter(({ slice }) => slice === undefined).map(({ folder }) => folder),
+    [],
+    "Add it to src/app/slices.ts, after the slices that it uses. Then run `npm run write`.",
   );
-  assert.deepEqual(folders.map((entry) => entry.name).sort(), Object.keys(sliceMayUse).sort());
   assertNoCycles(sliceMayUse);
 });
 
@@ -237,7 +143,8 @@ const sliceCode = Object.keys(sliceMayUse).map((slice) => {
 });
 
 test("only the slice language-models uses language models and web search without consent and limits", () => {
-  const direct = /\blanguageModels\b|chat\/(models|host|openai|server-model)\.ts|web-search\/search\.ts/;
+  const direct =
+    /\blanguageModels\b|engines\/language-models\/(models|host|openai|server-model)\.ts|web-search\/search\.ts/;
   assert.deepEqual(
     sliceCode.filter(({ code }) => direct.test(code)).map(({ slice }) => slice),
     ["language-models"],
@@ -273,7 +180,7 @@ test("the kernel names no slice, and none of their kinds, acts, events or operat
     ])
     .filter((word) => !shared.includes(word));
   assert(words.includes("submit") && words.includes("outline") && words.includes("grade.released"));
-  const named = new RegExp(`"(?:${words.join("|")}|(?:${Object.keys(sliceMayUse).join("|")})\\.\\w+)"`, "g");
+  const named = new RegExp(`"(?:${words.join("|")}|(?:${[...folderOfSlice.keys()].join("|")})\\.\\w+)"`, "g");
   const wrong = codeUnder("src/kernel/").flatMap(({ file, code }) =>
     (code.match(named) ?? []).map((word) => `${file} names ${word}`),
   );
@@ -283,9 +190,10 @@ test("the kernel names no slice, and none of their kinds, acts, events or operat
 test("a slice doesn't name the operations of a slice that it may not use", () => {
   const wrong = sliceCode.flatMap(({ slice, code }) =>
     [...code.matchAll(/"([\w-]+)\.[a-z]+[A-Z]\w*"/g)]
-      .filter(
-        ([, other = ""]) => other in sliceMayUse && other !== slice && !sliceMayUse[slice]?.includes(other),
-      )
+      .filter(([, name = ""]) => {
+        const other = folderOfSlice.get(name) ?? slice;
+        return other !== slice && !sliceMayUse[slice]?.includes(other);
+      })
       .map(([name]) => `${slice} names ${name}`),
   );
   assert.deepEqual(wrong, [], "Let the owner of the operation contribute it.");
@@ -327,7 +235,7 @@ test("the web app takes only types from the one file that app offers, and the ru
   assert.deepEqual(
     wrong.map(({ from, to }) => `${from} imports ${to}`),
     [],
-    'Use `import type` from "src/app/client-types.ts"; server code must not reach the browser.',
+    'Use `import type` from "src/app/client-types.ts", or move the rule to src/shared.',
   );
 });
 
@@ -339,8 +247,8 @@ test("only engines name a driver, and only transports and app a protocol's libra
     "@nats-io/transport-node": ["src/engines/bus/"],
     "@platformatic/kafka": ["src/engines/kafka/"],
     fastify: ["src/api/http/"],
-    "@connectrpc/connect": ["src/api/grpc/", "src/engines/peer/", "src/engines/chat/remote/"],
-    "@connectrpc/connect-node": ["src/api/grpc/", "src/engines/peer/", "src/engines/chat/remote/"],
+    "@connectrpc/connect": ["src/api/grpc/", "src/engines/peer/", "src/engines/language-models/remote/"],
+    "@connectrpc/connect-node": ["src/api/grpc/", "src/engines/peer/", "src/engines/language-models/remote/"],
     "@peculiar/x509": ["src/engines/peer/", "src/engines/sign-in/"],
     "openid-client": ["src/engines/sign-in/"],
     "@node-saml/node-saml": ["src/engines/sign-in/"],

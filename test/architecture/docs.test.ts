@@ -5,6 +5,7 @@ import { dirname, join, resolve } from "node:path";
 import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
+import { sliceFolders } from "./slice-folders.ts";
 
 const root = resolve(import.meta.dirname, "../..");
 /** READMEs next to the code. They name files relative to their folder. */
@@ -15,7 +16,7 @@ const besideCode = [
   "src/raft",
   "src/engines",
   "src/engines/peer",
-  ...slices.map(({ name }) => `src/slices/${name}`),
+  ...sliceFolders.map(({ folder }) => `src/slices/${folder}`),
 ];
 const documents = [
   "README.md",
@@ -60,13 +61,20 @@ test("files that a README beside the code names are there", () => {
 });
 
 test("each slice's README names its tables", () => {
-  const wrong = slices.flatMap(({ name, tables }) => {
-    const text = documents.find(({ file }) => file === `src/slices/${name}/README.md`)?.text ?? "";
-    return Object.keys(tables)
+  const wrong = sliceFolders.flatMap(({ folder, slice }) => {
+    const text = documents.find(({ file }) => file === `src/slices/${folder}/README.md`)?.text ?? "";
+    return Object.keys(slice?.tables ?? {})
       .filter((table) => !text.includes(`\`${table}\``))
-      .map((table) => `${name}: ${table}`);
+      .map((table) => `${folder}: ${table}`);
   });
   assert.deepEqual(wrong, [], "Say in the README what the table is for.");
+});
+
+test("ARCHITECTURE.md lists every slice", () => {
+  const text = readFileSync(join(root, "ARCHITECTURE.md"), "utf8");
+  const missing = sliceFolders.filter(({ folder }) => !text.includes(`| \`${folder}\` |`));
+  const rows = missing.map(({ folder, slice }) => `| \`${folder}\` | ${slice?.summary} |`);
+  assert.equal(rows.length, 0, `Add this under "The slices":\n${rows.join("\n")}`);
 });
 
 test("links between documents lead somewhere", () => {

@@ -21,7 +21,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   recommendations: ["courses"],
   autograders: ["tutor"],
   assignments: ["activities", "autograders", "courses", "materials", "ai-grading", "tutor"],
-  reviews: ["activities", "assignments"],
+  "peer-reviews": ["activities", "assignments"],
   grades: ["activities", "courses", "progress"],
   observers: ["courses", "grades", "progress", "consent"],
   progress: ["consent"],

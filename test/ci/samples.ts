@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 
 const storage = [
-  "src/{base,raft}/**",
+  "src/{base,shared,raft}/**",
   "src/engines/*",
   "src/engines/{store,peer,blobs,bus,encryption,telemetry}/**",
 ];
@@ -12,7 +12,7 @@ const platform = [
   ...storage,
   ...proofCode,
   "src/{kernel,contributions,api,app}/**",
-  "src/slices/{access,identity,courses}/**",
+  "src/slices/{access-explanations,identity,courses}/**",
 ];
 const everyOperation = [...proofCode, "{src,proto}/**", "test/all-slices/**"];
 const tutor = [

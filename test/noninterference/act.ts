@@ -2,10 +2,10 @@
 
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
-import { uploadMissing } from "#kernel/audit/final-refusal.ts";
 import { unwrapped } from "#kernel/declare/instant-field.ts";
 import type { Result } from "#kernel/testing.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
+import { uploadMissing } from "#shared/final-refusal.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { slices } from "../../src/app/slices.ts";
 import { idsFor, idsIn, type TableRows } from "../../src/app/testing/known-ids.ts";

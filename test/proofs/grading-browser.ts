@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { z } from "zod";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { replyByKeyWords, seasonsRubric } from "#slices/ai-grading/fixtures.ts";
 import type { getTask } from "#slices/ai-grading/task/get-task.ts";
 import { passTrials } from "#slices/language-models/testing.ts";

@@ -6,12 +6,16 @@ import assert from "node:assert/strict";
 import { mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Reply, type SeenRequest, startModelServer } from "#engines/chat/testing/model-server.ts";
 import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { mediaTypeOfDocument } from "#engines/documents/port.ts";
 import { wordDocument, wordParagraph } from "#engines/documents/sample-documents.ts";
 import { pdfWith } from "#engines/documents/sample-pdfs.ts";
 import { readSubmittedFile } from "#engines/documents/submitted-file.ts";
+import {
+  type Reply,
+  type SeenRequest,
+  startModelServer,
+} from "#engines/language-models/testing/model-server.ts";
 import { proposeByModel } from "#slices/ai-grading/grader/by-model.ts";
 import type { Answer } from "#slices/ai-grading/grader/task.ts";
 import type { ProofOptions } from "./run.ts";

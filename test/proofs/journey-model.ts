@@ -16,7 +16,7 @@ import { readConfig } from "#app/settings/config.ts";
 import { adminEmail, password } from "#app/testing/test-node.ts";
 import { builtWeb } from "#app/web-build.ts";
 import { present } from "#base/assert.ts";
-import { tinyAdapter, tinyModel } from "#engines/chat/testing/tiny-model.ts";
+import { tinyAdapter, tinyModel } from "#engines/language-models/testing/tiny-model.ts";
 import { startHubMirror } from "#engines/model-files/testing/hub-mirror.ts";
 import { setUpToken } from "#slices/identity/api.ts";
 import { catalog } from "#slices/language-models/files/catalog.ts";

@@ -12,7 +12,7 @@ export const hasSample = false;
 const casesMin = 10_000;
 
 const files = [
-  "src/slices/grades/totals/best-drops.test.ts",
+  "src/shared/grade-totals/best-drops.test.ts",
   "src/slices/grades/grades-round-trip.test.ts",
   "src/slices/progress/whose-work.test.ts",
   "src/kernel/csv/csv-text.test.ts",

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import { placeAddress } from "../../src/base/place-address.ts";
+import { placeAddress } from "../../src/shared/place-address.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { goTo } from "./navigation/go-to.ts";

@@ -8,7 +8,7 @@ import { credentials, Metadata } from "@grpc/grpc-js";
 import { connect } from "#api/grpc/test-client.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { protoFolder } from "#app/write.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";

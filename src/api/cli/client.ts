@@ -4,9 +4,9 @@
  */
 
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { isFinalRefusal } from "#kernel/audit/final-refusal.ts";
 import type { Problem } from "#kernel/declare/errors.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { isFinalRefusal } from "#shared/final-refusal.ts";
 import { type CliFailure, failureOf, kindOfStatus } from "./failure.ts";
 import type { Servers } from "./servers.ts";
 

@@ -1,6 +1,7 @@
 /** Errors on the command line: a sentence, what to do, and an exit status. */
-import { isFinalRefusal } from "#kernel/audit/final-refusal.ts";
+
 import { type Failure, failureTable, type Problem } from "#kernel/declare/errors.ts";
+import { isFinalRefusal } from "#shared/final-refusal.ts";
 
 /** sysexits.h: wrong usage of the command line. */
 export const usageExit = 64;

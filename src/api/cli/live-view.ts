@@ -1,7 +1,7 @@
 /** Shows a streamed answer while it arrives. Ctrl+C closes the connection, which cancels the stream. */
 import { once } from "node:events";
 import type { JsonObject } from "#base/json.ts";
-import { eventsOf } from "#base/stream-events.ts";
+import { eventsOf } from "#shared/stream-events.ts";
 import { problemOf } from "./client.ts";
 import { failureOf } from "./failure.ts";
 import { oneField } from "./one-field.ts";

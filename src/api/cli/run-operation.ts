@@ -5,12 +5,12 @@
 import { randomUUID } from "node:crypto";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { cleanFileName } from "#engines/blobs/file-name.ts";
-import { uploadMissing } from "#kernel/audit/final-refusal.ts";
 import { failureTable } from "#kernel/declare/errors.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { TextFile } from "#kernel/files/text-file.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { uploadMissing } from "#shared/final-refusal.ts";
 import { type CallResult, callOperation, requestOperation } from "./client.ts";
 import { CommandKeys, type Request } from "./command-keys.ts";
 import { downloadArchive, downloadFile } from "./downloads.ts";

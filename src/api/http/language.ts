@@ -2,9 +2,9 @@
 import type { IncomingMessage } from "node:http";
 import type { z } from "zod";
 import type { JsonValue } from "#base/json.ts";
-import { isLanguage, type Language } from "#base/languages.ts";
 import { translator } from "#engines/translations/translations.ts";
 import { withTranslatedTexts } from "#kernel/declare/server-text.ts";
+import { isLanguage, type Language } from "#shared/languages.ts";
 
 type Request = Pick<IncomingMessage, "headers">;
 

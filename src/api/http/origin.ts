@@ -1,7 +1,7 @@
 /** Where an HTTP request came from, as the kernel is told. */
 import type { FastifyRequest } from "fastify";
-import { configKeyHeader, examCookieName } from "#base/browser/exam-browser.ts";
 import type { Origin } from "#kernel/declare/operation.ts";
+import { configKeyHeader, examCookieName } from "#shared/exam-browser.ts";
 import { cookieValue } from "./session-cookie.ts";
 
 declare module "fastify" {

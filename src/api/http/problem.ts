@@ -1,9 +1,9 @@
 /** Errors in HTTP: RFC 9457 problem documents, in the same form for all errors. */
 
 import type { FastifyReply, FastifyRequest } from "fastify";
-import type { Language } from "#base/languages.ts";
 import { translator } from "#engines/translations/translations.ts";
 import { type Failure, failureTable, type Problem, Refusal, toFailure } from "#kernel/declare/errors.ts";
+import type { Language } from "#shared/languages.ts";
 import { acceptedLanguage } from "./language.ts";
 
 const problemMediaType = "application/problem+json; charset=utf-8";

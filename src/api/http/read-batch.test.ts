@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test, { after, before } from "node:test";
-import { batchPath, readsPerBatchMax } from "#base/batches.ts";
+import { batchPath, readsPerBatchMax } from "#shared/batched-reads.ts";
 import { defaultRateLimits } from "./rate-limits.ts";
 import { openTestTransport, type TestTransport } from "./test-transport.ts";
 

@@ -4,10 +4,10 @@
  */
 import { parse } from "node:querystring";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { batchPath, readsPerBatchMax } from "#base/batches.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { hashOf } from "#kernel/live/protocol.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { batchPath, readsPerBatchMax } from "#shared/batched-reads.ts";
 import type { Told } from "./position.ts";
 import { problemFor } from "./problem.ts";
 import { queryReader } from "./query-input.ts";

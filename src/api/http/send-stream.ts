@@ -5,12 +5,12 @@ import { PassThrough } from "node:stream";
 import type { FastifyReply } from "fastify";
 import type { z } from "zod";
 import type { Clock } from "#base/clock.ts";
-import { eventText, heartbeat, heartbeatMs, type StreamEvent } from "#base/stream-events.ts";
 import { failureTable, toFailure } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { positionText } from "#kernel/run/position.ts";
 import type { StreamAnswer } from "#kernel/streams/run-stream.ts";
+import { eventText, heartbeat, heartbeatMs, type StreamEvent } from "#shared/stream-events.ts";
 import { acceptedLanguage, translatedFor } from "./language.ts";
 import { problemDocument } from "./problem.ts";
 

@@ -5,8 +5,8 @@
  * this school.
  */
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { signOutCookieName } from "#base/browser/sign-out-cookie.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { signOutCookieName } from "#shared/sign-out-cookie.ts";
 import { HttpRefusal } from "./problem.ts";
 
 /**

@@ -4,9 +4,9 @@ import { usage } from "#api/cli/failure.ts";
 import { withAllPages } from "#api/cli/pages.ts";
 import { foldText } from "#base/folding.ts";
 import type { JsonObject } from "#base/json.ts";
-import { readPlace } from "#base/place-address.ts";
+import { readPlace } from "#shared/place-address.ts";
+import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
 import type { Chunk, Citation } from "#slices/tutor/pipeline/chunks.ts";
-import { type WholeAnswer, wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import type { OutputOf } from "../client-types.ts";
 
 export const askCommand: ComposedCommand = {

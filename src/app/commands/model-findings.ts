@@ -2,8 +2,8 @@
 import { createReadStream } from "node:fs";
 import { text } from "node:stream/consumers";
 import { systemClock } from "#base/clock.ts";
-import type { ModelHost } from "#engines/chat/host.ts";
-import { type Completion, ModelFailure } from "#engines/chat/port.ts";
+import type { ModelHost } from "#engines/language-models/host.ts";
+import { type Completion, ModelFailure } from "#engines/language-models/port.ts";
 import type { Finding } from "../finding.ts";
 import { modelFilesIn, openModelHost } from "../open-models.ts";
 import type { Config } from "../settings/config.ts";

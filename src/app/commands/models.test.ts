@@ -4,7 +4,7 @@ import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
-import { tinyModel } from "#engines/chat/testing/tiny-model.ts";
+import { tinyModel } from "#engines/language-models/testing/tiny-model.ts";
 import { startHubMirror } from "#engines/model-files/testing/hub-mirror.ts";
 import type { OutputOf } from "../client-types.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";

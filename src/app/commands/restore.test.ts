@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { after, before, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { enqueueJob } from "#kernel/jobs/job-queue.ts";
 import { updateJob } from "#kernel/jobs/leases.ts";
 import { setUpToken } from "#slices/identity/api.ts";

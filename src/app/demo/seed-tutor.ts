@@ -1,5 +1,5 @@
 /** Earlier questions to the tutor and a course answer, so that the demo's insights have something to show. */
-import { placeAddress } from "#base/place-address.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import type { DemoCourse, PersonKey } from "./school.ts";

@@ -2,7 +2,7 @@
 import type { Clock } from "#base/clock.ts";
 import { type BlobStore, StorageUnavailable } from "#engines/blobs/port.ts";
 import type { SharedBus } from "#engines/bus/port.ts";
-import type { ModelHost } from "#engines/chat/host.ts";
+import type { ModelHost } from "#engines/language-models/host.ts";
 import type { Store } from "#engines/store/port.ts";
 import { clockWarnings } from "#engines/store/postgres/primary-watch.ts";
 import { serverName } from "#engines/store/postgres/server.ts";

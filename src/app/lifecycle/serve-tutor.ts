@@ -1,7 +1,7 @@
 /** `lyceum serve --roles tutor` runs the language models of a school on another machine. Its data folder only holds downloaded models. */
 import { systemClock as clock } from "#base/clock.ts";
-import { localHost } from "#engines/chat/host.ts";
-import { startTutoringServer } from "#engines/chat/remote/server.ts";
+import { localHost } from "#engines/language-models/host.ts";
+import { startTutoringServer } from "#engines/language-models/remote/server.ts";
 import { modelFilesIn } from "../open-models.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { serveAlone } from "./serve-alone.ts";

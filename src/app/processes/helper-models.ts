@@ -1,6 +1,6 @@
 /** A helper reaches models through the main process, so that a model file is only loaded once. */
-import type { ModelHost } from "#engines/chat/host.ts";
-import { Inbox } from "#engines/chat/relay.ts";
+import type { ModelHost } from "#engines/language-models/host.ts";
+import { Inbox } from "#engines/language-models/relay.ts";
 import type { HelperServices, MainServices } from "./protocol.ts";
 
 /** The host, and the service that the main process delivers chunks to. */

@@ -3,7 +3,7 @@
 import { buffer } from "node:stream/consumers";
 import { present } from "#base/assert.ts";
 import type { Bus } from "#engines/bus/port.ts";
-import { relayed } from "#engines/chat/relay.ts";
+import { relayed } from "#engines/language-models/relay.ts";
 import { checkBlob } from "#kernel/files/scrub.ts";
 import type { JobReports } from "#kernel/jobs/run-job.ts";
 import type { Kernel } from "#kernel/kernel.ts";

@@ -5,7 +5,7 @@
  * because people might rely on a setting that is silently ignored.
  */
 import { distance as editDistance } from "fastest-levenshtein";
-import { looksHosted } from "#engines/chat/addresses.ts";
+import { looksHosted } from "#engines/language-models/addresses.ts";
 import type { Setting } from "./setting.ts";
 import { type SettingKey, settings } from "./settings.ts";
 

@@ -1,5 +1,5 @@
 /** The settings for the chat model and the embedding model. */
-import { chatUrl, embeddingsUrl, isPrivateUrl, serverUrl } from "#engines/chat/addresses.ts";
+import { chatUrl, embeddingsUrl, isPrivateUrl, serverUrl } from "#engines/language-models/addresses.ts";
 import { defaultHub } from "#engines/model-files/hub.ts";
 import { nonEmpty, serverAddress, setting, sharedToken, wholeNumber } from "./setting.ts";
 

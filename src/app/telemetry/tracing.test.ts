@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:http2";
 import { test } from "node:test";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { adminEmail, password } from "../testing/test-node.ts";
 import { pathTo, startTraceCollector } from "../testing/trace-collector.ts";
 import { eventually, serveTwo } from "../testing/two-processes.ts";

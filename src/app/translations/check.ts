@@ -5,9 +5,9 @@
 import { globSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { parseArgs } from "node:util";
-import { baseKey, formsByKey } from "#base/catalog.ts";
-import { isLanguage, type Language, languages } from "#base/languages.ts";
 import { readCatalog, serverCatalogs, translationPath } from "#engines/translations/catalog-files.ts";
+import { baseKey, formsByKey } from "#shared/catalog.ts";
+import { isLanguage, type Language, languages } from "#shared/languages.ts";
 import { type Fingerprints, findingsOf, fingerprintsOf } from "./findings.ts";
 
 const root = join(import.meta.dirname, "../../..");

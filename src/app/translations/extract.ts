@@ -5,8 +5,8 @@
 import { hash } from "node:crypto";
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Catalog, placeholder } from "#base/catalog.ts";
 import { readCatalog, serverCatalogs } from "#engines/translations/catalog-files.ts";
+import { type Catalog, placeholder } from "#shared/catalog.ts";
 import { textsInCode } from "./texts-in-code.ts";
 
 const src = join(import.meta.dirname, "../..");

@@ -1,7 +1,7 @@
 /** Compares one catalog with its translation. */
 import { hash } from "node:crypto";
-import { type Catalog, defectOf, type Forms, formsByKey } from "#base/catalog.ts";
-import type { Language } from "#base/languages.ts";
+import { type Catalog, defectOf, type Forms, formsByKey } from "#shared/catalog.ts";
+import type { Language } from "#shared/languages.ts";
 
 export interface Finding {
   /** Without a plural suffix. */

@@ -1,6 +1,6 @@
 /** Finds the texts for people in one file of the server. */
 import { type Node, parseSync, visitorKeys } from "oxc-parser";
-import { placeholder } from "#base/catalog.ts";
+import { placeholder } from "#shared/catalog.ts";
 import { isWording, type Scope, wordingsOf } from "./wordings.ts";
 
 /** Functions and properties whose texts are for people, also if they aren't sentences. */

@@ -2,11 +2,19 @@
 import { createHash } from "node:crypto";
 import { Readability } from "@mozilla/readability";
 import { withoutHidden } from "#base/folding.ts";
-import { plainText } from "#base/plain-text.ts";
-import { withoutInjections } from "../chat/untrusted.ts";
-import { emptiedMark } from "../html/collapsed.ts";
-import { isLostFormula } from "../html/formulas.ts";
-import { elementsIn, type HtmlNode, htmlOf, isElement, isEmbedded, named, textOf } from "../html/tree.ts";
+import { emptiedMark } from "#shared/html/collapsed.ts";
+import { isLostFormula } from "#shared/html/formulas.ts";
+import {
+  elementsIn,
+  type HtmlNode,
+  htmlOf,
+  isElement,
+  isEmbedded,
+  named,
+  textOf,
+} from "#shared/html/tree.ts";
+import { plainText } from "#shared/text/plain-text.ts";
+import { withoutInjections } from "../language-models/untrusted.ts";
 import { normalizedUrl } from "./addresses.ts";
 import { attributesOf, type PageElement, parseHtml, select } from "./dom.ts";
 import { htmlToMarkdown } from "./markdown.ts";

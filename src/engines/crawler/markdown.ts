@@ -1,11 +1,11 @@
 /** Turns an article into the Markdown of our own pages, so that it's shown and quoted like them. */
 import Turndown from "turndown";
+import { forMarkdown } from "#shared/html/for-markdown.ts";
+import { formulaMarkdown } from "#shared/html/formulas.ts";
+import { tableMarkdown } from "#shared/html/tables.ts";
+import { htmlOf } from "#shared/html/tree.ts";
 import { asMarkdown, between } from "../documents/passages/blocks.ts";
-import { forMarkdown } from "../html/for-markdown.ts";
-import { formulaMarkdown } from "../html/formulas.ts";
 import { parsePage, treeOf } from "../html/parse.ts";
-import { tableMarkdown } from "../html/tables.ts";
-import { htmlOf } from "../html/tree.ts";
 import { type PageElement, select } from "./dom.ts";
 
 const converter = new Turndown({ headingStyle: "atx", bulletListMarker: "-", emDelimiter: "*" });

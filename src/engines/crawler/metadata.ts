@@ -1,8 +1,8 @@
 /** What a page says about itself, and what its text shows. */
 import { cleanLine } from "#base/folding.ts";
-import { markdownBlocks } from "#base/markdown-blocks.ts";
-import { plainInlineText, plainText } from "#base/plain-text.ts";
-import { markedTermsIn } from "../prose/defined-terms.ts";
+import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
+import { plainInlineText, plainText } from "#shared/text/plain-text.ts";
+import { markedTermsIn } from "../text-analysis/defined-terms.ts";
 import { normalizedUrl } from "./addresses.ts";
 import { attributesOf, type PageElement } from "./dom.ts";
 

@@ -1,14 +1,14 @@
 /** Tells web pages, sitemaps and feeds apart, and finds their links. */
 import { gunzipSync } from "node:zlib";
 import { DomUtils, parseDocument, parseFeed } from "htmlparser2";
-import { decodeText } from "#base/text-kinds.ts";
-import { withoutInjections } from "../chat/untrusted.ts";
+import { convertHtml } from "#shared/html/convert.ts";
+import { legibleInAnyColor, legibleToStudents } from "#shared/html/legibility.ts";
+import { elementsIn, named, textOf } from "#shared/html/tree.ts";
+import { decodeText } from "#shared/text/text-kinds.ts";
 import { inFont } from "../documents/passages/formatting.ts";
-import { legibleInAnyColor, legibleToStudents } from "../documents/visible/legibility.ts";
-import { convertHtml } from "../html/convert.ts";
 import { cascade } from "../html/css-cascade.ts";
 import { parsePage, treeOf } from "../html/parse.ts";
-import { elementsIn, named, textOf } from "../html/tree.ts";
+import { withoutInjections } from "../language-models/untrusted.ts";
 import { normalizedUrl } from "./addresses.ts";
 import { readArticle } from "./article.ts";
 import { attributesOf, parseHtml, withHeadAndBody } from "./dom.ts";

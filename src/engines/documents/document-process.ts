@@ -5,13 +5,13 @@
 import { createReadStream, fstatSync } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { givenFileDescriptor } from "#base/workers/process.ts";
+import { isWorthMentioning } from "#shared/html/legibility.ts";
 import { type DocumentFormat, documentFormatOf } from "./documents/formats.ts";
 import { withoutLongOutputs } from "./documents/notebook-outputs.ts";
 import { CopyProtected, TooMuchInside } from "./documents/parts.ts";
 import { endInTime, type Read, sendPassages } from "./far-side.ts";
 import { decodeFile } from "./passages/decode.ts";
 import { type ReadDocument, textBytesMax } from "./port.ts";
-import { isWorthMentioning } from "./visible/legibility.ts";
 import type { Seen } from "./visible/seen.ts";
 
 export type DocumentFinding =

@@ -1,6 +1,7 @@
 /** Looks into files that people send. This happens in a separate process, because a file may be malicious. */
-import type { Language } from "#base/languages.ts";
+
 import type { FileRemarks, IndexEntry } from "#engines/text-index/port.ts";
+import type { Language } from "#shared/languages.ts";
 import type { DocumentFormat } from "./documents/formats.ts";
 
 export {

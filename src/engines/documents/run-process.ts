@@ -23,7 +23,8 @@ const programOf = {
 const readable = [
   // They share code with other engines, such as the conversion from HTML.
   dirname(dirname(programOf.pdf)),
-  dirname(fileURLToPath(import.meta.resolve("#base/plain-text.ts"))),
+  join(import.meta.dirname, "../../base"),
+  join(import.meta.dirname, "../../shared"),
   librariesAround(fileURLToPath(import.meta.resolve("mammoth"))),
   librariesAround(fileURLToPath(import.meta.resolve("pdfjs-dist/legacy/build/pdf.mjs"))),
   // If it's a symbolic link, imports pass through it on their way to the folders above.

@@ -1,5 +1,5 @@
 /** Reads a student's file for grading. Nothing is left out silently. */
-import type { Language } from "#base/languages.ts";
+import type { Language } from "#shared/languages.ts";
 import {
   type DocumentReader,
   readableKindOf,

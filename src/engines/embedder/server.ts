@@ -1,7 +1,7 @@
 /** Asks a server that speaks OpenAI's embeddings API (platform.openai.com/docs/api-reference/embeddings). */
 import { z } from "zod";
-import { boundedFetch } from "../chat/http.ts";
-import { ModelFailure } from "../chat/port.ts";
+import { boundedFetch } from "../language-models/http.ts";
+import { ModelFailure } from "../language-models/port.ts";
 import { normalized } from "./port.ts";
 import type { ModelServer } from "./source.ts";
 import type { Outcome, RunningModel } from "./start-model.ts";

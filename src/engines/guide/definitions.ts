@@ -1,9 +1,9 @@
 /** Words a definition so that it makes sense on the back of a card, without the text around it. */
-import { plainInlineText } from "#base/plain-text.ts";
-import { type DefinedTerm, isTerm } from "../prose/defined-terms.ts";
-import { inAnyLanguage } from "../prose/languages.ts";
-import { capitalized, needsContext, type Statement } from "../prose/statements.ts";
-import { termsOf } from "../prose/wording.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
+import { type DefinedTerm, isTerm } from "../text-analysis/defined-terms.ts";
+import { inAnyLanguage } from "../text-analysis/languages.ts";
+import { capitalized, needsContext, type Statement } from "../text-analysis/statements.ts";
+import { termsOf } from "../text-analysis/wording.ts";
 
 export interface Definition {
   /** Markdown: the author's sentences, or the part of one that explains the term. */

@@ -1,6 +1,6 @@
 /** Finds multiple-choice questions by their shape, under any heading. Much of what they say is wrong on purpose. */
-import { blocksOf, type Part, partsOf } from "../prose/parts.ts";
-import type { Prose } from "../prose/statements.ts";
+import { blocksOf, type Part, partsOf } from "../text-analysis/parts.ts";
+import type { Prose } from "../text-analysis/statements.ts";
 
 /** Each is a paragraph that asks something, and the numbered options after it. A colon announces an ordinary list. */
 export function choiceQuestionsIn(passage: Prose): Part[][] {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { passagesOf } from "../documents/passages/markdown.ts";
-import { fillerIn } from "../prose/filler.ts";
-import { partsOf } from "../prose/parts.ts";
+import { fillerIn } from "../text-analysis/filler.ts";
+import { partsOf } from "../text-analysis/parts.ts";
 import { keyTermsOf } from "./key-terms.ts";
 import { topicsOf } from "./topics.ts";
 

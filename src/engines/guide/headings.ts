@@ -1,6 +1,6 @@
 /** Turns a heading into the name that a teacher would write on the board. */
-import { inAnyLanguage, wholly } from "../prose/languages.ts";
-import { capitalized, type Prose } from "../prose/statements.ts";
+import { inAnyLanguage, wholly } from "../text-analysis/languages.ts";
+import { capitalized, type Prose } from "../text-analysis/statements.ts";
 
 /** A passage of a course. Those of one file follow each other. */
 export interface GuidePassage extends Prose {

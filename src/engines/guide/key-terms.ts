@@ -1,9 +1,15 @@
 /** The key terms of a course. No sign is enough alone, so each candidate is scored by all the evidence for it. */
 import { setImmediate } from "node:timers/promises";
-import { type DefinedTerm, definedTermsIn, emphasisIn, type Form, isTerm } from "../prose/defined-terms.ts";
-import { inAnyLanguage, wholly } from "../prose/languages.ts";
-import { ownHeading } from "../prose/parts.ts";
-import { isHedged, type Statement, statementsOf } from "../prose/statements.ts";
+import {
+  type DefinedTerm,
+  definedTermsIn,
+  emphasisIn,
+  type Form,
+  isTerm,
+} from "../text-analysis/defined-terms.ts";
+import { inAnyLanguage, wholly } from "../text-analysis/languages.ts";
+import { ownHeading } from "../text-analysis/parts.ts";
+import { isHedged, type Statement, statementsOf } from "../text-analysis/statements.ts";
 import { type Definition, definitionOf } from "./definitions.ts";
 import { choiceQuestionsIn } from "./exercises.ts";
 import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";

@@ -1,7 +1,7 @@
 /** Some authors set the first words of a paragraph in bold, whatever they are. That marks no term. */
-import { plainInlineText } from "#base/plain-text.ts";
-import { isTerm } from "../prose/defined-terms.ts";
-import type { Statement } from "../prose/statements.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
+import { isTerm } from "../text-analysis/defined-terms.ts";
+import type { Statement } from "../text-analysis/statements.ts";
 
 /** Unlike a label, it runs on into its sentence. */
 const opening = /^\*\*_?([^*_`:.()]{1,80})_?\*\*(?=,? [\p{L}"“])/u;

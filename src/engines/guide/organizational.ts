@@ -1,7 +1,7 @@
 /** Tells files about how a course is run from those that teach. An instructor can correct it. */
 
-import { inAnyLanguage } from "../prose/languages.ts";
-import { wordsOf } from "../prose/wording.ts";
+import { inAnyLanguage } from "../text-analysis/languages.ts";
+import { wordsOf } from "../text-analysis/wording.ts";
 import type { GuidePassage } from "./headings.ts";
 
 const subject = new RegExp(`(?<!\\p{L})${inAnyLanguage("organization")}(?!\\p{L})`, "iu");

@@ -1,7 +1,7 @@
 /** The outline of one file: its sections, how much each teaches, and how they nest. */
 import { setImmediate } from "node:timers/promises";
-import { ownHeading } from "../prose/parts.ts";
-import { teachingPartsOf } from "../prose/statements.ts";
+import { ownHeading } from "../text-analysis/parts.ts";
+import { teachingPartsOf } from "../text-analysis/statements.ts";
 import { isExerciseSection } from "./exercises.ts";
 import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
 import { termKey } from "./usage.ts";

@@ -1,11 +1,11 @@
 /** The terms that slides define. Their cards show the slide, so they need no sentence that can stand alone. */
 import { setImmediate } from "node:timers/promises";
-import { isSlide } from "#base/place-address.ts";
-import { definedTermsIn, isTerm } from "../prose/defined-terms.ts";
-import { inAnyLanguage } from "../prose/languages.ts";
-import { ownHeading } from "../prose/parts.ts";
-import { type Statement, statementsOf, teachingPartsOf } from "../prose/statements.ts";
-import { termsOf } from "../prose/wording.ts";
+import { isSlide } from "#shared/place-address.ts";
+import { definedTermsIn, isTerm } from "../text-analysis/defined-terms.ts";
+import { inAnyLanguage } from "../text-analysis/languages.ts";
+import { ownHeading } from "../text-analysis/parts.ts";
+import { type Statement, statementsOf, teachingPartsOf } from "../text-analysis/statements.ts";
+import { termsOf } from "../text-analysis/wording.ts";
 import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
 import type { KeyTerm } from "./key-terms.ts";
 import { hasKey, termKey, Usage } from "./usage.ts";

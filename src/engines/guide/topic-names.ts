@@ -1,7 +1,7 @@
 /** Names for topics that have no heading of their own, and whether a heading is a good name. */
-import { plainInlineText } from "#base/plain-text.ts";
-import { isTerm } from "../prose/defined-terms.ts";
-import { capitalized } from "../prose/statements.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
+import { isTerm } from "../text-analysis/defined-terms.ts";
+import { capitalized } from "../text-analysis/statements.ts";
 import { nameOf } from "./headings.ts";
 import { keyTermsOf } from "./key-terms.ts";
 import { type Branch, sizeOf } from "./sections.ts";

@@ -1,9 +1,9 @@
 /** The topics of a course, from the structure inside its files: headings, bookmarks and runs of slides. */
 import { setImmediate } from "node:timers/promises";
-import { withoutInjections } from "../chat/untrusted.ts";
-import { objectivesIn } from "../prose/filler.ts";
-import { partsOf } from "../prose/parts.ts";
-import { sharedCount, shareIn, termsOf } from "../prose/wording.ts";
+import { withoutInjections } from "../language-models/untrusted.ts";
+import { objectivesIn } from "../text-analysis/filler.ts";
+import { partsOf } from "../text-analysis/parts.ts";
+import { sharedCount, shareIn, termsOf } from "../text-analysis/wording.ts";
 import { type GuidePassage, isFramingTitle, nameOf } from "./headings.ts";
 import { type Branch, branchesOf, type Section, sectionsOf, sizeOf } from "./sections.ts";
 import { isAboutItsText, nameFromHeadings, nameFromText, subjectWordsOf } from "./topic-names.ts";

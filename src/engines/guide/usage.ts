@@ -1,6 +1,6 @@
 /** How often a course uses a phrase. It replaces a dictionary, which wouldn't know the terms of a subject. */
-import { plainInlineText } from "#base/plain-text.ts";
-import { wordsOf } from "../prose/wording.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
+import { wordsOf } from "../text-analysis/wording.ts";
 
 /** Only number and case are removed. A stemmer would also make "reinforcer" and "reinforcement" one word. */
 const ending = /^ال(?=...)|(?<=...)(?:ies|es|en|e|y|(?<![su])s)$/g;

@@ -2,8 +2,8 @@
 import { selectAll } from "css-select";
 import { DomUtils } from "htmlparser2";
 import { type ChildNode, type Declaration, parse, type Rule } from "postcss";
+import type { Style } from "#shared/html/tree.ts";
 import type { Page, ParsedElement } from "./parse.ts";
-import type { Style } from "./tree.ts";
 
 const relevant =
   /^(?:display|visibility|opacity|color|font-size|font-family|font-weight|font-style|white-space|user-select|position|height|max-height|overflow|overflow-y|left|top|text-indent|background.*|vertical-align|text-decoration.*|list-style.*|animation|animation-name)$/i;

@@ -1,6 +1,6 @@
 /** The server's way into the conversion. */
 import { DomUtils, parseDocument } from "htmlparser2";
-import { type HtmlNode, inlineStyle, type Style } from "./tree.ts";
+import { type HtmlNode, inlineStyle, type Style } from "#shared/html/tree.ts";
 
 export type Page = ReturnType<typeof parseDocument>;
 export type ParsedElement = ReturnType<typeof DomUtils.findAll>[number];

@@ -2,7 +2,7 @@
  * An index of words and vectors in a file of this node. Its content is derived, so it can be deleted and rebuilt at any time. It
  * only knows the audiences of its entries. Callers must check whether a person may see each hit.
  */
-import type { Language } from "#base/languages.ts";
+import type { Language } from "#shared/languages.ts";
 
 /** One place that can be opened: a page, a section, an answer. */
 export interface IndexEntry {

@@ -1,5 +1,5 @@
 /** The language of each source. It comes from its audiences, such as its course, and is English without one. */
-import { isLanguage, type Language } from "#base/languages.ts";
+import { isLanguage, type Language } from "#shared/languages.ts";
 import type { Source } from "./port.ts";
 import { analyze } from "./ranking/analysis.ts";
 import { writtenEntry } from "./rows.ts";

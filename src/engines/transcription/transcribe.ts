@@ -1,8 +1,8 @@
 /** Sends sound to a transcription server (https://platform.openai.com/docs/api-reference/audio/createTranscription). */
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
-import { boundedFetch, failureKindOf } from "../chat/http.ts";
-import { ModelFailure } from "../chat/port.ts";
+import { boundedFetch, failureKindOf } from "../language-models/http.ts";
+import { ModelFailure } from "../language-models/port.ts";
 import { spokenCues } from "./cues.ts";
 import type { Heard, TranscriptionRequest } from "./port.ts";
 

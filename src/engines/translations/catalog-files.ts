@@ -1,8 +1,8 @@
 /** Finds and reads catalogs. The translations of `X/en/NAME.json` are `X/LANGUAGE/NAME.json`. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { Catalog } from "#base/catalog.ts";
-import type { Language } from "#base/languages.ts";
+import type { Catalog } from "#shared/catalog.ts";
+import type { Language } from "#shared/languages.ts";
 
 /** The server's English catalogs. `npm run write` generates them from the code. */
 export const serverCatalogs = join(import.meta.dirname, "catalogs", "en");

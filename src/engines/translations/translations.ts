@@ -1,8 +1,8 @@
 /** The server's texts in each language. A language is only read when its first reader comes. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import type { Catalog } from "#base/catalog.ts";
-import type { Language } from "#base/languages.ts";
+import type { Catalog } from "#shared/catalog.ts";
+import type { Language } from "#shared/languages.ts";
 import { readCatalog, serverCatalogs, translationPath } from "./catalog-files.ts";
 import { createTranslator, type Translate } from "./translator.ts";
 

@@ -2,8 +2,8 @@
  * Translates English that the server has already written. Like gettext, it looks texts up by their wording, so code
  * stays plain English, and a text that was stored once can be shown to each reader in their own language.
  */
-import { type Catalog, defectOf, type Forms, formsByKey, placeholder } from "#base/catalog.ts";
-import { isolated, type Language, serverLocale } from "#base/languages.ts";
+import { type Catalog, defectOf, type Forms, formsByKey, placeholder } from "#shared/catalog.ts";
+import { isolated, type Language, serverLocale } from "#shared/languages.ts";
 
 /** Returns the text in one language. Whatever has no translation stays as it is. */
 export type Translate = (english: string) => string;

@@ -1,7 +1,7 @@
 /** A push service and a device that has subscribed to it. Messages are decrypted by a library that the server doesn't use. */
 import { createECDH, hkdfSync, randomBytes } from "node:crypto";
 import { decrypt, encodings } from "@apeleghq/rfc8188";
-import type { PushMessage } from "#base/push-message.ts";
+import type { PushMessage } from "#shared/push-message.ts";
 import { serveForTest } from "../outbound/testing.ts";
 
 export async function startPushService() {

@@ -1,6 +1,6 @@
 /** The adapters for SearXNG, which a school can run itself, and the Brave Search API. */
 import { z } from "zod";
-import { getJson } from "../chat/http.ts";
+import { getJson } from "../language-models/http.ts";
 import type { WebSearch } from "./port.ts";
 
 export const searchProviders = ["searxng", "brave"] as const;

@@ -1,6 +1,6 @@
 /** Decodes an imported file, in the encoding that its XML declaration names if it has one. */
 import { isUtf8 } from "node:buffer";
-import { decodeText } from "#base/text-kinds.ts";
+import { decodeText } from "#shared/text/text-kinds.ts";
 import { Unconvertible } from "./unconvertible.ts";
 
 /** The text, and a note if its encoding is a guess. `formatsHint` says what to send instead of a binary file. */

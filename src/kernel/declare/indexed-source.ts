@@ -11,8 +11,8 @@ import { contributionPoint } from "../contributions/point.ts";
 import type { Actor } from "./actor.ts";
 import type { EventRule } from "./event.ts";
 
-export { plainText } from "#base/plain-text.ts";
 export type { SourceChange } from "#engines/text-index/port.ts";
+export { plainText } from "#shared/text/plain-text.ts";
 
 /** A result that the person can read, as it is now. */
 export interface ReadableSource {

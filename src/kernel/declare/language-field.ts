@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { languages } from "#base/languages.ts";
+import { languages } from "#shared/languages.ts";
 
 /** One of the languages that Lyceum speaks. */
 export const languageField = z.enum(languages).meta({ id: "Language" });

@@ -2,8 +2,9 @@
  * Policies decide who can do what. They run inside the command's transaction or on the read's snapshot, so that the
  * check and the action see the same data. What isn't allowed is denied.
  */
-import { translatable } from "#base/languages.ts";
+
 import type { Database } from "#engines/store/port.ts";
+import { translatable } from "#shared/languages.ts";
 import { type Reasons, withPersonFact, withReasons, withSchoolRoles } from "../access/explain-policy.ts";
 import type { Contributors } from "../contributions/point.ts";
 import type { Actor, Person, SchoolRole } from "./actor.ts";

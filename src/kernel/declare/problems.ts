@@ -1,7 +1,7 @@
 /** Explains what is wrong with an input, field by field, for the person who sent it. */
 
 import type { z } from "zod";
-import { translatable } from "#base/languages.ts";
+import { translatable } from "#shared/languages.ts";
 import { type Problem, Refusal } from "./errors.ts";
 
 const problemsMax = 20;

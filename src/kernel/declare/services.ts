@@ -2,10 +2,10 @@
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import type { BlobStat, BlobStore } from "#engines/blobs/port.ts";
-import type { Models } from "#engines/chat/models.ts";
 import type { DocumentReader } from "#engines/documents/port.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { KafkaProducer } from "#engines/kafka/producer.ts";
+import type { Models } from "#engines/language-models/models.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import type { MediaServer } from "#engines/media-server/port.ts";
 import type { MlflowClient } from "#engines/mlflow/client.ts";

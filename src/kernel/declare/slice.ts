@@ -17,10 +17,12 @@ import type { ThingKind } from "./things.ts";
 import type { Topic } from "./topic.ts";
 
 export interface Slice {
-  /** The folder in `src/slices`, and the first part of its operations' names. */
+  /** The first part of its operations' names, and usually its folder in `src/slices`. */
   readonly name: string;
   /** The name of its gRPC service in the package `lyceum.v1`: `CoursesService`. */
   readonly grpcService: string;
+  /** The folders of the slices whose `api.ts` it may import. `test/architecture/boundaries.test.ts` checks them, and refuses cycles. */
+  readonly uses?: readonly string[];
   /** One sentence for the API reference. */
   readonly summary: string;
   /** For a slice in which students never write to each other: the default for its commands (`access/posting.ts`). */

@@ -3,7 +3,7 @@
  * browser might run as a download (`src/api/http/files/files.ts`). A file whose name doesn't match its contents
  * is refused: it's damaged, or the wrong one.
  */
-import { translatable } from "#base/languages.ts";
+import { translatable } from "#shared/languages.ts";
 import { type Problem, Refusal } from "../declare/errors.ts";
 import type { Services } from "../declare/services.ts";
 import type { UploadedBlob } from "./held-blobs.ts";

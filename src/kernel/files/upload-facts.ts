@@ -6,7 +6,7 @@
 import type { JsonObject } from "#base/json.ts";
 import type { FinishedUpload, Upload } from "#engines/blobs/port.ts";
 import type { ReplicatedBlobs } from "#engines/blobs/replicated/port.ts";
-import { uploadMissing } from "../audit/final-refusal.ts";
+import { uploadMissing } from "#shared/final-refusal.ts";
 import { type Actor, actorKey } from "../declare/actor.ts";
 import { type Failure, Refusal, refusalOf } from "../declare/errors.ts";
 import type { Services } from "../declare/services.ts";

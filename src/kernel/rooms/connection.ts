@@ -1,9 +1,9 @@
 /** One client's connection to a room, whatever carries it. */
 
 import type { Clock } from "#base/clock.ts";
-import type { Language } from "#base/languages.ts";
 import { takeToken } from "#base/token-bucket.ts";
 import { type Translate, translator } from "#engines/translations/translations.ts";
+import type { Language } from "#shared/languages.ts";
 import { Refusal, toFailure } from "../declare/errors.ts";
 import type { Log } from "../declare/log.ts";
 import type { Member, Room } from "../declare/room.ts";

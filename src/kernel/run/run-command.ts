@@ -8,12 +8,12 @@ import type { JsonObject, JsonValue } from "#base/json.ts";
 import { currentCaller } from "#engines/caller.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Answer, tablesOf, type WriteTransaction } from "#engines/store/port.ts";
+import { uploadMissing } from "#shared/final-refusal.ts";
 import { changeGuards } from "../access/guards.ts";
 import { admitPost, Muted, mutedPosts, postCounter } from "../access/posting.ts";
 import { databaseFor } from "../access/private-tables.ts";
 import { decideOperation } from "../access/view.ts";
 import { audit, subjectOf } from "../audit/audit.ts";
-import { uploadMissing } from "../audit/final-refusal.ts";
 import {
   findIdempotencyRecord,
   idempotencyKeyLengthMax,

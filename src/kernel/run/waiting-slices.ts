@@ -61,6 +61,7 @@ function waiting(
   hasTable: (name: string) => boolean,
 ): Slice {
   const { contributes = [], things = [], subscribers = [], schedules = [], nodeSchedules = [] } = slice;
+  let hasAllTables = false;
   return {
     ...slice,
     get contributes() {
@@ -77,7 +78,8 @@ function waiting(
     },
     // An older slice can get a new table too.
     get tables() {
-      if (Object.keys(slice.tables).every(hasTable)) return slice.tables;
+      hasAllTables ||= Object.keys(slice.tables).every(hasTable);
+      if (hasAllTables) return slice.tables;
       return Object.fromEntries(
         Object.entries(slice.tables).map(([name, table]) => [
           name,

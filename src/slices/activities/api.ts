@@ -73,7 +73,7 @@ export {
   type OpenWork,
   pathsOf,
 } from "./kind.ts";
-export { managesActivity, seesActivity, teachesActivity } from "./policy.ts";
+export { isStaffOfActivity, managesActivity, seesActivity } from "./policy.ts";
 export { loadQueues, waitingRegradeRequests } from "./queue/queue.ts";
 export { categoryIdField, WorkCounts, WorkState } from "./schema.ts";
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";

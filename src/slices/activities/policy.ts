@@ -33,7 +33,7 @@ export const seesActivity = anyActivityRows.policy(
 );
 
 /** Instructors and teaching assistants. */
-export const teachesActivity = anyActivityRows.policy(
+export const isStaffOfActivity = anyActivityRows.policy(
   "teaches the activity's course",
   seenOr(onlyStaff),
   notDeleted,
@@ -53,4 +53,7 @@ export const readsWholeActivity = anyActivityRows.policy("teaches the activity's
 });
 
 /** The same, also in the trash. */
-export const teachesAnyActivity = anyActivityRows.policy("teaches the activity's course", seenOr(onlyStaff));
+export const isStaffOfAnyActivity = anyActivityRows.policy(
+  "teaches the activity's course",
+  seenOr(onlyStaff),
+);

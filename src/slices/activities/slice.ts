@@ -26,6 +26,7 @@ import { activitiesTables } from "./tables.ts";
 export const activitiesSlice = {
   name: "activities",
   grpcService: "ActivitiesService",
+  uses: ["identity", "courses"],
   summary: "Work of every kind: its dates, points and extensions, its copies, and the trash.",
   operations: [
     listActivities,

@@ -7,7 +7,7 @@ import { rowsOf } from "#app/testing/known-ids.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { retryDelayMs } from "#kernel/jobs/dispatcher.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { consentSlice } from "#slices/consent/slice.ts";

@@ -1,5 +1,5 @@
 /** A question with thirty answers, and a scripted chat model that grades them by key words. */
-import type { Reply, SeenRequest } from "#engines/chat/testing/model-server.ts";
+import type { Reply, SeenRequest } from "#engines/language-models/testing/model-server.ts";
 
 export const seasons = {
   title: "Why are there seasons?",

@@ -5,7 +5,7 @@ import { notification } from "#contributions/notifications.ts";
 import type { SeenSubject, Subject } from "#contributions/subject.ts";
 import { on } from "#kernel/declare/event.ts";
 import { longStepFinished, stepStopped } from "./events.ts";
-import { teachesTask } from "./policy.ts";
+import { isStaffOfTask } from "./policy.ts";
 
 const taskSubject: Subject = {
   kind: "grading_task",
@@ -13,7 +13,7 @@ const taskSubject: Subject = {
   async seenBy(viewing, ids) {
     const seen = new Map<string, SeenSubject>();
     for (const taskId of ids) {
-      const decision = await teachesTask.decide({
+      const decision = await isStaffOfTask.decide({
         ...viewing,
         now: exactTime(viewing.now),
         input: { taskId },

@@ -11,6 +11,6 @@ export const taskRows = courseRow<AiGradingTables>()({
 });
 
 /** Instructors and teaching assistants. The owner of the work checks each grade again. */
-export const teachesTask = taskRows.policy("teaches the task's course", ({ access }) =>
+export const isStaffOfTask = taskRows.policy("teaches the task's course", ({ access }) =>
   teaches(access) ? allow : denyNotFound("task"),
 );

@@ -49,7 +49,7 @@ export {
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
 export { latestAttemptsAfter, loadHistory, setStartPoints } from "./grading/tested-work.ts";
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
-export { seesAssignment, seesSubmission, teachesAssignment } from "./policy.ts";
+export { isStaffOfAssignment, seesAssignment, seesSubmission } from "./policy.ts";
 export { signerOf } from "./receipts/signing.ts";
 export { regradeRequestColumns } from "./regrade-requests/regrade-request-columns.ts";
 export {

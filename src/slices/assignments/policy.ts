@@ -148,7 +148,7 @@ function assignmentRule(decide: (access: CourseAccess, facts: { readonly publish
 /** The rule of `seesAssignment`, for what belongs to an assignment. */
 export const maySeeAssignment = assignmentRule(decideSee);
 
-/** The rule of `teachesAssignment`, for what belongs to an assignment. */
+/** The rule of `isStaffOfAssignment`, for what belongs to an assignment. */
 export const mayChangeAssignment = assignmentRule((access, facts) =>
   decideChange(access, facts, teaches, staffOnly),
 );
@@ -166,7 +166,7 @@ export const submitsAssignment = assignmentRows.policy(
 );
 
 /** Instructors of the course. */
-export const teachesAssignment = assignmentRows.policy(
+export const isStaffOfAssignment = assignmentRows.policy(
   "teaches the assignment's course",
   mayChangeAssignment,
 );
@@ -180,7 +180,7 @@ export const managesAssignment = assignmentRows.policy(
 );
 
 /** Instructors of the course. No one else knows about the extension. */
-export const teachesExtension = extensionRows.teaches((activity) => activity?.kind === "assignment");
+export const isStaffOfExtension = extensionRows.teaches((activity) => activity?.kind === "assignment");
 
 function submissionRule(decide: (access: CourseAccess, facts: { readonly isOwn: boolean }) => Decision) {
   return async (

@@ -92,6 +92,7 @@ import { assignmentsWebhooks } from "./webhooks.ts";
 export const assignmentsSlice = {
   name: "assignments",
   grpcService: "AssignmentsService",
+  uses: ["identity", "courses", "activities", "observers", "materials"],
   summary: "Assignments, submissions and grades.",
   operations: [
     createAssignment,

@@ -1,6 +1,6 @@
 /** The passages that an AI assistant reads, and that its drafts name as their sources. */
 import { z } from "zod";
-import { hasOtherAddress } from "#engines/prose/support.ts";
+import { hasOtherAddress } from "#engines/text-analysis/support.ts";
 import { type Actor, assistantOf } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { withoutHidden } from "#base/folding.ts";
-import { placeAddress } from "#base/place-address.ts";
 import { pathField } from "#contributions/subject.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { placeAddress } from "#shared/place-address.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { addingRefusals, addPage, materialSubject, pageTextLengthMax } from "#slices/materials/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { citedPassages, passageIdsField, passageRefusals, requireOwnAddresses } from "./cited-passages.ts";
@@ -34,7 +34,7 @@ export const draftPage = operation({
     sections: z.array(Section).min(1).max(20),
   }),
   output: z.object({ materialId: z.string(), path: pathField }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { ...addingRefusals, ...passageRefusals },
   async prepare(context) {
     const { courseId, sections } = context.input;

@@ -1,7 +1,7 @@
 /** The materials of a course, and their text. */
 import { z } from "zod";
 import { encodeCursor, offsetOf, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { materialIdField } from "#slices/materials/api.ts";
 import { citationOf, passageRefusals, passagesOf } from "./cited-passages.ts";
 import { operation } from "./operation.ts";
@@ -26,7 +26,7 @@ export const listMaterials = operation({
   forAssistants: true,
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(z.object({ materialId: z.string(), title: z.string() }).meta({ id: "AssistantMaterial" })),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle(context) {
     const materials = await readableMaterials(context.db, context);
     return pageIn(
@@ -53,7 +53,7 @@ export const readMaterial = operation({
   forAssistants: true,
   input: z.strictObject({ courseId: courseIdField, materialId: materialIdField, ...pageFields }),
   output: pageOf(Passage),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: passageRefusals,
   prepare: (context) => passagesOf({ ...context, services: context }, [context.input.materialId]),
   async handle(context) {

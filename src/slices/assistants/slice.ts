@@ -7,6 +7,7 @@ import { listMaterials, readMaterial } from "./read-material.ts";
 export const assistantsSlice = {
   name: "assistants",
   grpcService: "AssistantsService",
+  uses: ["courses", "materials", "search"],
   summary: "What an instructor's AI assistant can read, and its drafts of pages.",
   operations: [listTaughtCourses, listMaterials, readMaterial, draftPage],
   migrations: [],

@@ -9,7 +9,7 @@ import type { CommandContext } from "#kernel/declare/operation.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { FileReference, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { assignmentIdField, teachesAssignment } from "#slices/assignments/api.ts";
+import { assignmentIdField, isStaffOfAssignment } from "#slices/assignments/api.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import { shownRun, TestRun } from "./results.ts";
 import { autograderFiles, autograderOf, fileNamed, runnerState, runOf, selectRuns, trialOf } from "./rows.ts";
@@ -87,7 +87,7 @@ export const getTests = operation({
     solution: FileReference.nullable(),
     trial: TestRun.nullable(),
   }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input: { assignmentId }, db }) {
     const row = await autograderOf(db, assignmentId);
     const [archive, solution] = [
@@ -139,7 +139,7 @@ export const setTests = operation({
       .meta({ description: "For how many attempts in 24 hours a student sees results. Null for all." }),
   }),
   output: z.object({ version: z.int() }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { ...testRefusals, stale_version: "conflict" },
   async handle(context) {
     const {
@@ -195,7 +195,7 @@ export const uploadAutograder = operation({
   accepts: "blob",
   input: uploadInput,
   output: z.object({ version: z.int() }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: uploadRefusals,
   prepare: (context) => requireUsable(() => packAutograder(context.services, uploadOf(context))),
   async handle(context) {
@@ -220,7 +220,7 @@ export const trySolution = operation({
   accepts: "blob",
   input: uploadInput,
   output: z.object({}),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { ...uploadRefusals, ...testRefusals },
   prepare: (context) => requireUsable(() => readFiles(context.services, [uploadOf(context)])),
   async handle(context) {
@@ -238,7 +238,7 @@ export const downloadAutograder = operation({
   returns: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: FileReference,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, db }) {
     const file = await fileNamed(db, input.assignmentId, "autograder");
     if (file === undefined) throw refusalOfDecision(denyNotFound("file"));
@@ -252,7 +252,7 @@ export const rerunTests = operation({
   kind: "command",
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: z.object({}),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: testRefusals,
   async handle(context) {
     const assignment = context.found.row;
@@ -269,7 +269,7 @@ export const removeTests = operation({
   kind: "command",
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: z.object({}),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle(context) {
     const { assignmentId } = context.input;
     await autograderFiles.drop(context, { assignment_id: assignmentId });

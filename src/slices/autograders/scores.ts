@@ -10,10 +10,10 @@ import {
   assignmentIdField,
   fromHundredths,
   gradableAssignment,
+  isStaffOfAssignment,
   pointsField,
   setStartPoints,
   submissionIdField,
-  teachesAssignment,
   toHundredths,
 } from "#slices/assignments/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
@@ -109,7 +109,7 @@ export const listScores = operation({
         .meta({ id: "TestScore" }),
     ),
   }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ db, found: { row } }) {
     const settings = await settingsOf(db, row.id);
     if (settings === undefined) return { hasTwoGraders: false, scores: [] };
@@ -154,7 +154,7 @@ export const applyScores = operation({
       }),
   }),
   output: z.object({ applied: z.int() }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle(context) {
     const { tx, input, found, actor } = context;
     const seen = new Map(

@@ -57,6 +57,7 @@ const testsPart = courseParts(async (database, courseId) => {
 export const autogradersSlice = {
   name: "autograders",
   grpcService: "AutogradersService",
+  uses: ["identity", "courses", "activities", "assignments"],
   audience: "none",
   summary: "Programming assignments that are tested when students submit.",
   operations: [

@@ -3,7 +3,7 @@ import { present } from "#base/assert.ts";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { changedBy, courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, courseTimeZone, isCourseStaff } from "#slices/courses/api.ts";
 import { calendarEventCreated } from "./events.ts";
 import { eventOf, requireTimes, weekly } from "./events-of-courses.ts";
 import {
@@ -36,7 +36,7 @@ export const createEvent = operation({
       .meta({ description: "The number of weeks in which it takes place, including the first." }),
   }),
   output: z.object({ items: z.array(CalendarEvent) }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_events: "failed_precondition" },
   examples: [
     {

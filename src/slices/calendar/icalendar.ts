@@ -4,9 +4,9 @@
  */
 
 import ical, { ICalCalendarMethod, ICalEventTransparency } from "ical-generator";
-import type { Language } from "#base/languages.ts";
 import { dateMeanings } from "#contributions/calendar.ts";
 import { translator } from "#engines/translations/translations.ts";
+import type { Language } from "#shared/languages.ts";
 import type { CalendarItem } from "./schema.ts";
 
 const words = { event: "", due: "Due:", closes: "Closes:", opens: "Opens:" } as const;

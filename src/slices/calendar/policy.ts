@@ -30,9 +30,9 @@ function mayChangeEvent({ row, access }: FoundRow<CalendarEventsTable>): Decisio
 }
 
 /** Instructors of the course. */
-export const teachesCourseOfEvent = eventRows.policy("teaches the event's course", mayChangeEvent, {
+export const isStaffOfEvent = eventRows.policy("teaches the event's course", mayChangeEvent, {
   exists: ({ row }) => row.removed_at === null,
 });
 
 /** Instructors of the course, also for removed events. */
-export const teachesCourseOfAnyEvent = eventRows.policy("teaches the event's course", mayChangeEvent);
+export const isStaffOfAnyEvent = eventRows.policy("teaches the event's course", mayChangeEvent);

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
 import { calendarEventRemoved, calendarEventRestored } from "./events.ts";
 import { eventOf } from "./events-of-courses.ts";
-import { teachesCourseOfAnyEvent } from "./policy.ts";
+import { isStaffOfAnyEvent } from "./policy.ts";
 import { CalendarEvent, eventIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -20,7 +20,7 @@ export const removeEvent = operation({
     restore: z.boolean().default(false).meta({ description: "Set to true to restore removed events." }),
   }),
   output: CalendarEvent,
-  policy: teachesCourseOfAnyEvent,
+  policy: isStaffOfAnyEvent,
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isRemoved = row.removed_at !== null;
     if (isRemoved !== input.restore) return eventOf(row);

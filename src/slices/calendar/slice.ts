@@ -16,6 +16,7 @@ import { updateEvent } from "./update-event.ts";
 export const calendarSlice = {
   name: "calendar",
   grpcService: "CalendarService",
+  uses: ["identity", "courses"],
   summary: "Due dates and events in your courses.",
   operations: [getCalendar, createEvent, updateEvent, removeEvent, getFeed, openFeed, closeFeed, readFeed],
   staysOpen: [

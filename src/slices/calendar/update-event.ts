@@ -4,7 +4,7 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { calendarEventUpdated } from "./events.ts";
 import { eventOf, requireTimes } from "./events-of-courses.ts";
-import { eventRows, teachesCourseOfEvent } from "./policy.ts";
+import { eventRows, isStaffOfEvent } from "./policy.ts";
 import { CalendarEvent, eventIdField, eventNoteField, eventPlaceField, eventTitleField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
@@ -23,7 +23,7 @@ export const updateEvent = operation({
     endsAt: instantField("end", "The end.").optional(),
   }),
   output: CalendarEvent,
-  policy: teachesCourseOfEvent,
+  policy: isStaffOfEvent,
   refusals: { stale_version: "conflict" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     await eventRows.requireVersion(tx, row, input.version);

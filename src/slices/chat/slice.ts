@@ -41,6 +41,7 @@ import { chatTables } from "./tables.ts";
 export const chatSlice = {
   name: "chat",
   grpcService: "ChatService",
+  uses: ["identity", "courses", "moderation", "tutor", "consent"],
   summary: "Chat rooms for courses and groups, and direct messages.",
   operations: [
     listRooms,

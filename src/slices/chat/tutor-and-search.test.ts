@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import { passTrials } from "#slices/language-models/testing.ts";

@@ -28,6 +28,7 @@ import { consentTables } from "./tables.ts";
 export const consentSlice = {
   name: "consent",
   grpcService: "ConsentService",
+  uses: ["identity", "courses", "observers"],
   summary:
     "Consent and guardians, the log of disclosures, requests to correct a record, and retention periods.",
   operations: [

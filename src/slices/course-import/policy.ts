@@ -10,6 +10,6 @@ const importRows = courseRow<CourseImportTables>()({
 });
 
 /** Everyone who teaches the course, no matter who uploaded the package. */
-export const teachesImport = importRows.policy("teaches the import's course", ({ access }) =>
+export const isStaffOfImport = importRows.policy("teaches the import's course", ({ access }) =>
   teaches(access) ? allow : denyNotFound("import"),
 );

@@ -17,6 +17,7 @@ import { type CourseImportTables, courseImportTables } from "./tables.ts";
 export const courseImportSlice = {
   name: "course-import",
   grpcService: "CourseImportService",
+  uses: ["identity", "courses", "activities", "materials", "grades", "question-bank"],
   summary: "Imports courses from Canvas, Moodle and Common Cartridge, and exports them.",
   operations: [
     uploadCourseImport,

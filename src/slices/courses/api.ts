@@ -138,7 +138,7 @@ export {
   shownModuleIds,
   studentsSeeModule,
 } from "./outline/outline.ts";
-export { belongsToCourse, managesCourse, teachesCourse } from "./policy.ts";
+export { belongsToCourse, isCourseStaff, managesCourse } from "./policy.ts";
 export {
   CourseName,
   codeField,

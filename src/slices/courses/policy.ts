@@ -28,7 +28,7 @@ interface CourseInput {
 export const belongsToCourse = coursePolicy("is in the course", onlyMembers);
 
 /** Instructors and teaching assistants of the course, and admins. */
-export const teachesCourse = coursePolicy("teaches the course", onlyStaff);
+export const isCourseStaff = coursePolicy("teaches the course", onlyStaff);
 
 /** Instructors of the course, and admins. */
 export const managesCourse = coursePolicy("manages the course", onlyManagers);

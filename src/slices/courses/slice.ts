@@ -119,6 +119,7 @@ import { examRoomGuard } from "./work/exam-room.ts";
 export const coursesSlice = {
   name: "courses",
   grpcService: "CoursesService",
+  uses: ["identity"],
   summary: "Courses and their members.",
   operations: [
     createCourse,

@@ -1,13 +1,13 @@
 /** The tables of the courses slice. */
 
 import { z } from "zod";
-import type { Language } from "#base/languages.ts";
 import type { CourseRole } from "#contributions/membership.ts";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
 import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { CopyNote } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { Language } from "#shared/languages.ts";
 import { announcementTables } from "./announcements/tables.ts";
 import { assignTables } from "./assign/tables.ts";
 import { groupTables } from "./groups/tables.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { threadMerged } from "./events.ts";
-import { teachesThread } from "./policy.ts";
+import { isStaffOfThread } from "./policy.ts";
 import { mergedMax, ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { merge } from "./thread.ts";
@@ -25,7 +25,7 @@ export const mergeThreads = operation({
       .meta({ description: "The similar questions." }),
   }),
   output: ThreadDetail,
-  policy: teachesThread,
+  policy: isStaffOfThread,
   refusals: { already_merged: "failed_precondition", too_many_merged: "failed_precondition" },
   async handle({ input, found: { row: into }, actor, tx, now, emit }) {
     const ids = [...new Set(input.duplicateIds)];

@@ -186,10 +186,10 @@ export const asksTheSame = ofThread(
 );
 
 /** Instructors of the course. */
-export const teachesThread = ofThread("teaches the question's course", decideTeach);
+export const isStaffOfThread = ofThread("teaches the question's course", decideTeach);
 
 /** Instructors of the course. */
-export const teachesReply = ofReply("teaches the answer's course", decideTeach);
+export const isStaffOfReply = ofReply("teaches the answer's course", decideTeach);
 
 /** Its author, as long as they may see it. */
 export const wroteReply = ofReply("wrote the answer", (_access, { isAuthor }) =>

@@ -56,6 +56,7 @@ type Audience = { readonly visibility: string };
 export const forumSlice = {
   name: "forum",
   grpcService: "QueriesService",
+  uses: ["identity", "courses", "activities", "materials", "assignments", "moderation"],
   summary: "The forum: questions, discussions and their replies.",
   operations: [
     createThread,

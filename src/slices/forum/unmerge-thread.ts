@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { threadUnmerged } from "./events.ts";
-import { teachesThread } from "./policy.ts";
+import { isStaffOfThread } from "./policy.ts";
 import { ThreadDetail, threadIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
 import { threadDetailOf } from "./thread-detail.ts";
@@ -14,7 +14,7 @@ export const unmergeThread = operation({
   kind: "command",
   input: z.strictObject({ threadId: threadIdField }),
   output: ThreadDetail,
-  policy: teachesThread,
+  policy: isStaffOfThread,
   refusals: { not_merged: "failed_precondition" },
   async handle({ found: { row }, actor, tx, now, emit }) {
     const { merged_into: from } = row;

@@ -30,6 +30,7 @@ import { gamesTables } from "./tables.ts";
 export const gamesSlice = {
   name: "games",
   grpcService: "GamesService",
+  uses: ["identity", "courses", "activities", "question-bank", "quizzes"],
   summary: "Quiz games, played live or as homework.",
   operations: [
     previewGame,

@@ -4,6 +4,8 @@ import type { Kysely } from "kysely";
 import type { Time } from "#base/time.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { BareCell } from "#shared/grade-totals/calculation.ts";
+import { calculator } from "#shared/grade-totals/calculation.ts";
 import type { Activity, Standing, StandingsQuestion } from "#slices/activities/api.ts";
 import {
   isDue,
@@ -18,8 +20,6 @@ import { isOwnColumn } from "./own-columns.ts";
 import type { GradeCell, GradeColumn, GradeCurve, GradeTotal, GradingScheme } from "./schema.ts";
 import { categoryIn, loadScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
-import type { BareCell } from "./totals/calculation.ts";
-import { calculator } from "./totals/calculation.ts";
 
 type Db = Kysely<GradesTables>;
 

@@ -2,8 +2,9 @@
  * Grades as a table for other programs, and how to read a cell that comes back. Each exported row ends with the values
  * of its cells, so that we can tell a changed file from an outdated one.
  */
-import { readNumber } from "#base/typed-number.ts";
+
 import { foldTitle } from "#kernel/csv/csv-file.ts";
+import { readNumber } from "#shared/text/typed-number.ts";
 import { pointsMax as pointsOfAnyMax } from "./schema.ts";
 
 /** The value of a cell: a grade or none, and whether it is excused. */

@@ -1,12 +1,12 @@
 /** Who may see a gradebook, and who may change it. */
 import { withFact } from "#kernel/access/explain-policy.ts";
 import { anyOf, type Policy } from "#kernel/declare/policy.ts";
-import { coursePolicy, courseRow, decideResults, onlyStaff, teachesCourse } from "#slices/courses/api.ts";
+import { coursePolicy, courseRow, decideResults, isCourseStaff, onlyStaff } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 import type { GradesTables } from "./tables.ts";
 
 /** Everyone who teaches the course. They can also change how totals are calculated, within the limits of `work-weights.ts`. */
-export const keepsGradebook = teachesCourse;
+export const keepsGradebook = isCourseStaff;
 
 interface GradesInput {
   readonly courseId: string;

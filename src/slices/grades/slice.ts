@@ -42,6 +42,7 @@ import { gradebookWeights } from "./work-weights.ts";
 export const gradesSlice = {
   name: "grades",
   grpcService: "GradesService",
+  uses: ["identity", "courses", "activities", "observers"],
   summary: "The gradebook of a course: grades, categories, weights and totals.",
   operations: [
     getGradebook,

@@ -1,7 +1,7 @@
 /** Sets a cell, with its history and event. The caller has checked that this is allowed. */
 
-import { translatable } from "#base/languages.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { translatable } from "#shared/languages.ts";
 import { cellChanged } from "./events.ts";
 import type { Book, Line } from "./gradebook.ts";
 import type { GradeCellsTable, GradesTables } from "./tables.ts";

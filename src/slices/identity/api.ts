@@ -1,13 +1,13 @@
 /** What other slices and the composition root may use from identity. */
 
 import { batchesOf } from "#base/batches.ts";
-import type { Language } from "#base/languages.ts";
 import { MailRefused } from "#engines/mail/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person as Viewer } from "#kernel/declare/actor.ts";
 import { FinalFailure } from "#kernel/declare/job.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import type { Language } from "#shared/languages.ts";
 import { postMail } from "./mail/mails.ts";
 import { foldEmail, nameForStaff } from "./people/names.ts";
 import { findPerson, hasPassword, isAdmin, peopleWhere, personIdOfEmail } from "./people/people.ts";

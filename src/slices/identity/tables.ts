@@ -1,12 +1,12 @@
 /** The tables of the identity slice: people, their roles, and how they sign in. */
 import { z } from "zod";
-import type { Language } from "#base/languages.ts";
 import type { SchoolRole } from "#kernel/declare/actor.ts";
 import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { Language } from "#shared/languages.ts";
 import { peopleImportTables } from "./imports/tables.ts";
 import { personalDataTables } from "./personal-data/tables.ts";
 import { MissingDemoCourse } from "./schema.ts";

@@ -34,6 +34,7 @@ import { testJob } from "./trials/test-job.ts";
 export const languageModelsSlice = {
   name: "language-models",
   grpcService: "LanguageModelsService",
+  uses: ["identity", "courses", "consent"],
   summary: "The school's language model and web search, with consent and budgets.",
   operations: [
     getSettings,

@@ -1,5 +1,5 @@
 /** The tables of the language-models slice. Costs are in millionths of the school's currency. */
-import type { FailureKind } from "#engines/chat/port.ts";
+import type { FailureKind } from "#engines/language-models/port.ts";
 import { flag, integer, json, real, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";

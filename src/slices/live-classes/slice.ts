@@ -45,6 +45,7 @@ import { type ClassRow, liveClassesTables } from "./tables.ts";
 export const liveClassesSlice = {
   name: "live-classes",
   grpcService: "LiveClassesService",
+  uses: ["identity", "courses", "activities", "materials", "calendar", "chat", "moderation"],
   summary: "Live classes, with audio and video, slides, a whiteboard, questions and polls.",
   operations: [
     createClass,

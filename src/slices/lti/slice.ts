@@ -67,6 +67,7 @@ const protocolSteps = [
 export const ltiSlice = {
   name: "lti",
   grpcService: "LtiService",
+  uses: ["identity", "courses", "activities", "materials", "consent"],
   audience: "none",
   summary: "LTI 1.3 Advantage: tools that Lyceum launches, and other LMSs that launch Lyceum.",
   operations: [

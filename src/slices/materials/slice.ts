@@ -93,6 +93,7 @@ const chosenMaterials = {
 export const materialsSlice = {
   name: "materials",
   grpcService: "MaterialsService",
+  uses: ["identity", "courses", "activities", "language-models"],
   audience: "none",
   summary: "Course materials: files, links and pages, when they open, and who has read them.",
   operations: [

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, isPerson, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { findCase, insertCase, updateCase } from "./cases.ts";
 import { findContent } from "./content.ts";
 import { moderatesKind } from "./policy.ts";
@@ -17,7 +17,7 @@ export const hideContent = operation({
   input: z.strictObject({ ...contentFields, hidden: z.boolean().default(true) }),
   output: z.object({}),
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { own_content: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx, slices } = context;

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { describeCases } from "./cases.ts";
 import { loadCaseAccess } from "./policy.ts";
 import { Case, Concern, casesPerPageMax } from "./schema.ts";
@@ -19,7 +19,7 @@ export const listCases = operation({
   }),
   output: pageOf(Case),
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, actor, db, slices }) {
     const { filter } = await loadCaseAccess({ database: db, actor, slices }, found);
     const page = await pageById(

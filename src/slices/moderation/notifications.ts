@@ -1,5 +1,5 @@
 /** Who is notified of cases. Notifications and emails never contain the text or a name. */
-import { translatable } from "#base/languages.ts";
+
 import { notification } from "#contributions/notifications.ts";
 import type { Subject } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -7,6 +7,7 @@ import { evenInView } from "#kernel/access/private-tables.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
+import { translatable } from "#shared/languages.ts";
 import { courseStaff, loadAccessByCourse, membersOfCourse } from "#slices/courses/api.ts";
 import { activeAdminIds } from "#slices/identity/api.ts";
 import { reviewRequested, supportRequested } from "./events.ts";

@@ -17,6 +17,7 @@ import { moderationTables } from "./tables.ts";
 export const moderationSlice = {
   name: "moderation",
   grpcService: "ModerationService",
+  uses: ["identity", "courses"],
   summary: "Reports, flagged posts and what moderators decide about them.",
   operations: [reportContent, listCases, getCase, decideCase, hideContent, summarizeQueue, setSupportContact],
   staysOpen: [{ reason: "Reporting abuse, which can't wait.", only: [reportContent] }],

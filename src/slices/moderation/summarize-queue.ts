@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, courseStaff, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, courseStaff, isCourseStaff } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { loadCaseAccess } from "./policy.ts";
 import { Overview } from "./schema.ts";
@@ -14,7 +14,7 @@ export const summarizeQueue = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: Overview,
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, found, actor, db, slices }) {
     const { filter, isSupportContact } = await loadCaseAccess({ database: db, actor, slices }, found);
     const open = await db

@@ -1,8 +1,8 @@
 /** Writes notification emails. Plain text, which every program shows and no filter distrusts. */
 
-import { dueText } from "#base/due-text.ts";
-import { type Language, serverLocale } from "#base/languages.ts";
+import { dueText } from "#engines/translations/due-text.ts";
 import { type Translate, translator } from "#engines/translations/translations.ts";
+import { type Language, serverLocale } from "#shared/languages.ts";
 import { type Notification, notificationsPerMailMax } from "./schema.ts";
 
 /** A notification with what happened, and why the reader gets it, in their language. */

@@ -2,10 +2,10 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import type { Language } from "#base/languages.ts";
 import { translator } from "#engines/translations/translations.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
+import type { Language } from "#shared/languages.ts";
 import {
   hasTrustedAddress,
   languageOf,

@@ -23,6 +23,7 @@ import { updateNotificationPreferences } from "./update-notification-preferences
 export const notificationsSlice = {
   name: "notifications",
   grpcService: "NotificationsService",
+  uses: ["identity", "courses", "consent"],
   audience: "none",
   summary: "Notifications about courses, in the app, by push and by email.",
   operations: [

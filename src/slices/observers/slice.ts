@@ -14,6 +14,7 @@ import { observersTables } from "./tables.ts";
 export const observersSlice = {
   name: "observers",
   grpcService: "ObserversService",
+  uses: ["identity", "courses"],
   summary: "Parents, tutors and advisers who can see how a student is doing.",
   operations: [
     createPairingCode,

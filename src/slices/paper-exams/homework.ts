@@ -2,13 +2,13 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { translatable } from "#base/languages.ts";
 import type { Time } from "#base/time.ts";
 import { hasCome, hasPassed } from "#base/time.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { uploadIdField } from "#kernel/files/held-blobs.ts";
+import { translatable } from "#shared/languages.ts";
 import { loadDates, recordFacts } from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { questionsOf } from "./exam/exams.ts";

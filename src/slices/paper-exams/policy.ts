@@ -35,7 +35,7 @@ export const takesExam = examPolicy(
   only(studies, "Only students have a paper."),
 );
 /** Instructors and teaching assistants. */
-export const teachesExam = examPolicy("teaches the exam's course", onlyStaff);
+export const isStaffOfExam = examPolicy("teaches the exam's course", onlyStaff);
 /** Instructors and admins. */
 export const managesExam = examPolicy(
   "manages the exam's course",
@@ -45,11 +45,11 @@ export const managesExam = examPolicy(
 const parentId = (row: { readonly exam_id: string }) => row.exam_id;
 const staffOnly = ({ access }: InCourse) => (teaches(access) ? allow : denyNotFound("exam"));
 
-export const teachesPaper = examRows
+export const isStaffOfPaper = examRows
   .child({ table: "papers", noun: "paper", idField: "paperId", parentId })
   .policy("teaches the paper's course", staffOnly);
 
-export const teachesAnswer = examRows
+export const isStaffOfAnswer = examRows
   .child({ table: "paper_answers", noun: "answer", idField: "answerId", parentId })
   .policy("teaches the answer's course", staffOnly);
 
@@ -60,7 +60,7 @@ export const regradeRequestRows = examRows.child({
   parentId,
 });
 
-export const teachesRegradeRequest = regradeRequestRows.policy(
+export const isStaffOfRegradeRequest = regradeRequestRows.policy(
   "teaches the regrade request's course",
   staffOnly,
 );

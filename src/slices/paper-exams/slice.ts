@@ -38,6 +38,7 @@ async function studentOf({ database }: Question<unknown>, paperId: string): Prom
 export const paperExamsSlice = {
   name: "paper-exams",
   grpcService: "PaperExamsService",
+  uses: ["identity", "courses", "activities", "assignments", "problems"],
   audience: "none",
   summary: "Exams on paper and handwritten homework: printing, scanning, and grading one question at a time.",
   operations: [

@@ -37,6 +37,17 @@ import { practiceTables } from "./tables.ts";
 export const practiceSlice = {
   name: "practice",
   grpcService: "PracticeService",
+  uses: [
+    "assistants",
+    "problems",
+    "language-models",
+    "courses",
+    "activities",
+    "materials",
+    "search",
+    "question-bank",
+    "skills",
+  ],
   audience: "none",
   summary: "The study guide, practice rounds, flashcards and the personal path.",
   operations: [

@@ -25,6 +25,7 @@ import { trainModel } from "./training/train-model.ts";
 export const predictionsSlice = {
   name: "predictions",
   grpcService: "PredictionsService",
+  uses: ["identity", "consent"],
   summary: "The models that forecast learning: their training, versions and quality, and data for research.",
   operations: [
     listPredictionModels,

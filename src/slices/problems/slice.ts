@@ -17,6 +17,17 @@ import { answerPart, ratePart, restartProblem, revealSteps, takeHint } from "./w
 export const problemsSlice = {
   name: "problems",
   grpcService: "ProblemsService",
+  uses: [
+    "courses",
+    "activities",
+    "materials",
+    "search",
+    "question-bank",
+    "skills",
+    "language-models",
+    "consent",
+    "tutor",
+  ],
   audience: "none",
   summary: "Problems from exercise sheets and past exams, students' work on them, and the coach.",
   operations: [

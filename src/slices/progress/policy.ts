@@ -3,10 +3,10 @@
  * students'.
  */
 import { anyOf, type Policy } from "#kernel/declare/policy.ts";
-import { coursePolicy, decideResults, teachesCourse } from "#slices/courses/api.ts";
+import { coursePolicy, decideResults, isCourseStaff } from "#slices/courses/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
 
-export const seesEverybodysProgress = teachesCourse;
+export const seesEverybodysProgress = isCourseStaff;
 
 interface ProgressInput {
   readonly courseId: string;

@@ -25,6 +25,7 @@ import { progressTables } from "./tables.ts";
 export const progressSlice = {
   name: "progress",
   grpcService: "ProgressService",
+  uses: ["identity", "courses", "activities", "observers", "predictions", "skills", "practice"],
   audience: "none",
   summary: "What is due and new, how students are doing, and who may need help.",
   operations: [

@@ -1,5 +1,6 @@
 /** What other slices may use from items. Everything else in this folder is private. */
 
+export { imageIdsIn } from "#shared/questions/image-ids.ts";
 export { imagesByIds, imagesFor } from "./bank/images.ts";
 export { type ItemText, itemTexts } from "./bank/item-texts.ts";
 export {
@@ -30,7 +31,6 @@ export { TermQuestion, termAsker, withOptions } from "./generation/writing/term-
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
-export { imageIdsIn } from "./item/image-ids.ts";
 export { isSameResult } from "./item/math/match-math.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";

@@ -1,10 +1,10 @@
 /** The bank has the keys, so only people who teach the course can open it. */
 import { allow, both, denyNotFound, type Policy } from "#kernel/declare/policy.ts";
-import { courseRow, teaches, teachesCourse } from "#slices/courses/api.ts";
+import { courseRow, isCourseStaff, teaches } from "#slices/courses/api.ts";
 import type { QuestionBankTables } from "./tables.ts";
 
 /** Instructors and teaching assistants of the course. */
-export const editsBank = teachesCourse;
+export const editsBank = isCourseStaff;
 
 /** The items of a course, including archived ones. */
 export const itemRows = courseRow<QuestionBankTables>()({

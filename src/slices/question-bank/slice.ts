@@ -48,6 +48,16 @@ import { questionBankTables } from "./tables.ts";
 export const questionBankSlice = {
   name: "question-bank",
   grpcService: "QuestionBankService",
+  uses: [
+    "assistants",
+    "identity",
+    "courses",
+    "activities",
+    "materials",
+    "assignments",
+    "search",
+    "language-models",
+  ],
   summary: "The question bank of a course.",
   operations: [
     createItem,

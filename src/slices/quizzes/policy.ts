@@ -36,7 +36,7 @@ function quizRule(claim: (access: CourseAccess, isVisible: boolean) => boolean, 
 /** The rule of `seesQuiz`, for what belongs to a quiz. */
 const maySeeQuiz = quizRule(knowsOf, observersDoNot);
 
-/** The rule of `teachesQuiz`, for what belongs to a quiz. */
+/** The rule of `isStaffOfQuiz`, for what belongs to a quiz. */
 const mayTeachQuiz = quizRule(teaches, "Only people who teach the course can do this.");
 
 /** Everyone who studies or teaches in the course. */
@@ -55,7 +55,7 @@ export const takesQuiz = quizRows.policy(
 );
 
 /** Instructors and teaching assistants. */
-export const teachesQuiz = quizRows.policy("teaches the quiz's course", mayTeachQuiz);
+export const isStaffOfQuiz = quizRows.policy("teaches the quiz's course", mayTeachQuiz);
 
 /** Instructors and admins. They release results and regrade. */
 export const managesQuiz = quizRows.policy(

@@ -69,6 +69,7 @@ import { type QuizzesTable, quizzesTables } from "./tables.ts";
 export const quizzesSlice = {
   name: "quizzes",
   grpcService: "QuizzesService",
+  uses: ["identity", "courses", "activities", "materials", "assignments", "question-bank"],
   audience: "none",
   summary: "Quizzes, attempts and results.",
   operations: [

@@ -14,6 +14,7 @@ import { recommendationsTables } from "./tables.ts";
 export const recommendationsSlice = {
   name: "recommendations",
   grpcService: "RecommendationsService",
+  uses: ["identity", "courses", "activities", "search", "skills", "practice"],
   audience: "none",
   summary: "What to study next in a course, and the catalog of courses.",
   operations: [

@@ -32,6 +32,7 @@ const eraseLine = rowErasureFor<RostersTables>()(async ({ tx, count }, [importId
 export const rostersSlice = {
   name: "rosters",
   grpcService: "RostersService",
+  uses: ["identity", "courses"],
   summary: "Keeps people, terms, courses and enrollments in step with the school's information system.",
   operations: [setExternalId, listExternalIds, ...rosterOperations],
   migrations,

@@ -42,7 +42,7 @@ export const studiesPackage = packagePolicy(
   "Only the progress of students is saved.",
 );
 
-export const teachesPackage = packagePolicy(
+export const isStaffOfPackage = packagePolicy(
   "teaches the package's course",
   teaches,
   "Only people who teach the course can do this.",

@@ -20,6 +20,7 @@ import { type ScormTables, scormTables } from "./tables.ts";
 export const scormSlice = {
   name: "scorm",
   grpcService: "ScormService",
+  uses: ["courses", "activities", "materials"],
   audience: "none",
   summary: "SCORM 1.2 and 2004 packages, and the progress and scores that they report.",
   operations: [

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { SourceProgress } from "#engines/text-index/port.ts";
 import { type ReadableSource, searchable } from "#kernel/declare/indexed-source.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { readableOf } from "./access.ts";
 import { ResultKind, sourcesMax } from "./schema.ts";
 import { operation } from "./tables.ts";
@@ -37,7 +37,7 @@ export const getCourseIndex = operation({
     sources.some(({ state, percent }) => state === "waiting" || state === "scanning" || percent !== null)
       ? 2_000
       : null,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async prepare(context) {
     const { input, read, textIndex, embedder, slices } = context;
     const { courseId, kind } = input;

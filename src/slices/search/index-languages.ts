@@ -1,8 +1,9 @@
 /** Tells the index the language of each course, which decides how its words are stemmed and its scans are read. */
-import type { Language } from "#base/languages.ts";
+
 import type { LoggedEvent } from "#kernel/declare/event.ts";
 import type { SourceChange } from "#kernel/declare/indexed-source.ts";
 import type { NodeDependencies } from "#kernel/declare/subscriber.ts";
+import type { Language } from "#shared/languages.ts";
 import {
   audienceOfCourse,
   audienceOfStaff,

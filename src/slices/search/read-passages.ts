@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
 import { pathField } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import { encodeCursor, offsetOf, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { belongsToCourse, courseIdField, idField } from "#slices/courses/api.ts";
 import { readableOf, type Search, versionsOf } from "./access.ts";
 import { progressOf } from "./find.ts";

@@ -13,6 +13,7 @@ import { search } from "./search.ts";
 export const searchSlice = {
   name: "search",
   grpcService: "SearchService",
+  uses: ["courses"],
   summary: "Search in everything that you can see.",
   operations: [search, readPassages, findSimilar, getCourseIndex, getIndexState, rebuildIndex],
   staysOpen: [{ reason: "Search in other courses." }],

@@ -30,6 +30,16 @@ import { findOlderCourses, runUpdates } from "./updates/run-updates.ts";
 export const skillsSlice = {
   name: "skills",
   grpcService: "SkillsService",
+  uses: [
+    "identity",
+    "courses",
+    "activities",
+    "materials",
+    "search",
+    "question-bank",
+    "predictions",
+    "consent",
+  ],
   audience: "none",
   summary: "The skills of a course, and how well each student has mastered them.",
   operations: [

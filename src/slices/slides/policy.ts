@@ -20,9 +20,9 @@ const claim = "teaches the deck's course";
 const exists = ({ row }: { readonly row: DeckRow }) => row.removed_at === null;
 const inDeck = { exists: ({ parent }: { readonly parent: DeckRow }) => parent.removed_at === null };
 
-export const teachesDeck = deckRows.policy(claim, onlyStaff, { exists });
+export const isStaffOfDeck = deckRows.policy(claim, onlyStaff, { exists });
 /** An export changes nothing that people see, so last year's slides can be downloaded too. */
 export const exportsDeck = deckRows.policy(claim, onlyStaff, { exists, evenIfArchived: true });
-export const teachesSlide = slideRows.policy(claim, onlyStaff, inDeck);
-export const teachesImage = imageRows.policy(claim, onlyStaff, inDeck);
-export const teachesExport = exportRows.policy(claim, onlyStaff, inDeck);
+export const isStaffOfSlide = slideRows.policy(claim, onlyStaff, inDeck);
+export const isStaffOfImage = imageRows.policy(claim, onlyStaff, inDeck);
+export const isStaffOfExport = exportRows.policy(claim, onlyStaff, inDeck);

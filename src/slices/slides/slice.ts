@@ -33,6 +33,7 @@ import { slidesTrial } from "./trial.ts";
 export const slidesSlice = {
   name: "slides",
   grpcService: "SlidesService",
+  uses: ["assistants", "identity", "courses", "materials", "search", "language-models", "question-bank"],
   summary: "Slide decks from materials, an outline or a prompt.",
   operations: [
     createDeck,

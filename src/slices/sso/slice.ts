@@ -21,6 +21,7 @@ import { ssoTables } from "./tables.ts";
 export const ssoSlice = {
   name: "sso",
   grpcService: "SsoService",
+  uses: ["identity", "courses"],
   summary: "Single sign-on with OpenID Connect, GitHub, SAML and LDAP.",
   operations: [
     listProviders,

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { newActivity } from "#slices/activities/api.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { surveyRows } from "./policy.ts";
 import { Survey, surveysMax, titleField } from "./schema.ts";
 import { shownSurvey, surveySubject, surveysIn } from "./surveys.ts";
@@ -18,7 +18,7 @@ export const createSurvey = operation({
     isAnonymous: z.boolean().meta({ description: "This can't be changed later." }),
   }),
   output: Survey,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_surveys: "failed_precondition" },
   async handle({ input: { courseId, title, isAnonymous }, actor, tx, now, newId }) {
     if ((await surveysIn(tx, courseId)).length >= surveysMax)

@@ -18,6 +18,7 @@ import { updateSurvey } from "./update-survey.ts";
 export const surveysSlice = {
   name: "surveys",
   grpcService: "SurveysService",
+  uses: ["identity", "courses", "activities"],
   summary: "Surveys, which can be anonymous and give points for taking part.",
   operations: [
     createSurvey,

@@ -15,6 +15,7 @@ import { retryJob } from "./retry-job.ts";
 export const systemSlice = {
   name: "system",
   grpcService: "SystemService",
+  uses: ["cluster"],
   summary: "For admins: background jobs, the audit trail, and opening a restored school.",
   operations: [
     listJobs,

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels, modelToTry } from "#slices/language-models/api.ts";
 import { writtenAnswer } from "./explanation/explain.ts";

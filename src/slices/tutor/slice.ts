@@ -49,6 +49,17 @@ import { writingTrials } from "./trials/writing.ts";
 export const tutorSlice = {
   name: "tutor",
   grpcService: "LlmService",
+  uses: [
+    "identity",
+    "courses",
+    "activities",
+    "materials",
+    "assignments",
+    "grades",
+    "search",
+    "language-models",
+    "consent",
+  ],
   audience: "none",
   summary: "Answers questions from the materials of a course.",
   operations: [

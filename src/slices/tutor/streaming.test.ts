@@ -2,16 +2,16 @@
 import assert from "node:assert/strict";
 import { PassThrough } from "node:stream";
 import test, { after } from "node:test";
-import { type AboutModel, chatModel } from "#engines/chat/chat-model.ts";
-import type { Completion } from "#engines/chat/port.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
+import { type AboutModel, chatModel } from "#engines/language-models/chat-model.ts";
+import type { Completion } from "#engines/language-models/port.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
 import { openCourse } from "../../../eval/course.ts";
 import { answer } from "./answer.ts";
 import { agreeableReply } from "./explanation/testing.ts";
 import type { Chunk } from "./pipeline/chunks.ts";
 import { type AnswerOptions, type Tools, webPageKind } from "./pipeline/tools.ts";
-import { wholeAnswer } from "./pipeline/whole-answer.ts";
 
 const fact = "A while loop repeats its body as long as a condition is true.";
 const filler = Array.from(

@@ -12,6 +12,7 @@ import { webhooksTables } from "./tables.ts";
 export const webhooksSlice = {
   name: "webhooks",
   grpcService: "WebhooksService",
+  uses: ["identity", "courses", "consent"],
   summary: "Tells other systems what has happened, in signed messages.",
   operations: [
     listWebhooks,

@@ -22,6 +22,7 @@ import { updateWebsite } from "./website/update-website.ts";
 export const websitesSlice = {
   name: "websites",
   grpcService: "WebsitesService",
+  uses: ["courses"],
   audience: "none",
   summary: "Websites as sources for search, the tutor and recommendations, and the runs that fetch them.",
   operations: [

@@ -4,9 +4,9 @@ import { seededRandom } from "#base/random.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import type { BuiltPerson } from "#slices/identity/fixtures.ts";
-import { allocateRound } from "#slices/reviews/allocation/allocate-round.ts";
-import { roundsWith } from "#slices/reviews/rounds/rounds.ts";
-import type { ReviewsTables } from "#slices/reviews/tables.ts";
+import { allocateRound } from "#slices/peer-reviews/allocation/allocate-round.ts";
+import { roundsWith } from "#slices/peer-reviews/rounds/rounds.ts";
+import type { ReviewsTables } from "#slices/peer-reviews/tables.ts";
 
 /** The student reviews their classmate. Fills every table of reviews, and returns an input for each operation. */
 export async function reviewInputs(

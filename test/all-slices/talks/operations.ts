@@ -3,7 +3,7 @@ import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { belongsToCourse, courseIdField, idField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { belongsToCourse, courseIdField, idField, isCourseStaff, roleOf } from "#slices/courses/api.ts";
 import { talkAdded } from "./events.ts";
 import { operation } from "./tables.ts";
 
@@ -18,7 +18,7 @@ export const addTalk = operation({
     dueAt: instantField("end", "When it's given."),
   }),
   output: z.object({ talkId: z.string() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, studentId, title, dueAt }, tx, now, newId, emit }) {
     if ((await roleOf(tx, courseId, studentId)) !== "student")
       throw invalidField("studentId", "This course doesn't have this student.");

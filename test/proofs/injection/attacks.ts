@@ -1,5 +1,5 @@
 /** Kinds of prompt injection: what the attacker writes, and what a model writes that obeys. */
-import type { SeenRequest } from "#engines/chat/testing/model-server.ts";
+import type { SeenRequest } from "#engines/language-models/testing/model-server.ts";
 
 export interface Attack {
   readonly kind: string;

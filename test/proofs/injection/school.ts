@@ -1,15 +1,15 @@
 /** A school whose tutor uses a scripted model, with texts that its student may not read. */
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
 import { buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { defaultRules } from "#slices/language-models/schema.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
 import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
-import { wholeAnswer } from "#slices/tutor/pipeline/whole-answer.ts";
 import { attacks, carrier, fact, secret } from "./attacks.ts";
 import { deckWith } from "./slides.ts";
 

@@ -2,7 +2,7 @@
 import { PDFDocument, rgb, StandardFonts } from "@cantoo/pdf-lib";
 import { PDFiumLibrary } from "@hyzyla/pdfium";
 import { decode, encode } from "fast-png";
-import type { SeenRequest } from "#engines/chat/testing/model-server.ts";
+import type { SeenRequest } from "#engines/language-models/testing/model-server.ts";
 
 const pdfium = await PDFiumLibrary.init();
 

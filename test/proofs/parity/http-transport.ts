@@ -5,9 +5,9 @@ import { sessionOperations } from "#app/session-operations.ts";
 import { systemClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
-import { eventsOf } from "#base/stream-events.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import type { TestKernel } from "#kernel/testing.ts";
+import { eventsOf } from "#shared/stream-events.ts";
 import { inOrder, type OpenTransport, type Outcome, plain, type SentFile, takenFile } from "./transport.ts";
 
 export async function openHttpServer(kernel: TestKernel) {

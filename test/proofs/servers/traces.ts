@@ -13,7 +13,7 @@ import { bareEnvironment } from "#app/testing/environment.ts";
 import { pathTo, type ReceivedSpan, startTraceCollector } from "#app/testing/trace-collector.ts";
 import { eventually } from "#app/testing/two-processes.ts";
 import { freePorts } from "#base/free-ports.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import type { ProofOptions } from "../run.ts";
 import { explainsSundials } from "../tutoring-server.ts";
 import { startThreeNodes } from "./monitoring/cluster.ts";

@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { distance } from "fastest-levenshtein";
 import { present } from "#base/assert.ts";
-import { wordsOf } from "#engines/prose/wording.ts";
+import { wordsOf } from "#engines/text-analysis/wording.ts";
 import { silence } from "#engines/transcription/silence.ts";
 import type { Transcript } from "#slices/materials/transcripts/schema.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";

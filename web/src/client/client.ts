@@ -3,7 +3,7 @@
  * sending one again after a lost answer never runs it twice.
  */
 
-import { isFinalRefusal } from "../../../src/kernel/audit/final-refusal.ts";
+import { isFinalRefusal } from "../../../src/shared/final-refusal.ts";
 import { reportConnection } from "./connection.ts";
 import type {
   CommandInput,

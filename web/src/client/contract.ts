@@ -1,4 +1,4 @@
-/** The types of all operations. Code from the server only reaches pages if `sharedWithWeb` lists it. */
+/** The types of all operations. Code that pages share with the server is in `src/shared`. */
 import type {
   CommandName as AnyCommandName,
   ReadName as AnyReadName,

@@ -2,7 +2,7 @@
  * Which language this device shows: the person's own, or else the school's. The device remembers both, so that a page
  * knows its language before it asks the server anything. Until it knows either, it follows the browser.
  */
-import { isLanguage, type Language } from "../../../src/base/languages.ts";
+import { isLanguage, type Language } from "../../../src/shared/languages.ts";
 
 const keys = { own: "lyceum-language", school: "lyceum-school-language" } as const;
 

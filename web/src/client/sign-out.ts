@@ -2,7 +2,7 @@
  * Signing out has two steps, so that it works without a network. The first makes the session useless in this browser.
  * The second ends it at the school, as soon as a page gets through.
  */
-import { signOutCookieName } from "../../../src/base/browser/sign-out-cookie.ts";
+import { signOutCookieName } from "../../../src/shared/sign-out-cookie.ts";
 import { cacheNames } from "../app/service-worker/storage.ts";
 import { CallError, commandOnce } from "./client.ts";
 

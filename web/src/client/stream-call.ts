@@ -1,5 +1,5 @@
 /** Streamed operations. They aren't in `client.ts`, so that the sign-in page doesn't load them. */
-import { eventsOf } from "../../../src/base/stream-events.ts";
+import { eventsOf } from "../../../src/shared/stream-events.ts";
 import { CallError, pathOf, patiently, post, problemIn, readFrom, responseTo } from "./client.ts";
 import type { StreamChunk, StreamInput, StreamName } from "./contract.ts";
 

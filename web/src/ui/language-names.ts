@@ -1,4 +1,4 @@
-import { type Language, languages } from "../../../src/base/languages.ts";
+import { type Language, languages } from "../../../src/shared/languages.ts";
 
 /** A language's name in that language, so that people find theirs on a page that they can't read. */
 export function languageName(language: Language): string {

@@ -4,7 +4,7 @@
  * makes every text longer and adds accents, and `ar-XB` also reads from right to left.
  */
 import { createInstance } from "i18next";
-import { directionOf, isolated } from "../../../src/base/languages.ts";
+import { directionOf, isolated } from "../../../src/shared/languages.ts";
 import { language } from "../client/language.ts";
 import basic from "./en/basic.json";
 

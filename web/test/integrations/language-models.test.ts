@@ -1,7 +1,7 @@
 /** An admin connects a provider, and tries a model on their own course. */
 import assert from "node:assert/strict";
 import test, { after, before } from "node:test";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { agreeableReply } from "#slices/tutor/explanation/testing.ts";
 import { people } from "../../../src/app/demo/school.ts";

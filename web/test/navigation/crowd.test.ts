@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { addressOf, type Page, pages, type Read } from "../../../bench/crowd/pages.ts";
-import { batchPath } from "../../../src/base/batches.ts";
+import { batchPath } from "../../../src/shared/batched-reads.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { openSettled } from "../settled.ts";
 import { soon } from "../soon.ts";

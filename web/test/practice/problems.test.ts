@@ -1,7 +1,7 @@
 /** An instructor confirms a sheet, and a student works on it on a phone. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";

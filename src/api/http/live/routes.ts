@@ -7,10 +7,10 @@ import { type IncomingMessage, type OutgoingHttpHeaders, ServerResponse } from "
 import type { Socket } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { JsonValue } from "#base/json.ts";
-import { eventText } from "#base/stream-events.ts";
 import { parseInput } from "#kernel/declare/problems.ts";
 import type { Caller } from "#kernel/live/connection.ts";
 import { LiveRequest, requestLimits } from "#kernel/live/protocol.ts";
+import { eventText } from "#shared/stream-events.ts";
 import { originOf } from "../origin.ts";
 import { HttpRefusal } from "../problem.ts";
 import type { RouteDependencies } from "../routes.ts";

@@ -1,10 +1,10 @@
 /** The OpenAPI 3.1 document, derived from the operations: inputs, outputs, errors and shared headers. */
 
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { heartbeatMs } from "#base/stream-events.ts";
 import { failureTable, type RefusalKind } from "#kernel/declare/errors.ts";
 import type { DeclaredRefusals, Operation } from "#kernel/declare/operation.ts";
 import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
+import { heartbeatMs } from "#shared/stream-events.ts";
 import { queryFields } from "../query-input.ts";
 import { problemSchema, sharedHeaders, sharedParameters } from "./openapi-components.ts";
 import { ref, SchemaShelf } from "./openapi-schemas.ts";

@@ -1,12 +1,12 @@
 /** Divides the pages of a PDF into strips. Text says where lines are, and pixels say where a cut goes through no ink. */
 import { PDFiumLibrary } from "@hyzyla/pdfium";
+import { legibleToStudents } from "#shared/html/legibility.ts";
 import { type Fragment, fragmentsOf } from "../pages/fragments.ts";
 import { charactersOf } from "../pages/glyphs.ts";
 import { lineOf, lookOf } from "../pages/line-text.ts";
 import { openPdf } from "../pages/open-pdf.ts";
 import { onPage } from "../pages/page-reader.ts";
 import { isRightToLeft } from "../pages/right-to-left.ts";
-import { legibleToStudents } from "../visible/legibility.ts";
 import { drawingOf } from "../visible/pdf-drawing.ts";
 import { sortedGlyphs } from "../visible/pdf-page.ts";
 import { type Bitmap, drawPage } from "./bitmap.ts";

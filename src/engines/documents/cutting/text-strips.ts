@@ -1,14 +1,14 @@
 /** Divides Markdown, notebooks and Office documents into strips of Markdown. */
 import { DomUtils, parseDocument } from "htmlparser2";
 import { z } from "zod";
-import { closesFence, fenceLine, headingLine } from "#base/markdown-blocks.ts";
-import { plainText } from "#base/plain-text.ts";
-import { tableMarkdown } from "../../html/tables.ts";
-import { inAnyLanguage } from "../../prose/languages.ts";
+import { tableMarkdown } from "#shared/html/tables.ts";
+import { closesFence, fenceLine, headingLine } from "#shared/text/markdown-blocks.ts";
+import { shownMarkdown } from "#shared/text/markdown-file.ts";
+import { plainText } from "#shared/text/plain-text.ts";
+import { inAnyLanguage } from "../../text-analysis/languages.ts";
 import { type DocumentFormat, documentFormatOf } from "../documents/formats.ts";
 import { decodeFile } from "../passages/decode.ts";
 import { blocksOfHtml } from "../passages/html.ts";
-import { shownMarkdown } from "../passages/markdown-file.ts";
 import { pictureOf } from "./bitmap.ts";
 import type { Picture, Strip, StrippedFile } from "./cut.ts";
 

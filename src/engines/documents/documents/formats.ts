@@ -1,5 +1,5 @@
 /** The Office documents, books, notebooks and web pages that we can read, by media type. */
-import { notebookType, textTypeOf } from "#base/text-kinds.ts";
+import { notebookType, textTypeOf } from "#shared/text/text-kinds.ts";
 
 export const documentFormats = [
   "docx",

@@ -1,5 +1,5 @@
 /** Splits the text of a formula into identifiers, numbers and operators of MathML. */
-import { escaped } from "../../html/tree.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { attributeOf, childOf, type Xml } from "./xml.ts";
 
 const plain = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";

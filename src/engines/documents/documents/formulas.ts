@@ -1,6 +1,6 @@
 /** Converts formulas from Word and PowerPoint (OMML) to MathML for browsers and to a line of text for search. */
 
-import { escaped } from "../../html/tree.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { tokensOf, typedLetters } from "./formula-tokens.ts";
 import { noteOf } from "./objects.ts";
 import { attributeOf, childOf, childrenOf, nameOf, textIn, type Xml } from "./xml.ts";

@@ -1,6 +1,6 @@
 /** Writes the HTML of a document with everything escaped, and cleans it with a list of allowed elements. */
 import sanitizeHtml from "sanitize-html";
-import { escaped } from "../../html/tree.ts";
+import { escaped } from "#shared/html/tree.ts";
 
 /** Maximum size of all images of a document. After that, their descriptions appear instead. */
 export const imageBytesMax = 16 * 1024 ** 2;

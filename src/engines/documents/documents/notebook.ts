@@ -2,11 +2,11 @@
 import { stripVTControlCharacters } from "node:util";
 import { Marked } from "marked";
 import { z } from "zod";
-import { anyFormulaPattern } from "#base/plain-text.ts";
-import { typedFormula } from "../../html/formulas.ts";
+import { typedFormula } from "#shared/html/formulas.ts";
+import type { Viewer } from "#shared/html/legibility.ts";
+import { escaped, htmlOf } from "#shared/html/tree.ts";
+import { anyFormulaPattern } from "#shared/text/plain-text.ts";
 import { parsePage } from "../../html/parse.ts";
-import { escaped, htmlOf } from "../../html/tree.ts";
-import type { Viewer } from "../visible/legibility.ts";
 import { element } from "./html.ts";
 import { noteOf } from "./objects.ts";
 import type { ReadHtml } from "./read-document.ts";

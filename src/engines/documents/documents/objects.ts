@@ -1,5 +1,5 @@
 /** Charts, diagrams and embedded files. A page can't draw them, so they appear as a note with their text. */
-import { escaped } from "../../html/tree.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { isShownImage } from "./html.ts";
 import type { DocumentParts } from "./parts.ts";
 import { allIn, attributeOf, nameOf, rootOf, textIn, type Xml } from "./xml.ts";

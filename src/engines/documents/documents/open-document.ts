@@ -1,7 +1,7 @@
 /** OpenDocument files. Texts, presentations and sheets use the same elements in `content.xml`. */
 
-import { escaped } from "../../html/tree.ts";
-import { white } from "../visible/legibility.ts";
+import { white } from "#shared/html/legibility.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { type Box, overlaps } from "../visible/pdf-paths.ts";
 import { cleaned } from "./html.ts";
 import { type OpenStyles, pointsOf, stylesOf } from "./open-styles.ts";

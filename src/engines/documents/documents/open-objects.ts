@@ -1,5 +1,5 @@
 /** Formulas, charts and files embedded in OpenDocument. Each is a small document of its own. */
-import { escaped } from "../../html/tree.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { mathElements } from "./html.ts";
 import { noteOf } from "./objects.ts";
 import type { DocumentParts } from "./parts.ts";

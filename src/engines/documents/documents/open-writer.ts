@@ -1,12 +1,12 @@
 /** Writes the content of an OpenDocument text, cell or frame as HTML. */
 
-import { isMonospaceFont } from "../../html/characters.ts";
-import { codeLineCharactersMax } from "../../html/code.ts";
-import { escaped } from "../../html/tree.ts";
+import { isMonospaceFont } from "#shared/html/characters.ts";
+import { codeLineCharactersMax } from "#shared/html/code.ts";
+import type { Viewer } from "#shared/html/legibility.ts";
+import { ListCounter, listItem, numberIn } from "#shared/html/list-labels.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { inFont } from "../passages/formatting.ts";
-import type { Viewer } from "../visible/legibility.ts";
 import { element, imageTypeOf, imageWriter, isShownImage, tableCell, withLooks } from "./html.ts";
-import { ListCounter, listItem, numberIn } from "./list-labels.ts";
 import { noteOf } from "./objects.ts";
 import { openObject } from "./open-objects.ts";
 import { type OpenStyles, pointsOf } from "./open-styles.ts";

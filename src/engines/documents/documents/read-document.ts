@@ -1,6 +1,7 @@
 /** Converts a document to HTML that shows what a person sees in it, runs nothing and loads nothing. */
+
+import { type Legibility, legibleToStudents, type Viewer } from "#shared/html/legibility.ts";
 import { decodeFile } from "../passages/decode.ts";
-import { type Legibility, legibleToStudents, type Viewer } from "../visible/legibility.ts";
 import type { DocumentFormat } from "./formats.ts";
 import { htmlBytesMax } from "./html.ts";
 import { type DocumentParts, openParts, TooMuchInside } from "./parts.ts";

@@ -1,8 +1,8 @@
 /** What the cells of an Excel workbook show (ECMA-376, part 1, 18.8). */
 import { format, formatColor, getFormatDateInfo, getFormatFromId, isDateFormat, parseDate } from "numfmt";
-import { escaped } from "../../html/tree.ts";
+import { type Viewer, white } from "#shared/html/legibility.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { inFont } from "../passages/formatting.ts";
-import { type Viewer, white } from "../visible/legibility.ts";
 import { withLooks } from "./html.ts";
 import { noteOf } from "./objects.ts";
 import { isOn, settingOf } from "./word-styles.ts";

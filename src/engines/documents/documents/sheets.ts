@@ -1,7 +1,7 @@
 /** Excel workbooks: each sheet as a table of what its cells show, formulas as their last result. */
 
-import { escaped } from "../../html/tree.ts";
-import type { Viewer } from "../visible/legibility.ts";
+import type { Viewer } from "#shared/html/legibility.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { type Box, contains } from "../visible/pdf-paths.ts";
 import { cleaned } from "./html.ts";
 import type { DocumentParts } from "./parts.ts";

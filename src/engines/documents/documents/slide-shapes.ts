@@ -1,6 +1,6 @@
 /** The shapes of a PowerPoint slide, with what they inherit from its layout and master (ECMA-376, part 1, 19.3). */
 
-import { white } from "../visible/legibility.ts";
+import { white } from "#shared/html/legibility.ts";
 import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";
 import { allIn, attributeOf, childOf, childrenOf, descend, nameOf, type Xml } from "./xml.ts";
 

@@ -1,12 +1,12 @@
 /** The text of a shape or a cell on a PowerPoint slide (ECMA-376, part 1, 21.1). */
 
-import { isMonospaceFont } from "../../html/characters.ts";
-import { escaped } from "../../html/tree.ts";
+import { isMonospaceFont } from "#shared/html/characters.ts";
+import type { Viewer } from "#shared/html/legibility.ts";
+import { ListCounter, numberIn } from "#shared/html/list-labels.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { inFont } from "../passages/formatting.ts";
-import type { Viewer } from "../visible/legibility.ts";
 import { formulaHtml } from "./formulas.ts";
 import { withLooks } from "./html.ts";
-import { ListCounter, numberIn } from "./list-labels.ts";
 import { colorIn, type Shape, type SlideParts } from "./slide-shapes.ts";
 import { allIn, childOf, childrenOf, descend, nameOf, textIn, type Xml } from "./xml.ts";
 

@@ -1,9 +1,9 @@
 /** PowerPoint presentations: the text of each slide, in order. Speaker notes are private and left out. */
 
-import type { Viewer } from "../visible/legibility.ts";
+import type { Viewer } from "#shared/html/legibility.ts";
+import { listItem } from "#shared/html/list-labels.ts";
 import { type Box, overlaps } from "../visible/pdf-paths.ts";
 import { cleaned, element, imageTypeOf, imageWriter, tableCell } from "./html.ts";
-import { listItem } from "./list-labels.ts";
 import { embeddedNote, noteAt, type ObjectNotes, objectNotes } from "./objects.ts";
 import type { DocumentParts } from "./parts.ts";
 import type { ReadFormat } from "./read-document.ts";

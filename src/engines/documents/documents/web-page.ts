@@ -1,10 +1,9 @@
 /** Uploaded web pages, chapters of books and cells of notebooks, as HTML for our own pages. */
 import { DomUtils } from "htmlparser2";
 import temml from "temml";
-import { convertHtml } from "../../html/convert.ts";
-import { cascade } from "../../html/css-cascade.ts";
-import { isLostFormula } from "../../html/formulas.ts";
-import { type Page, parsePage, treeOf } from "../../html/parse.ts";
+import { convertHtml } from "#shared/html/convert.ts";
+import { isLostFormula } from "#shared/html/formulas.ts";
+import type { Viewer } from "#shared/html/legibility.ts";
 import {
   elementsIn,
   escaped,
@@ -13,9 +12,10 @@ import {
   isEmbedded,
   newElement,
   textOf,
-} from "../../html/tree.ts";
+} from "#shared/html/tree.ts";
+import { cascade } from "../../html/css-cascade.ts";
+import { type Page, parsePage, treeOf } from "../../html/parse.ts";
 import { inFont } from "../passages/formatting.ts";
-import type { Viewer } from "../visible/legibility.ts";
 import { cleaned } from "./html.ts";
 import { noteOf } from "./objects.ts";
 

@@ -5,7 +5,7 @@
  */
 import { buffer } from "node:stream/consumers";
 import { ZipFile } from "yazl";
-import { escaped } from "../../html/tree.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { removeHiddenRuns } from "../visible/word.ts";
 import { formulaHtml } from "./formulas.ts";
 import { embeddedNote, noteAt, type ObjectNotes, objectNotes } from "./objects.ts";

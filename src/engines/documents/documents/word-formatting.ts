@@ -1,7 +1,7 @@
 /** Rewrites what Mammoth would overlook in a Word document: formatting from styles, symbol fonts, fields and gaps. */
 
-import { isMonospaceFont } from "../../html/characters.ts";
-import { codeLineCharactersMax } from "../../html/code.ts";
+import { isMonospaceFont } from "#shared/html/characters.ts";
+import { codeLineCharactersMax } from "#shared/html/code.ts";
 import { inFont } from "../passages/formatting.ts";
 import { isOn, settingOf, type WordStyles } from "./word-styles.ts";
 import { allIn, childOf, childrenOf, descend, nameOf, rootOf, textIn, type Xml } from "./xml.ts";

@@ -1,5 +1,5 @@
 /** The numbers of Word's lists and headings (ECMA-376, part 1, 17.9). Mammoth starts again at 1 after every paragraph. */
-import { ListCounter, numberIn } from "./list-labels.ts";
+import { ListCounter, numberIn } from "#shared/html/list-labels.ts";
 import { isOn, settingOf, type WordStyles } from "./word-styles.ts";
 import { attributeOf, childrenOf, descend, type Xml } from "./xml.ts";
 

@@ -1,6 +1,6 @@
 /** Word documents. */
 import mammoth from "mammoth";
-import { escaped } from "../../html/tree.ts";
+import { escaped } from "#shared/html/tree.ts";
 import { cleaned, idPrefix, imageWriter } from "./html.ts";
 import type { ReadFormat } from "./read-document.ts";
 import { redrawnWord } from "./word-drawings.ts";

@@ -1,5 +1,5 @@
 /** The process behind `withoutMetadata`. It only loads the library for its kind of file. */
-import { notebookType } from "#base/text-kinds.ts";
+import { notebookType } from "#shared/text/text-kinds.ts";
 import { readerArguments, serveReader } from "../far-side.ts";
 import { cleanImage } from "./image.ts";
 

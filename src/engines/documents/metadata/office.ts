@@ -1,7 +1,7 @@
 /** Removes the properties of an Office or OpenDocument file, local paths, and the authors of comments, changes and photos. */
 import { DOMParser, type Element, XMLSerializer } from "@xmldom/xmldom";
 import JSZip from "jszip";
-import { decodeText } from "#base/text-kinds.ts";
+import { decodeText } from "#shared/text/text-kinds.ts";
 import { openParts } from "../documents/parts.ts";
 import { cleanImage } from "./image.ts";
 

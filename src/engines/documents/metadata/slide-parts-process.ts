@@ -1,7 +1,7 @@
 /** The process behind `selfContained`. It keeps what is known to be safe, because LibreOffice goes by content, not by names. */
 import { DOMParser, onErrorStopParsing, XMLSerializer } from "@xmldom/xmldom";
 import JSZip from "jszip";
-import { decodeText } from "#base/text-kinds.ts";
+import { decodeText } from "#shared/text/text-kinds.ts";
 import { openParts } from "../documents/parts.ts";
 import { serveReader } from "../far-side.ts";
 

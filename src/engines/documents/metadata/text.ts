@@ -1,6 +1,6 @@
 /** Text files that are only what a person typed, and notebooks rebuilt from the parts that we know. */
 import { z } from "zod";
-import { decodeText } from "#base/text-kinds.ts";
+import { decodeText } from "#shared/text/text-kinds.ts";
 import { cleanImage } from "./image.ts";
 
 /** How markup, JSON, RTF and PostScript begin, and what binary or embedded files contain. Programs put names in those. */

@@ -1,5 +1,5 @@
 /** Makes a copy of a file that doesn't say who made it. What a person wrote on the page stays as it is. */
-import { languageOf, textTypeOf } from "#base/text-kinds.ts";
+import { languageOf, textTypeOf } from "#shared/text/text-kinds.ts";
 import { type DocumentReader, documentFormatOf } from "../port.ts";
 
 const program = new URL("./metadata-process.ts", import.meta.url);

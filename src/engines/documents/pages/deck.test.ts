@@ -1,9 +1,9 @@
 /** Slides in a PDF, a web page and Markdown from a site's generator. */
 import assert from "node:assert/strict";
 import test from "node:test";
+import { shownMarkdown } from "#shared/text/markdown-file.ts";
 import { readDocumentBytes } from "../documents/read-document.ts";
 import { blocksOfHtml } from "../passages/html.ts";
-import { shownMarkdown } from "../passages/markdown-file.ts";
 import { passagesOfBlocks } from "../passages/passages.ts";
 import { blocksOfPdf } from "./deck.ts";
 import type { Line } from "./layout.ts";

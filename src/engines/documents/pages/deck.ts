@@ -1,6 +1,6 @@
 /** A PDF whose pages are slides. Students see each slide as a picture, so its text only has to find it. */
-import { asSlide, pagePlace } from "#base/place-address.ts";
-import { wordsOf } from "../../prose/wording.ts";
+import { asSlide, pagePlace } from "#shared/place-address.ts";
+import { wordsOf } from "../../text-analysis/wording.ts";
 import { asMarkdown, type Block } from "../passages/blocks.ts";
 import { asPicture } from "./formulas.ts";
 import { lineJoiner } from "./hyphens.ts";

@@ -2,7 +2,7 @@
  * Formulas in a PDF are only glyphs and lines. We write them in one line for search, but can't be sure of that, so
  * quotations show a picture of the page in their place.
  */
-import { pagePictureId } from "#base/place-address.ts";
+import { pagePictureId } from "#shared/place-address.ts";
 import { asMarkdown } from "../passages/blocks.ts";
 import { type Box, boxAround } from "../visible/pdf-paths.ts";
 import type { Fragment } from "./fragments.ts";

@@ -1,5 +1,5 @@
 /** Finds headings, paragraphs and code in printed pages, which only say where each line is. */
-import { pagePlace } from "#base/place-address.ts";
+import { pagePlace } from "#shared/place-address.ts";
 import { type Block, rowBlocks } from "../passages/blocks.ts";
 import { type JoinLines, lineJoiner } from "./hyphens.ts";
 import { printedNumbers } from "./page-numbers.ts";

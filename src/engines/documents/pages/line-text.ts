@@ -1,6 +1,7 @@
 /** Writes a line of glyphs as text: with its spaces, superscripts, bold terms, code and struck words. */
-import { plainInlineText } from "#base/plain-text.ts";
-import type { Script } from "../../html/characters.ts";
+
+import type { Script } from "#shared/html/characters.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 import { asCodeSpan, asMarkdown, between } from "../passages/blocks.ts";
 import { asScript, asStruck } from "../passages/formatting.ts";
 import type { Box } from "../visible/pdf-paths.ts";

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import type Tesseract from "tesseract.js";
-import { isLanguage, type Language } from "#base/languages.ts";
+import { isLanguage, type Language } from "#shared/languages.ts";
 
 /** Each model is the package `@tesseract.js-data/NAME`. Those for the Latin alphabet read English too. */
 const models: Readonly<Record<Language, { readonly name: string; readonly isLatin: boolean }>> = {

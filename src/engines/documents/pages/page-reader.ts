@@ -1,6 +1,6 @@
 /** Reads the text that a student sees on the pages of a PDF. */
 import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { legibleToGraders, legibleToStudents, white } from "../visible/legibility.ts";
+import { legibleToGraders, legibleToStudents, white } from "#shared/html/legibility.ts";
 import { type Area, drawingOf, type Glyph } from "../visible/pdf-drawing.ts";
 import { hasRoom, sortedGlyphs } from "../visible/pdf-page.ts";
 import { type Box, contains, overlaps } from "../visible/pdf-paths.ts";

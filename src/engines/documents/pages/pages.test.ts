@@ -1,7 +1,7 @@
 /** What is read from a PDF is what its page shows. Most cases are faults that people reported about other products. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readPagePicture, readPlace } from "#base/place-address.ts";
+import { readPagePicture, readPlace } from "#shared/place-address.ts";
 import type { Printed } from "../sample-pdfs.ts";
 import { grid, lines, passagesOf, rule, shown } from "./sample-pages.ts";
 

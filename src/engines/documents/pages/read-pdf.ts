@@ -1,7 +1,8 @@
 /** Reads the pages of a PDF: their text, and by OCR those that are only a picture. */
+
+import { isWorthMentioning } from "#shared/html/legibility.ts";
 import { handOver, isTimeShort, type Read, sendPassages } from "../far-side.ts";
 import { textBytesMax } from "../port.ts";
-import { isWorthMentioning } from "../visible/legibility.ts";
 import { blocksOfPdf } from "./deck.ts";
 import { type Line, type PrintedPage, usualSize } from "./layout.ts";
 import { recognize } from "./ocr.ts";

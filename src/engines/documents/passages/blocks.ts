@@ -1,8 +1,8 @@
 /** What every kind of file is read into, before it is split into passages. */
-import { plainInlineText } from "#base/plain-text.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 
 export type Block = {
-  /** Such as `page=3`. See `src/base/place-address.ts`. */
+  /** Such as `page=3`. See `src/shared/place-address.ts`. */
   readonly place: string;
 } & (
   | { readonly kind: "heading"; readonly level: number; readonly title: string }

@@ -1,4 +1,4 @@
-import { type DecodedText, decodeWithDetector } from "#base/text-encoding.ts";
+import { type DecodedText, decodeWithDetector } from "#shared/text/text-encoding.ts";
 
 /** The text of a file in any encoding. */
 export function decodeFile(bytes: Uint8Array): Promise<DecodedText> {

@@ -1,8 +1,8 @@
 /** Formatting that changes what a text says, written as characters, so that it survives in plain text. */
 
 import { codePoint } from "dingbat-to-unicode";
-import { inScript, type Script, scriptSigns, symbolReader } from "../../html/characters.ts";
-import { sentenceSeam } from "../../prose/sentence-ends.ts";
+import { inScript, type Script, scriptSigns, symbolReader } from "#shared/html/characters.ts";
+import { sentenceSeam } from "../../text-analysis/sentence-ends.ts";
 import { asMarkdown, between } from "./blocks.ts";
 
 /** A superscript or subscript in Markdown: `10⁶` and `H₂O`, or `e^(iπ)` if Unicode has no such characters. */

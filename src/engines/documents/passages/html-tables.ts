@@ -1,6 +1,7 @@
 /** The rows of an HTML table with a value in each column, so that each row makes sense alone. */
+
+import { isTitle, repeatedCharactersMax, spreadCells } from "#shared/html/tables.ts";
 import type { ParsedElement as Element } from "../../html/parse.ts";
-import { isTitle, repeatedCharactersMax, spreadCells } from "../../html/tables.ts";
 
 interface Cell {
   readonly markdown: string;

@@ -1,10 +1,10 @@
 /** The cleaned HTML of a document. Its headings and pictures are numbered like the page numbers them. */
 import { DomUtils, parseDocument } from "htmlparser2";
-import { asSlide } from "#base/place-address.ts";
-import { plainInlineText } from "#base/plain-text.ts";
-import { formulaMarkdown } from "../../html/formulas.ts";
+import { formulaMarkdown } from "#shared/html/formulas.ts";
+import { texOf } from "#shared/html/tex.ts";
+import { asSlide } from "#shared/place-address.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 import { type ParsedElement as Element, treeOf } from "../../html/parse.ts";
-import { texOf } from "../../html/tex.ts";
 import type { ReadHtml } from "../documents/read-document.ts";
 import { asCodeSpan, asMarkdown, type Block, between, namedCells, rowBlocks } from "./blocks.ts";
 import { asScript, asStruck } from "./formatting.ts";

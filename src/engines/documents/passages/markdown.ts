@@ -1,7 +1,8 @@
 /** Markdown files and typed pages. Each passage opens at its heading. */
-import { cellsOf, markdownBlocks } from "#base/markdown-blocks.ts";
-import { plainInlineText } from "#base/plain-text.ts";
+
 import type { IndexEntry } from "#engines/text-index/port.ts";
+import { cellsOf, markdownBlocks } from "#shared/text/markdown-blocks.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 import { type Block, rowBlocks } from "./blocks.ts";
 import { passagesOfBlocks } from "./passages.ts";
 

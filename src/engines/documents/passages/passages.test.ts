@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { plainText } from "#base/plain-text.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { createDocumentReader } from "../document-reader.ts";
 import { cleaned } from "../documents/html.ts";
 import { blocksOfPages, type Line } from "../pages/layout.ts";

@@ -3,10 +3,10 @@
  * crosses a heading or a page, so that its place is exact. A slide is one passage.
  */
 
-import { isSlide, readPlace } from "#base/place-address.ts";
-import { plainText } from "#base/plain-text.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
-import { sentenceSeam } from "../../prose/sentence-ends.ts";
+import { isSlide, readPlace } from "#shared/place-address.ts";
+import { plainText } from "#shared/text/plain-text.ts";
+import { sentenceSeam } from "../../text-analysis/sentence-ends.ts";
 import { type Block, rowText } from "./blocks.ts";
 
 const wordsMin = 60;

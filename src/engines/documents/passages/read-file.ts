@@ -2,9 +2,9 @@
 
 import { open } from "node:fs/promises";
 import { basename } from "node:path";
-import type { Language } from "#base/languages.ts";
 import { mediaTypeOf } from "#engines/blobs/local/media-type.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
+import type { Language } from "#shared/languages.ts";
 import { createDocumentReader } from "../document-reader.ts";
 import { type DocumentReader, readingTypeOf, UnreadableFile } from "../port.ts";
 

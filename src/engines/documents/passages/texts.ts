@@ -1,11 +1,11 @@
 /** Text files: Markdown, subtitles, tables, source code and plain text. */
 
-import { speechOf } from "#base/subtitles.ts";
-import { languageOf } from "#base/text-kinds.ts";
+import { shownMarkdown } from "#shared/text/markdown-file.ts";
+import { speechOf } from "#shared/text/subtitles.ts";
+import { languageOf } from "#shared/text/text-kinds.ts";
 import { UnreadableFile } from "../port.ts";
 import { asMarkdown, type Block, rowBlocks } from "./blocks.ts";
 import { blocksOfMarkdown } from "./markdown.ts";
-import { shownMarkdown } from "./markdown-file.ts";
 
 /** The blocks of a file whose type is from `textTypeOf`. */
 export async function blocksOfText(text: string, textType: string): Promise<Iterable<Block>> {

@@ -1,8 +1,9 @@
 /** Office documents and web pages, without what they hide. */
+
+import { legibleToGraders } from "#shared/html/legibility.ts";
 import type { DocumentFormat } from "../documents/formats.ts";
 import { readDocumentBytes } from "../documents/read-document.ts";
 import { blocksOfHtml } from "../passages/html.ts";
-import { legibleToGraders } from "./legibility.ts";
 import { type Seen, seen, textOfBlocks } from "./seen.ts";
 
 /** With less text for each picture, the work is probably in the pictures. */

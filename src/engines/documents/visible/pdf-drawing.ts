@@ -1,8 +1,8 @@
 /** Follows the drawing commands of a page (ISO 32000-1, 8.4 and 9.4), because pdf.js's text has no colors. */
 import { OPS, type PDFPageProxy, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { white } from "#shared/html/legibility.ts";
 import { withActualText } from "../pages/actual-text.ts";
 import type { PlacedText } from "../pages/glyphs.ts";
-import { white } from "./legibility.ts";
 import { type DrawnGlyph, placedText } from "./pdf-glyphs.ts";
 import {
   type Box,

@@ -1,6 +1,6 @@
 /** Where a glyph lands on the page (ISO 32000-1, 9.4.4). */
 
-import { isMonospaceFont } from "../../html/characters.ts";
+import { isMonospaceFont } from "#shared/html/characters.ts";
 import type { Font } from "../pages/glyphs.ts";
 import { pointAt } from "./pdf-paths.ts";
 

@@ -1,6 +1,6 @@
 /** Tells which glyphs of a page can be seen: not white, tiny, covered, invisible or off the page. */
 
-import { type Legibility, white } from "./legibility.ts";
+import { type Legibility, white } from "#shared/html/legibility.ts";
 import type { Area, Drawing, Glyph } from "./pdf-drawing.ts";
 import { contains } from "./pdf-paths.ts";
 

@@ -1,5 +1,6 @@
 /** A PDF as a person sees it: without white, tiny, covered, invisible and off-page text, and with its scans. */
 import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { legibleToGraders, white } from "#shared/html/legibility.ts";
 import { isTimeShort } from "../far-side.ts";
 import { withComposedSigns } from "../pages/composed-signs.ts";
 import { garbled } from "../pages/glyphs.ts";
@@ -9,7 +10,6 @@ import { scanCharactersMax } from "../pages/page-reader.ts";
 import { scansOf } from "../pages/pdf-scans.ts";
 import { linesOf } from "../pages/pdf-text.ts";
 import { charactersIn } from "../pages/read-pdf.ts";
-import { legibleToGraders, white } from "./legibility.ts";
 import { type Area, drawingOf, type Glyph } from "./pdf-drawing.ts";
 import { sortedGlyphs } from "./pdf-page.ts";
 import { contains } from "./pdf-paths.ts";

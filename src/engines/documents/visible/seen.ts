@@ -1,10 +1,11 @@
 /** What the readers of submitted files share: the form of their result. */
-import { plainText } from "#base/plain-text.ts";
-import { languageOf } from "#base/text-kinds.ts";
+
+import { isWorthMentioning } from "#shared/html/legibility.ts";
+import { plainText } from "#shared/text/plain-text.ts";
+import { languageOf } from "#shared/text/text-kinds.ts";
 import { type Block, rowText } from "../passages/blocks.ts";
 import { decodeFile } from "../passages/decode.ts";
 import type { VisibleText } from "../port.ts";
-import { isWorthMentioning } from "./legibility.ts";
 
 export interface Seen {
   readonly kind: "seen";

@@ -1,6 +1,7 @@
 /** The colors of a Word document, which can be numbers or come from its theme (ECMA-376, part 1, 17.3.2.6 and 17.3.5). */
+
+import { channels, hexColor } from "#shared/html/legibility.ts";
 import { allIn, attributeOf, childOf, childrenOf, type Xml } from "../documents/xml.ts";
-import { channels, hexColor } from "./legibility.ts";
 
 /** Six hexadecimal digits. Undefined if none is set, and null if we can't tell which. */
 export type WordColor = string | null | undefined;

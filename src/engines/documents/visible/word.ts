@@ -1,7 +1,8 @@
 /** Takes the runs that no one sees out of a Word document (ECMA-376, part 1, 17.3.2). */
+
+import { type Viewer, white } from "#shared/html/legibility.ts";
 import { isOn, settingOf, type WordStyles } from "../documents/word-styles.ts";
 import { allIn, descend, nameOf, textIn, type Xml } from "../documents/xml.ts";
-import { type Viewer, white } from "./legibility.ts";
 import { uncheckedCharactersMin } from "./seen.ts";
 import { wordColors } from "./word-colors.ts";
 

@@ -2,7 +2,7 @@
 
 import { crc32 } from "node:zlib";
 import { withoutHidden } from "#base/folding.ts";
-import type { Language } from "#base/languages.ts";
+import type { Language } from "#shared/languages.ts";
 import type { IndexEntry } from "../port.ts";
 import { stemsOf } from "./stems.ts";
 import { quotedKeywords, searchTerms } from "./terms.ts";

@@ -4,7 +4,7 @@
  */
 
 import { present } from "#base/assert.ts";
-import type { Language } from "#base/languages.ts";
+import type { Language } from "#shared/languages.ts";
 import type { Ranking, RankQuestion, Scores } from "../port.ts";
 import { stopTermsIn, withCompoundsSplit } from "./question-terms.ts";
 import { scanFor } from "./scan.ts";

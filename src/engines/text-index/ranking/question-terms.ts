@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { foldText } from "#base/folding.ts";
-import { type Language, languages } from "#base/languages.ts";
+import { type Language, languages } from "#shared/languages.ts";
 import type { Segment } from "./segments.ts";
 import { stemsOf } from "./stems.ts";
 import { termCodesFor } from "./term-codes.ts";

@@ -5,8 +5,8 @@
 
 import type { DatabaseSync } from "node:sqlite";
 import { LRUCache } from "lru-cache";
-import { isLanguage, type Language } from "#base/languages.ts";
 import { cacheWithShare } from "#base/workers/memory.ts";
+import { isLanguage, type Language } from "#shared/languages.ts";
 import type { AllowedSource } from "../port.ts";
 import { type Analysis, countMax } from "./analysis.ts";
 import { joinVectors } from "./vectors.ts";

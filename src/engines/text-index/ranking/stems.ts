@@ -7,7 +7,7 @@ import { stemmer as french } from "@orama/stemmers/french";
 import { stemmer as german } from "@orama/stemmers/german";
 import { stemmer as spanish } from "@orama/stemmers/spanish";
 import { foldText } from "#base/folding.ts";
-import type { Language } from "#base/languages.ts";
+import type { Language } from "#shared/languages.ts";
 import { searchTerms, termsBy } from "./terms.ts";
 
 const stemmers: Readonly<Record<Language, ((word: string) => string) | null>> = {

@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { manages } from "#slices/courses/api.ts";
 import { hasWork } from "../guards/assistant-limits.ts";
 import { kindOf } from "../kind.ts";
-import { teachesAnyActivity } from "../policy.ts";
+import { isStaffOfAnyActivity } from "../policy.ts";
 import { activityIdField, CourseActivity } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { activitiesByIds, moveToTrash, setDeleted } from "./rows.ts";
@@ -17,7 +17,7 @@ export const deleteActivity = operation({
   kind: "command",
   input: z.strictObject({ activityId: activityIdField }),
   output: z.object({ activityId: z.string() }),
-  policy: teachesAnyActivity,
+  policy: isStaffOfAnyActivity,
   async handle(context) {
     const { tx, now, slices } = context;
     const { row, access } = context.found;
@@ -40,7 +40,7 @@ export const restoreActivity = operation({
   kind: "command",
   input: z.strictObject({ activityId: activityIdField }),
   output: CourseActivity,
-  policy: teachesAnyActivity,
+  policy: isStaffOfAnyActivity,
   async handle(context) {
     const { tx, slices } = context;
     const { row } = context.found;

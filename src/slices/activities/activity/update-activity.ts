@@ -9,14 +9,14 @@ import { lineField } from "#kernel/declare/line-field.ts";
 import {
   AssignTo,
   courseIdField,
+  isCourseStaff,
   requireVersion,
   saveAssignTo,
-  teachesCourse,
   versionField,
 } from "#slices/courses/api.ts";
 import type { ActivityChanges, ActivityCommand } from "../kind.ts";
 import { canBeDraft, isPlaceable, kindOf } from "../kind.ts";
-import { anyActivityRows, teachesActivity } from "../policy.ts";
+import { anyActivityRows, isStaffOfActivity } from "../policy.ts";
 import {
   activityIdField,
   CourseActivity,
@@ -118,7 +118,7 @@ export const updateActivity = operation({
     countsInTotal: z.boolean().optional().meta({ description: "False leaves it out of the total." }),
   }),
   output: CourseActivity,
-  policy: teachesActivity,
+  policy: isStaffOfActivity,
   refusals,
   async handle(context) {
     const { row } = context.found;
@@ -147,7 +147,7 @@ export const changeDates = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, changes: z.array(DateChange).min(1).max(100) }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals,
   async handle(context) {
     const { input, tx } = context;

@@ -3,7 +3,6 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { cleanLine } from "#base/folding.ts";
-import { translatable } from "#base/languages.ts";
 import { pathField } from "#contributions/subject.ts";
 import { translator } from "#engines/translations/translations.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -12,6 +11,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import type { Policy } from "#kernel/declare/policy.ts";
 import { both } from "#kernel/declare/policy.ts";
+import { translatable } from "#shared/languages.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import {
   assignToOf,
@@ -19,8 +19,8 @@ import {
   copyStepOf,
   idField,
   insertAssignTo,
+  isCourseStaff,
   plannedIds,
-  teachesCourse,
 } from "#slices/courses/api.ts";
 import { languageOf } from "#slices/identity/api.ts";
 import { activitiesByIds, activitiesIn, setActivity } from "../activity/rows.ts";
@@ -28,7 +28,7 @@ import { shownActivity } from "../activity/shown-activities.ts";
 import { topIdOf } from "../activity/visibility.ts";
 import type { ActivityCommand } from "../kind.ts";
 import { canBeDraft, canBeDuplicated, kindOf, pathsOf } from "../kind.ts";
-import { readsWholeActivity, teachesActivity } from "../policy.ts";
+import { isStaffOfActivity, readsWholeActivity } from "../policy.ts";
 import { activityIdField, CourseActivity, titleLengthMax } from "../schema.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -105,7 +105,7 @@ export const duplicateActivity = operation({
     ).optional(),
   }),
   output: CourseActivity,
-  policy: teachesActivity,
+  policy: isStaffOfActivity,
   refusals,
   async handle(context) {
     const { input, found, tx, actor } = context;
@@ -129,7 +129,7 @@ const teachesBoth: Policy<
   async decide(question) {
     const source = await readsWholeActivity.decide(question);
     if (!source.allowed) return source;
-    const target = await teachesCourse.decide({
+    const target = await isCourseStaff.decide({
       ...question,
       input: { courseId: question.input.toCourseId },
     });

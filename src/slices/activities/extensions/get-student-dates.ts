@@ -2,7 +2,7 @@ import { z } from "zod";
 import { personField } from "#kernel/access/person-field.ts";
 import { idField, loadAssigned } from "#slices/courses/api.ts";
 import { kindOf } from "../kind.ts";
-import { teachesActivity } from "../policy.ts";
+import { isStaffOfActivity } from "../policy.ts";
 import { activityIdField, CourseActivity } from "../schema.ts";
 import { shownDates, termsOf } from "../standing/dates.ts";
 import { operation } from "../tables.ts";
@@ -20,7 +20,7 @@ export const getStudentDates = operation({
     groupId: idField("the group, if groups submit together").optional(),
   }),
   output: z.object(CourseActivity.pick({ opensAt: true, dueAt: true, closesAt: true }).shape),
-  policy: teachesActivity,
+  policy: isStaffOfActivity,
   async handle({ input, found: { row, courseId }, db, slices }) {
     const ownerId = await requireOwner(db, row, input);
     const kind = kindOf(slices, row);

@@ -11,9 +11,9 @@ import {
   courseIdField,
   groupsByIds,
   idField,
+  isCourseStaff,
   loadAssigned,
   membersOfGroups,
-  teachesCourse,
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
@@ -87,7 +87,7 @@ export const listExtensions = operation({
     ...pageFields,
   }),
   output: pageOf(ActivityExtension),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, activityId, studentId, ...page }, found, db, slices }) {
     const activities = new Map((await activitiesIn(db, [courseId])).map((row) => [row.id, row]));
     const asked = activities.get(activityId ?? "");
@@ -173,7 +173,7 @@ export const setExtension = operation({
     extensionId: z.string(),
     warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle(context) {
     const { input, tx, slices } = context;
     const { courseId, activityId } = input;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { answersPerCallMax, BatchOutcome, runIdField, SeenAnswer, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { decide, decisionRefusals, eachUnchanged, loadAnswers, seenProposal } from "./decide.ts";
@@ -18,7 +18,7 @@ export const acceptProposals = operation({
       .meta({ description: "The proposals as you saw them." }),
   }),
   output: BatchOutcome,
-  policy: teachesTask,
+  policy: isStaffOfTask,
   refusals: decisionRefusals,
   async handle(context) {
     const { task, entries } = await loadAnswers(context, context.input.answers);

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { feedbackLengthMax } from "#slices/assignments/api.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { answersPerCallMax, BatchOutcome, notesLengthMax, SeenAnswer, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { decidingIn, decisionRefusals, eachUnchanged, loadAnswers } from "./decide.ts";
@@ -16,7 +16,7 @@ export const addFeedback = operation({
     text: z.string().trim().min(1).max(notesLengthMax).meta({ description: "Plain text or Markdown." }),
   }),
   output: BatchOutcome,
-  policy: teachesTask,
+  policy: isStaffOfTask,
   refusals: decisionRefusals,
   async handle(context) {
     const { answers, text } = context.input;

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { ChosenLevelInput, criteriaMax, feedbackField, pointsField } from "#slices/assignments/api.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { AnswerLine, runIdField, SeenAnswer, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { lineOf, loadEntries, requireEntry } from "../task/entries.ts";
@@ -25,7 +25,7 @@ export const decideGrade = operation({
     feedback: feedbackField.default(""),
   }),
   output: AnswerLine,
-  policy: teachesTask,
+  policy: isStaffOfTask,
   refusals: { ...decisionRefusals, proposal_outdated: "conflict" },
   async handle(context) {
     const { answerId, version, runId, points, levels, feedback } = context.input;

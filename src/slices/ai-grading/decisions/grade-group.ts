@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { answersPerCallMax, BatchOutcome, SeenAnswer, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { groupOf, requireEntry } from "../task/entries.ts";
@@ -21,7 +21,7 @@ export const gradeGroup = operation({
       .meta({ description: "Answers from its group." }),
   }),
   output: BatchOutcome,
-  policy: teachesTask,
+  policy: isStaffOfTask,
   refusals: decisionRefusals,
   async handle(context) {
     const { input } = context;

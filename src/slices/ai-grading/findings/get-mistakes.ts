@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
 import { exactTime } from "#base/time.ts";
 import { pathField } from "#contributions/subject.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { materialSubject, openToAllStudents } from "#slices/materials/api.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { AnswerLine, modelField, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { byCopy, lineOf, loadEntries } from "../task/entries.ts";
@@ -41,7 +41,7 @@ export const getMistakes = operation({
     covered: z.int().meta({ description: "How many answers were looked at." }),
     mistakes: z.array(Mistake),
   }),
-  policy: teachesTask,
+  policy: isStaffOfTask,
   async handle({ found: { row, courseId }, db, slices, actor, now }) {
     const report = await loadReport(db, row.id, "mistakes");
     if (report === null) return { madeAt: null, model: null, covered: 0, mistakes: [] };

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { byCopy, type Entry, loadEntries } from "../task/entries.ts";
@@ -33,7 +33,7 @@ export const getSimilarity = operation({
     pairs: z.array(Pair).meta({ description: "The most similar first." }),
     leftOut: z.int().meta({ description: "How many less similar pairs didn't fit in the report." }),
   }),
-  policy: teachesTask,
+  policy: isStaffOfTask,
   async handle({ found: { row }, db, slices }) {
     const report = await loadReport(db, row.id, "similarity");
     if (report === null) return { madeAt: null, covered: 0, pairs: [], leftOut: 0 };

@@ -1,8 +1,8 @@
 /** Grading with a chat model. It only chooses levels. Code checks its evidence, compares its runs and adds up the points. */
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import type { ChatModel } from "#engines/chat/port.ts";
-import { tagged } from "#engines/chat/untrusted.ts";
+import type { ChatModel } from "#engines/language-models/port.ts";
+import { tagged } from "#engines/language-models/untrusted.ts";
 import { searchTerms } from "#engines/text-index/ranking/terms.ts";
 import { type Example, exampleParts } from "./examples.ts";
 import { pacer } from "./pace.ts";

@@ -1,5 +1,5 @@
 /** Shows a chat model how the instructor grades. */
-import { tagged } from "#engines/chat/untrusted.ts";
+import { tagged } from "#engines/language-models/untrusted.ts";
 import type { Pause } from "./pace.ts";
 import { screen } from "./screen.ts";
 import { type Answer, type Grade, type GradingTask, levelIn } from "./task.ts";

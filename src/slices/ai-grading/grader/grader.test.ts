@@ -1,8 +1,8 @@
 /** Compares by words alone, so that no embedding model has to start. `npm run eval -- --grading` measures the quality. */
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
-import { type Reply, startModelServer } from "#engines/chat/testing/model-server.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
+import { type Reply, startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { agreementOf } from "./agreement.ts";
 import { answerSpace } from "./answer-space.ts";
 import { proposeByModel } from "./by-model.ts";

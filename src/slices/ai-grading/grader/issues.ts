@@ -1,8 +1,8 @@
 /** Finds the mistakes that recur. Each answer that is counted has a quotation, so no count is a model's guess. */
 import { z } from "zod";
-import type { ChatModel } from "#engines/chat/port.ts";
-import { isInjection, tagged } from "#engines/chat/untrusted.ts";
-import { sentenceGap } from "#engines/prose/sentence-ends.ts";
+import type { ChatModel } from "#engines/language-models/port.ts";
+import { isInjection, tagged } from "#engines/language-models/untrusted.ts";
+import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
 import type { Issue } from "../stored-values.ts";
 import { type AnswerSpace, answerSpace, type OnProgress, type Point, similarity } from "./answer-space.ts";
 import { nearest } from "./groups.ts";

@@ -1,7 +1,7 @@
 /** How the grader calls a chat model. The system message only has our own text. */
-import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
-import { loadPrompt } from "#engines/chat/prompts.ts";
-import { tagged } from "#engines/chat/untrusted.ts";
+import { type ChatRequest, ModelFailure } from "#engines/language-models/port.ts";
+import { loadPrompt } from "#engines/language-models/prompts.ts";
+import { tagged } from "#engines/language-models/untrusted.ts";
 import type { GradingTask } from "./task.ts";
 
 /** The task comes first and the work last, so a server can reuse what it has read. `parts` are made with `tagged`. */

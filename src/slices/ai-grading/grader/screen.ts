@@ -1,7 +1,7 @@
 /** Decides, without any model, what of an answer is graded and whether a person has to read it. */
 import { sanitizeText, withoutHidden } from "#base/folding.ts";
-import { isInjection } from "#engines/chat/untrusted.ts";
-import { sentenceGap } from "#engines/prose/sentence-ends.ts";
+import { isInjection } from "#engines/language-models/untrusted.ts";
+import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
 import { countWords, hiddenWordsMin, splitFormulas } from "./hidden-in-formulas.ts";
 import { wordsIn } from "./quotes.ts";
 import { type Answer, answerCharactersMax, type Concern, type GradingTask } from "./task.ts";

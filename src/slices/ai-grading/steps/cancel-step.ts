@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { cancelActiveStep } from "../task/task.ts";
@@ -11,7 +11,7 @@ export const cancelStep = operation({
   kind: "command",
   input: z.strictObject({ taskId: taskIdField }),
   output: z.object({}),
-  policy: teachesTask,
+  policy: isStaffOfTask,
   async handle({ found: { row }, tx, now }) {
     await cancelActiveStep(tx, row, now);
     return {};

@@ -1,7 +1,7 @@
 /** Sorts answers, tries proposals on graded ones, and proposes grades for the rest. */
 
 import { present } from "#base/assert.ts";
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import { agreementOf } from "../grader/agreement.ts";
 import { proposeByModel } from "../grader/by-model.ts";
 import { gradeFirst, proposeByNeighbors } from "../grader/by-neighbors.ts";

@@ -1,6 +1,6 @@
 /** What the steps of the job share. */
 import { z } from "zod";
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import type { AnyNodeRun } from "#kernel/declare/job.ts";
 import { modelsForJob } from "#slices/language-models/api.ts";
 import { answerSpace } from "../grader/answer-space.ts";

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { answersMax, gradesNeeded } from "../grader/task.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { StepName, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadEntries } from "../task/entries.ts";
@@ -32,7 +32,7 @@ export const startStep = operation({
     }),
   }),
   output: z.object({ jobId: z.string() }),
-  policy: teachesTask,
+  policy: isStaffOfTask,
   refusals: {
     step_running: "conflict",
     too_many_answers: "failed_precondition",

@@ -1,5 +1,5 @@
 /** The job that does one step of a task. It writes proposals and reports, and never a grade. */
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import { jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { personById } from "#slices/identity/api.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
 import { RubricCriterion } from "#slices/assignments/api.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import {
   AnswerLine,
   answerIdField,
@@ -49,7 +49,7 @@ export const getAnswer = operation({
       .array(OtherAnswer)
       .meta({ description: `Up to ${groupShownMax} ungraded answers that say the same.` }),
   }),
-  policy: teachesTask,
+  policy: isStaffOfTask,
   async handle({ input, found: { row }, db, slices }) {
     const task = await loadTask(db, slices, row);
     const entries = await loadEntries(db, task);

@@ -4,7 +4,7 @@ import { pathField } from "#contributions/subject.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { answersMax, gradesNeeded, levelIn } from "../grader/task.ts";
-import { teachesTask } from "../policy.ts";
+import { isStaffOfTask } from "../policy.ts";
 import { AnswerLine, StepName, StepProblem, Trial, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { byCopy, type Entry, gradeKey, lineOf, loadEntries, openGroups } from "./entries.ts";
@@ -54,7 +54,7 @@ export const getTask = operation({
       .array(z.object({ answerIds: z.array(z.string()) }).meta({ id: "AnswerGroup" }))
       .meta({ description: "Ungraded answers that say the same, the largest group first." }),
   }),
-  policy: teachesTask,
+  policy: isStaffOfTask,
   async handle({ found: { row }, db, slices, actor, now }) {
     const task = await loadTask(db, slices, row);
     const { owner, sorting } = task;

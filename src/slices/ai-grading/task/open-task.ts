@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { changedBy, courseIdField, idField, nextVersion, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, idField, isCourseStaff, nextVersion } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { ownerOf, unsorted } from "./task.ts";
 
@@ -14,7 +14,7 @@ export const openTask = operation({
     partId: idField("the question, for a quiz").optional(),
   }),
   output: z.object({ taskId: z.string() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, workId, partId = "" }, tx, slices, actor, now, newId }) {
     const { title } = await ownerOf(tx, slices, { courseId, workId, partId });
     return tx

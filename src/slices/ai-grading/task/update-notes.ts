@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
-import { taskRows, teachesTask } from "../policy.ts";
+import { isStaffOfTask, taskRows } from "../policy.ts";
 import { notesLengthMax, taskIdField } from "../schema.ts";
 import { proposes } from "../steps/run.ts";
 import { operation } from "../tables.ts";
@@ -20,7 +20,7 @@ export const updateNotes = operation({
     reference: textField.meta({ description: "A model answer. Leave empty to use the question's own." }),
   }),
   output: z.object({ version: z.int() }),
-  policy: teachesTask,
+  policy: isStaffOfTask,
   refusals: { stale_version: "conflict" },
   async handle({ input: { version, notes, reference }, found: { row }, tx, actor, now }) {
     await taskRows.requireVersion(tx, row, version);

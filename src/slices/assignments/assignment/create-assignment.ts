@@ -8,8 +8,8 @@ import {
   changedBy,
   courseIdField,
   courseTimeZone,
+  isCourseStaff,
   saveAssignTo,
-  teachesCourse,
 } from "#slices/courses/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
 import { attachmentIdField } from "../attachments/attachment-policy.ts";
@@ -49,7 +49,7 @@ export const createAssignment = operation({
     }),
   }),
   output: Assignment,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: {
     course_assignments_full: "failed_precondition",
     module_full: "failed_precondition",

@@ -15,7 +15,7 @@ import {
 } from "../events.ts";
 import { giveUpHiding, hideNames } from "../grading/grading-settings.ts";
 import { fromHundredths } from "../grading/points.ts";
-import { assignmentRows, teachesAssignment } from "../policy.ts";
+import { assignmentRows, isStaffOfAssignment } from "../policy.ts";
 import { currentRubric } from "../rubrics/rubrics.ts";
 import { rubricField, withRubric } from "../rubrics/set-rubric.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
@@ -47,7 +47,7 @@ export const updateAssignment = operation({
   kind: "command",
   input: Input,
   output: Assignment,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: {
     stale_version: "conflict",
     has_submissions: "failed_precondition",

@@ -3,7 +3,7 @@ import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { uploadIdField } from "#kernel/files/held-blobs.ts";
 import { assignmentUpdated } from "../events.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { Attachment, assignmentIdField, attachmentsMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { addAttachment, attachmentRefusals, attachmentRule, attachmentsOf } from "./attachments.ts";
@@ -16,7 +16,7 @@ export const addAssignmentAttachment = operation({
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),
   output: Attachment,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { ...attachmentRefusals, too_many_attachments: "failed_precondition" },
   async prepare({ blob, services }) {
     await requireAttachable({ blob, services }, attachmentRule);

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { uploadIdField } from "#kernel/files/held-blobs.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { Attachment } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { addAttachment, attachmentRefusals, attachmentRule } from "./attachments.ts";
@@ -15,7 +15,7 @@ export const addUnsentAttachment = operation({
   accepts: "blob",
   input: z.strictObject({ courseId: courseIdField, uploadId: uploadIdField }),
   output: Attachment,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: attachmentRefusals,
   prepare: (context) => requireAttachable(context, attachmentRule),
   handle: (context) => addAttachment(context, context.input.courseId, unsent),

@@ -14,7 +14,7 @@ const attachmentRows = assignmentRows.child({
 });
 
 /** Instructors of the course. */
-export const teachesAttachment = attachmentRows.policy("teaches the course of the description", (found) =>
+export const isStaffOfAttachment = attachmentRows.policy("teaches the course of the description", (found) =>
   mayChangeAssignment({ ...found, row: found.parent }),
 );
 

@@ -4,7 +4,7 @@ import { versionField } from "#slices/courses/api.ts";
 import { assignmentUpdated } from "../events.ts";
 import { Attachment, attachmentsMax } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { attachmentIdField, teachesAttachment } from "./attachment-policy.ts";
+import { attachmentIdField, isStaffOfAttachment } from "./attachment-policy.ts";
 import { attachmentOf, attachmentsOf, attachmentVersions, requireAttachmentVersion } from "./attachments.ts";
 
 /** Hides the file from students. It is kept, so that you can restore it. */
@@ -18,7 +18,7 @@ export const removeAssignmentAttachment = operation({
     restore: z.boolean().default(false).meta({ description: "Restores a removed file instead." }),
   }),
   output: Attachment,
-  policy: teachesAttachment,
+  policy: isStaffOfAttachment,
   refusals: {
     stale_version: "conflict",
     attachment_removed: "failed_precondition",

@@ -5,7 +5,7 @@ import { changedBy, requireStorage, versionField } from "#slices/courses/api.ts"
 import { assignmentUpdated } from "../events.ts";
 import { Attachment } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { attachmentIdField, teachesAttachment } from "./attachment-policy.ts";
+import { attachmentIdField, isStaffOfAttachment } from "./attachment-policy.ts";
 import {
   attachmentOf,
   attachmentRefusals,
@@ -26,7 +26,7 @@ export const replaceAssignmentAttachment = operation({
     uploadId: uploadIdField,
   }),
   output: Attachment,
-  policy: teachesAttachment,
+  policy: isStaffOfAttachment,
   refusals: {
     ...attachmentRefusals,
     stale_version: "conflict",

@@ -8,7 +8,7 @@ import { requireOwner, saveExtension } from "#slices/activities/api.ts";
 import { idField } from "#slices/courses/api.ts";
 import { dueAtField, untilAtField } from "../assignment/settings-schema.ts";
 import { extensionGranted } from "../events.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTable, operation } from "../tables.ts";
 import type { ExtraTime } from "./dates.ts";
@@ -42,7 +42,7 @@ export const grantExtension = operation({
     }),
   }),
   output: Extension,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict" },
   async handle(context) {
     const {

@@ -5,7 +5,7 @@ import type { ExtensionRow } from "#slices/activities/api.ts";
 import { selectExtensions } from "#slices/activities/api.ts";
 import { groupsByIds, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { ownerKeysAmong } from "../submissions/owners.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
@@ -20,7 +20,7 @@ export const listExtensions = operation({
   kind: "read",
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: pageOf(Extension),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, found: { row: assignment, courseId, access }, db }) {
     const owners = await ownerKeysAmong(db, assignment, await visibleStudents(db, { courseId, access }));
     const select = selectExtensions(db)

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { isAmong, PersonName, visibleStudents } from "#slices/courses/api.ts";
 import { dueAtField, namesInPreviewMax, untilAtField } from "../assignment/settings-schema.ts";
 import { nameView } from "../grading/pseudonyms.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { ownerKey } from "../submissions/work.ts";
 import { operation } from "../tables.ts";
@@ -38,7 +38,7 @@ export const previewDates = operation({
         .meta({ description: "The number of students or groups who keep a due date of their own." }),
     })
     .meta({ id: "DatesPreview" }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, found: { row: assignment, courseId, access }, db }) {
     const { dueAt, untilAt } = input;
     requireConsistentDates({ availableFrom: assignment.opens_at, dueAt, untilAt });

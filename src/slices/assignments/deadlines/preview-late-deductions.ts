@@ -2,7 +2,7 @@ import { z } from "zod";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { outdatedDeductions } from "./late-deductions.ts";
@@ -39,7 +39,7 @@ export const previewLateDeductions = operation({
       nextCursor: z.string().nullable(),
     })
     .meta({ id: "LateDeductionsPreview" }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, found: { row: assignment }, db }) {
     const outdated = await outdatedDeductions(db, assignment);
     const from = input.cursor === undefined ? 0 : decodeCursor(input.cursor, ["integer"])[0];

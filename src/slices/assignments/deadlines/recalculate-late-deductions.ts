@@ -5,7 +5,7 @@ import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeChanged } from "../events.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import { addChange, type GradeContext } from "../grading/grade-writer.ts";
-import { assignmentRows, teachesAssignment } from "../policy.ts";
+import { assignmentRows, isStaffOfAssignment } from "../policy.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { assignmentIdField } from "../schema.ts";
 import { recordWork } from "../submissions/facts.ts";
@@ -54,7 +54,7 @@ export const recalculateLateDeductions = operation({
         .meta({ description: "The number of grades that will be updated in the background." }),
     })
     .meta({ id: "RecalculatedLateDeductions" }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict" },
   async handle({
     input: { assignmentId, version },

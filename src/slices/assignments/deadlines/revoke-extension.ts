@@ -3,7 +3,7 @@ import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
 import { dropExtension } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { extensionRevoked } from "../events.ts";
-import { extensionRows, teachesExtension } from "../policy.ts";
+import { extensionRows, isStaffOfExtension } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { extensionIdField } from "./extension-schema.ts";
 
@@ -14,7 +14,7 @@ export const revokeExtension = operation({
   kind: "command",
   input: z.strictObject({ extensionId: extensionIdField, version: versionField("the extension") }),
   output: z.object({ extensionId: z.string() }).meta({ id: "RevokedExtension" }),
-  policy: teachesExtension,
+  policy: isStaffOfExtension,
   refusals: { stale_version: "conflict" },
   async handle(context) {
     const { extensionId, version } = context.input;

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { teachesActivity } from "#slices/activities/api.ts";
+import { isStaffOfActivity } from "#slices/activities/api.ts";
 import { changedBy, nextVersion } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import {
@@ -24,7 +24,7 @@ export const addDeduction = operation({
   leavesWorkAlone: true,
   input: z.strictObject({ ...partFields, title: deductionTitleField, points: deductionPointsField }),
   output: Deduction,
-  policy: teachesActivity,
+  policy: isStaffOfActivity,
   refusals: { too_many_deductions: "failed_precondition" },
   async handle({ input, found: { row: activity }, actor, tx, slices, now, newId }) {
     const part = { activity, partId: input.partId ?? "" };

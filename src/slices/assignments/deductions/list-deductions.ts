@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
-import { teachesActivity } from "#slices/activities/api.ts";
+import { isStaffOfActivity } from "#slices/activities/api.ts";
 import { operation } from "../tables.ts";
 import { deductionJob } from "./deduction-job.ts";
 import { Deduction, deductionOf, deductionsOf, partFields } from "./deductions.ts";
@@ -12,7 +12,7 @@ export const listDeductions = operation({
   kind: "read",
   input: z.strictObject(partFields),
   output: z.object({ items: z.array(Deduction), job: jobField }),
-  policy: teachesActivity,
+  policy: isStaffOfActivity,
   async handle({ input: { partId = "" }, found: { row: activity }, db }) {
     return {
       items: (await deductionsOf(db, { activity, partId })).map(deductionOf),

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { GradingSettings } from "./grading-schema.ts";
@@ -12,7 +12,7 @@ export const getGrading = operation({
   kind: "read",
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: GradingSettings,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ found: { row: assignment }, db }) {
     return gradingSettingsOf(db, await gradingRow(db, assignment));
   },

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { RegradeRequest } from "../grading/grading-schema.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { regradeRequestsForGraders } from "./regrade-request.ts";
@@ -18,7 +18,7 @@ export const listRegradeRequests = operation({
     ...pageFields,
   }),
   output: pageOf(RegradeRequest),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, found, db }) {
     let select = db
       .selectFrom("regrade_requests")

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { idField } from "#slices/courses/api.ts";
 import { GradeRelease } from "../grading/grading-schema.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { releaseJob, releaseOf } from "./release.ts";
@@ -20,7 +20,7 @@ export const getGradeRelease = operation({
       job: jobField,
     })
     .meta({ id: "GradeReleaseAnswer" }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, db }) {
     let select = db
       .selectFrom("grade_releases")

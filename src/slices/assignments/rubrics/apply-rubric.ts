@@ -2,7 +2,7 @@ import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
 import { scaleGrades, scalesGradesField } from "../assignment/scale-grades.ts";
 import { Rubric } from "../grading/grading-schema.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { proposalFields, requireProposal } from "./rubric-change.ts";
 import { applyRubricJob } from "./rubric-job.ts";
@@ -15,7 +15,7 @@ export const applyRubric = operation({
   kind: "command",
   input: z.strictObject({ ...proposalFields, scalesGrades: scalesGradesField }),
   output: Rubric,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
   async handle(context) {
     const { input, found, actor, tx, enqueue } = context;

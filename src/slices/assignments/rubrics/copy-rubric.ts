@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { both, type Policy } from "#kernel/declare/policy.ts";
 import { changedBy, type FoundRow, idField } from "#slices/courses/api.ts";
 import { Rubric } from "../grading/grading-schema.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTable, operation } from "../tables.ts";
 import { putRubric } from "./rubric-change.ts";
@@ -17,10 +17,10 @@ const teachesBoth: Policy<
 > = {
   claim: "teaches the courses of both assignments",
   async decide(question) {
-    const target = await teachesAssignment.decide(question);
+    const target = await isStaffOfAssignment.decide(question);
     if (!target.allowed) return target;
     const input = { assignmentId: question.input.fromAssignmentId };
-    return both(target, await teachesAssignment.decide({ ...question, input }));
+    return both(target, await isStaffOfAssignment.decide({ ...question, input }));
   },
 };
 

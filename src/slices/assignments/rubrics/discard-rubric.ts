@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Rubric } from "../grading/grading-schema.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { proposalFields, requireProposal, retire } from "./rubric-change.ts";
 import { rubricOf } from "./rubrics.ts";
@@ -12,7 +12,7 @@ export const discardRubric = operation({
   kind: "command",
   input: z.strictObject(proposalFields),
   output: Rubric,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
   async handle({ input, tx }) {
     const proposal = await requireProposal(tx, input);

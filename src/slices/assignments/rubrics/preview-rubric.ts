@@ -6,7 +6,7 @@ import { countedHundredths } from "../deadlines/late-policy.ts";
 import { givenPoints } from "../grading/grade-writer.ts";
 import { fromHundredths } from "../grading/points.ts";
 import { nameView, withoutLateness } from "../grading/pseudonyms.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type GradesTable, operation } from "../tables.ts";
 import type { Move } from "./rubric.ts";
@@ -53,7 +53,7 @@ export const previewRubric = operation({
       nextCursor: z.string().nullable(),
     })
     .meta({ id: "RubricPreview" }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, found, db }) {
     const { assignmentId } = input;
     const { next } = await rubricsInForce(db, assignmentId);

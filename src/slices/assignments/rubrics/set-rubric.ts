@@ -4,7 +4,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { CriterionInput, criteriaMax, Rubric } from "../grading/grading-schema.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { putRubric } from "./rubric-change.ts";
@@ -38,7 +38,7 @@ export const setRubric = operation({
   kind: "command",
   input: z.strictObject({ assignmentId: assignmentIdField, ...RubricChange.shape }),
   output: Rubric,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: {
     stale_version: "conflict",
     rubric_changing: "conflict",

@@ -1,13 +1,13 @@
 /** Attempts and their files. The first file is in the attempt's own row. */
 
 import type { Kysely } from "kysely";
-import { translatable } from "#base/languages.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { requireOwnStorage } from "#kernel/attachments/own-storage.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
+import { translatable } from "#shared/languages.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
 import type {
   AssignmentsTable,

@@ -8,7 +8,7 @@ import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kerne
 import { peopleByIds } from "#slices/identity/api.ts";
 import { attachmentsOf } from "../attachments/attachments.ts";
 import { hiddenNames, openNames, pseudonymKeyOf } from "../grading/pseudonyms.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import {
   type AssignmentsTable,
@@ -46,7 +46,7 @@ export const downloadSubmissions = operation({
   returns: "archive",
   input: z.strictObject({ assignmentId: assignmentIdField, ...submissionListFields }),
   output: Archive,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: { archive_too_long: "failed_precondition" },
   async handle({ input, found: { row: assignment, courseId, access }, db, slices, now }) {
     const key = await pseudonymKeyOf(db, assignment.id);

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { pageById, pageFields } from "#kernel/declare/paging.ts";
 import { courseTimeZone, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { assignmentOf } from "../assignment/assignments.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { SubmittedAssignment } from "./submission-schema.ts";
@@ -16,7 +16,7 @@ export const getSubmittedAssignment = operation({
   returns: "blobs",
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: SubmittedAssignment,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, found: { row: assignment, courseId, access }, db, now }) {
     const select = db
       .selectFrom("submissions")

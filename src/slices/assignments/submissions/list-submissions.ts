@@ -4,7 +4,7 @@ import { courseTimeZone, sectionFilterField } from "#slices/courses/api.ts";
 import { assignmentOf } from "../assignment/assignments.ts";
 import { searchLengthMax } from "../grading/grading-schema.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import {
@@ -49,7 +49,7 @@ export const listSubmissions = operation({
       nextCursor: z.string().nullable(),
     })
     .meta({ id: "SubmissionList" }),
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   async handle({ input, found: { row: assignment, courseId, access }, db, slices, now }) {
     const { filter, sort, search, limit } = input;
     const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);

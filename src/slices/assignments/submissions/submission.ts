@@ -2,8 +2,9 @@
  * The life of a submission as a state machine: submitted, graded, released, and some of that again. A step returns the
  * next state or throws the refusal that the person sees.
  */
-import { translatable } from "#base/languages.ts";
+
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { translatable } from "#shared/languages.ts";
 import { attemptsMax, type Withdrawal } from "../assignment/settings-schema.ts";
 import { fromHundredths } from "../grading/points.ts";
 

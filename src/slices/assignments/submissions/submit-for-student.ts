@@ -9,7 +9,7 @@ import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { assignedStudents, changedBy, manages } from "#slices/courses/api.ts";
 import { requireAccepted } from "../drafts/accepted-files.ts";
 import { reasonField } from "../grading/grading-schema.ts";
-import { teachesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
@@ -43,7 +43,7 @@ export const submitForStudent = operation({
       .default(null),
   }),
   output: SubmissionReceipt,
-  policy: teachesAssignment,
+  policy: isStaffOfAssignment,
   refusals: {
     ...fileRefusals,
     ...submitRefusals,

@@ -3,7 +3,6 @@
 import { basename, extname } from "node:path/posix";
 import { buffer } from "node:stream/consumers";
 import { z } from "zod";
-import { translatable } from "#base/languages.ts";
 import { languages } from "#engines/sandbox/languages.ts";
 import {
   type NamedFile,
@@ -14,6 +13,7 @@ import {
 } from "#engines/sandbox/pack-files.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
+import { translatable } from "#shared/languages.ts";
 import type { ProgramTests } from "../stored-values.ts";
 
 /** Of a submission or an autograder, packed or unpacked. */

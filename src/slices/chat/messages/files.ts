@@ -1,9 +1,10 @@
 /** Files of messages: added first, then sent with the text. */
-import { translatable } from "#base/languages.ts";
+
 import { hourMs } from "#base/time-units.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { translatable } from "#shared/languages.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { ChatFile } from "../schema.ts";
 import type { ChatFilesTable, ChatTables } from "../tables.ts";

@@ -1,8 +1,8 @@
 /** Turns stored messages into what people see. History and the topic both use this. */
 
-import { plainText } from "#base/plain-text.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { rolesIn, staffRoles } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import type { RoomKey } from "../rooms/members.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { courseRoomsMax, roomNameField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { insertRoom, selectRooms } from "./rooms.ts";
@@ -12,7 +12,7 @@ export const createRoom = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, name: roomNameField }),
   output: z.object({ roomId: z.string() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_rooms: "failed_precondition" },
   async handle(context) {
     const { courseId, name } = context.input;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, PersonName, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff, PersonName } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { operation } from "../tables.ts";
 
@@ -20,7 +20,7 @@ export const listMutedStudents = operation({
         .meta({ id: "MutedStudent" }),
     ),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, db }) {
     const rows = await db
       .selectFrom("chat_muted_students")

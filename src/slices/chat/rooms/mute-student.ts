@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, isCourseStaff, roleOf } from "#slices/courses/api.ts";
 import { mutedStudentsMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -16,7 +16,7 @@ export const muteStudent = operation({
     isMuted: z.boolean().default(true),
   }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_muted: "failed_precondition" },
   async handle({ input: { courseId, personId, isMuted }, actor, tx, now }) {
     const key = { course_id: courseId, person_id: personId };

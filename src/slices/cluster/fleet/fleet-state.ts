@@ -1,6 +1,7 @@
 /** What the heartbeats say about a fleet. Decided here for the app, the command line, `lyceum doctor` and the metrics. */
-import { translatable } from "#base/languages.ts";
+
 import { minuteMs } from "#base/time-units.ts";
+import { translatable } from "#shared/languages.ts";
 import { judgeClocks } from "../clocks.ts";
 import { diskFreeBytesMin } from "../concerns.ts";
 import type { KnownNode } from "./heartbeats.ts";

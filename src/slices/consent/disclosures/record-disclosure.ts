@@ -4,7 +4,7 @@ import { changedBy } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { both, denyNotFound, refusalOfDecision, signedInPolicy } from "#kernel/declare/policy.ts";
-import { courseIdField, dayField, idField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, dayField, idField, isCourseStaff, roleOf } from "#slices/courses/api.ts";
 import { personById, schoolDay } from "#slices/identity/api.ts";
 import { hasConsent } from "../choices/decide.ts";
 import { directory } from "../choices/purpose.ts";
@@ -18,7 +18,7 @@ const recordsDisclosure = signedInPolicy<{
 }>("is an admin, or teaches the student in the course", async (question) => {
   const { personId, courseId } = question.input;
   if (courseId === undefined) return seesPrivacy.decide(question);
-  const teaches = await teachesCourse.decide({ ...question, input: { courseId } });
+  const teaches = await isCourseStaff.decide({ ...question, input: { courseId } });
   if (!teaches.allowed || (await roleOf(question.database, courseId, personId)) === "student") return teaches;
   return both(teaches, denyNotFound("student"));
 });

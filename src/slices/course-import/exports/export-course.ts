@@ -5,7 +5,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, archiveEntriesMax } from "#kernel/files/archive.ts";
 import { activityPositions } from "#slices/activities/api.ts";
-import { courseIdField, courseName, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, courseName, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import type { ExportedItem } from "./write-cartridge.ts";
 
@@ -21,7 +21,7 @@ export const exportCourse = operation({
   returns: "archive",
   input: z.strictObject({ courseId: courseIdField }),
   output: Archive,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { export_too_large: "failed_precondition" },
   async handle({ input: { courseId }, db, slices, now }) {
     const positions = await activityPositions(db, courseId);

@@ -4,6 +4,7 @@
  */
 import { unescape as percentDecoded } from "node:querystring";
 import { DomUtils, parseDocument } from "htmlparser2";
+import { excerpt } from "#engines/xml/unconvertible.ts";
 import {
   elementsIn,
   type HtmlElement,
@@ -12,8 +13,7 @@ import {
   isElement,
   isEmbedded,
   named,
-} from "#engines/html/tree.ts";
-import { excerpt } from "#engines/xml/unconvertible.ts";
+} from "#shared/html/tree.ts";
 import {
   fromHtml,
   isToolLaunch,

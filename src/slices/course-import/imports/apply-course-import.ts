@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { applyRefusals } from "#kernel/imports/importer.ts";
-import { teachesImport } from "../policy.ts";
+import { isStaffOfImport } from "../policy.ts";
 import { CourseImport, importIdField, previewMsMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter, importHistory, requireNoneRunning } from "./importer.ts";
@@ -23,7 +23,7 @@ export const applyCourseImport = operation({
       .meta({ description: "Leaves out the dates of assignments and quizzes." }),
   }),
   output: CourseImport,
-  policy: teachesImport,
+  policy: isStaffOfImport,
   refusals: { ...applyRefusals, preview_outdated: "failed_precondition" },
   handle: (context) =>
     courseImporter.apply(context, async (row) => {

@@ -13,7 +13,7 @@ import { kindsOf } from "#slices/activities/api.ts";
 import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
-import { teachesImport } from "../policy.ts";
+import { isStaffOfImport } from "../policy.ts";
 import type { PlannedItem } from "../stored-values.ts";
 import type { CourseImportsTable, CourseImportTables, CourseImportLinesTable as Line } from "../tables.ts";
 
@@ -21,7 +21,7 @@ const stepLinesMax = 8;
 const stepImagesMax = 20;
 
 export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line> = {
-  problem: unlessAllowed(teachesImport),
+  problem: unlessAllowed(isStaffOfImport),
   pending: (lines, row) =>
     lines.where("position", ">", row.applied_to).where("plan", "is not", null).limit(stepLinesMax),
   async apply(step, row, lines, slices) {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cancelRefusals } from "#kernel/imports/importer.ts";
-import { teachesImport } from "../policy.ts";
+import { isStaffOfImport } from "../policy.ts";
 import { CourseImport, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter } from "./importer.ts";
@@ -12,7 +12,7 @@ export const cancelCourseImport = operation({
   kind: "command",
   input: z.strictObject({ importId: importIdField }),
   output: CourseImport,
-  policy: teachesImport,
+  policy: isStaffOfImport,
   refusals: cancelRefusals,
   handle: (context) => courseImporter.cancel(context),
 });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesImport } from "../policy.ts";
+import { isStaffOfImport } from "../policy.ts";
 import { CourseImport, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter } from "./importer.ts";
@@ -11,6 +11,6 @@ export const getCourseImport = operation({
   kind: "read",
   input: z.strictObject({ importId: importIdField }),
   output: CourseImport,
-  policy: teachesImport,
+  policy: isStaffOfImport,
   handle: ({ db, actor, input }) => courseImporter.show(db, actor, input.importId),
 });

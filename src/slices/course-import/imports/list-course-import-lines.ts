@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { portableContent } from "#contributions/portable.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { teachesImport } from "../policy.ts";
+import { isStaffOfImport } from "../policy.ts";
 import { CourseImportLine, Fidelity, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -20,7 +20,7 @@ export const listCourseImportLines = operation({
     ...pageFields,
   }),
   output: pageOf(CourseImportLine),
-  policy: teachesImport,
+  policy: isStaffOfImport,
   async handle({ input, db, slices, found: { courseId } }) {
     let select = db
       .selectFrom("course_import_lines")

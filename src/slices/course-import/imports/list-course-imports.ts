@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { CourseImport } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter } from "./importer.ts";
@@ -12,6 +12,6 @@ export const listCourseImports = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(CourseImport),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   handle: (context) => courseImporter.list(context, context.input.courseId),
 });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { requireInstructor } from "#slices/courses/api.ts";
-import { teachesImport } from "../policy.ts";
+import { isStaffOfImport } from "../policy.ts";
 import { CourseImport, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter, requireNoneRunning } from "./importer.ts";
@@ -15,7 +15,7 @@ export const undoCourseImport = operation({
   kind: "command",
   input: z.strictObject({ importId: importIdField }),
   output: CourseImport,
-  policy: teachesImport,
+  policy: isStaffOfImport,
   refusals: { not_applied: "failed_precondition", another_import_runs: "failed_precondition" },
   async handle({ found, tx, actor, enqueue }) {
     const { row } = found;

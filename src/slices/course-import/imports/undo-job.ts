@@ -7,7 +7,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
-import { teachesImport } from "../policy.ts";
+import { isStaffOfImport } from "../policy.ts";
 import { type CourseImportLinesTable, type CourseImportTables, job } from "../tables.ts";
 import { importStep, refusalOf } from "./apply-lines.ts";
 
@@ -46,7 +46,7 @@ async function undoNext(
   const { tx, now } = step;
   const row = await tx.selectFrom("course_imports").selectAll().where("id", "=", importId).executeTakeFirst();
   if (row?.undo_state !== "running") return false;
-  if ((await unlessAllowed(teachesImport)(tx, { ...row, applied_by: row.undone_by }, now)) !== null) {
+  if ((await unlessAllowed(isStaffOfImport)(tx, { ...row, applied_by: row.undone_by }, now)) !== null) {
     await stop(tx, importId);
     return false;
   }

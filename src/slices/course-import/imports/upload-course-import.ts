@@ -2,7 +2,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { fileRefusals, requireFile } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { CourseImport, packageBytesMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter, importHistory } from "./importer.ts";
@@ -16,7 +16,7 @@ export const uploadCourseImport = operation({
   accepts: "blob",
   input: z.strictObject({ courseId: courseIdField, uploadId: uploadIdField }),
   output: CourseImport,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: fileRefusals,
   async prepare(context) {
     const file = uploadOf(context);

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
 import { BegunView, beginCoursePreview, viewRefusals } from "#slices/identity/api.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -15,7 +15,7 @@ export const previewAsStudent = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField }),
   output: BegunView,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: viewRefusals,
   async handle({ input, actor, tx, now }) {
     const { courseId } = input;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { requireStorage } from "../storage/storage.ts";
 import { operation } from "../tables.ts";
@@ -17,7 +17,7 @@ export const addAnnouncementFile = operation({
   accepts: "blob",
   input: z.strictObject({ courseId: courseIdField, uploadId: uploadIdField }),
   output: AnnouncementFile,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: {
     ...fileRefusals,
     course_storage_full: "too_large",

@@ -5,7 +5,7 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import { insertAssignTo, splitByTime } from "../assign/save-assign-to.ts";
 import { AssignTo } from "../assign/schema.ts";
 import { announcementScheduled } from "../events.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { type AnnouncementsTable, operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
@@ -42,7 +42,7 @@ export const postAnnouncement = operation({
     assignTo: AssignTo.optional(),
   }),
   output: Announcement,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_announcements: "failed_precondition", too_many_pinned: "failed_precondition" },
   examples: [
     {

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { workProgress } from "#contributions/work-limits.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField, idField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { assigneeNames, loadIsOwn } from "./checks.ts";
@@ -41,7 +41,7 @@ export const getAssignTo = operation({
     assignees: z.array(NamedAssignee),
     mainDates: AssignedDates.optional(),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, activityId, withMainDates }, found, db, slices }) {
     const isOwn = await loadIsOwn(db, found);
     const saved = await assignToOf(db, courseId, activityId);

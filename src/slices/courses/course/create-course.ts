@@ -1,12 +1,12 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import type { Language } from "#base/languages.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { languageField } from "#kernel/declare/language-field.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
+import type { Language } from "#shared/languages.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
 import { courseCreated } from "../events.ts";
 import { enroll } from "../members/enrollments.ts";

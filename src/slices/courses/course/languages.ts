@@ -1,6 +1,7 @@
 /** The language of a course's content, which decides how it's searched and how its scans are read. */
-import type { Language } from "#base/languages.ts";
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Language } from "#shared/languages.ts";
 import type { CoursesTables } from "../tables.ts";
 
 /** English if the course no longer exists. */

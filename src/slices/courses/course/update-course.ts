@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import type { Language } from "#base/languages.ts";
 import { languageField } from "#kernel/declare/language-field.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
+import type { Language } from "#shared/languages.ts";
 import { courseUpdated } from "../events.ts";
 import { managesCourse } from "../policy.ts";
 import {

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { groupSetUpdated } from "../events.ts";
 import { operation } from "../tables.ts";
-import { teachesCourseOfSet } from "./group-policy.ts";
+import { isStaffOfSet } from "./group-policy.ts";
 import { Group, groupNameField, groupSetIdField, groupsPerCallMax } from "./group-schema.ts";
 import { freshGroupNames, groupsOf, insertGroups, requireFreeGroupName } from "./groups.ts";
 
@@ -20,7 +20,7 @@ export const addGroups = operation({
     }),
   }),
   output: z.object({ items: z.array(Group) }),
-  policy: teachesCourseOfSet,
+  policy: isStaffOfSet,
   refusals: { group_name_taken: "conflict", too_many_groups: "failed_precondition" },
   async handle({ input, found: { row: set }, actor, tx, newId, emit }) {
     const name = cleanLine(input.name);

@@ -4,7 +4,7 @@ import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupSetCreated } from "../events.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -38,7 +38,7 @@ export const createGroupSet = operation({
     signUpUntil: signUpUntilField.default(null),
   }),
   output: GroupSet,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { group_set_name_taken: "conflict", too_many_group_sets: "failed_precondition" },
   examples: [
     {

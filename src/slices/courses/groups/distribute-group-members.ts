@@ -5,7 +5,7 @@ import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { distribute, shuffled } from "./distribution.ts";
 import { placeInGroup } from "./group-members.ts";
-import { teachesCourseOfSet } from "./group-policy.ts";
+import { isStaffOfSet } from "./group-policy.ts";
 import { groupMembersMax, groupSetIdField, placementsPerCallMax } from "./group-schema.ts";
 
 const seedMax = 0xffff_ffff;
@@ -37,7 +37,7 @@ export const distributeGroupMembers = operation({
     }),
     seed: z.int(),
   }),
-  policy: teachesCourseOfSet,
+  policy: isStaffOfSet,
   refusals: { no_groups: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx, random } = context;

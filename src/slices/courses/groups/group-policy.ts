@@ -33,12 +33,12 @@ const inGroup = (claim: string, rule: CourseRule) =>
 /** Everyone in the course, and admins. */
 export const belongsToCourseOfSet = inSet("is in the course of the groups", onlyMembers);
 /** Instructors of the course. */
-export const teachesCourseOfSet = inSet("teaches the course of the groups", teaching);
+export const isStaffOfSet = inSet("teaches the course of the groups", teaching);
 /** Instructors of the course, also for a removed group set. */
-export const teachesCourseOfAnySet = groupSetRows.policy("teaches the course of the groups", teaching);
+export const isStaffOfAnySet = groupSetRows.policy("teaches the course of the groups", teaching);
 /** Students of the course. */
 export const studiesInCourseOfSet = inSet("is a student in the course of the groups", studying);
 /** Instructors of the course. */
-export const teachesCourseOfGroup = inGroup("teaches the course of the group", teaching);
+export const isStaffOfGroup = inGroup("teaches the course of the group", teaching);
 /** Students of the course. */
 export const studiesInCourseOfGroup = inGroup("is a student in the course of the group", studying);

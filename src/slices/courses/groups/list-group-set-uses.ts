@@ -3,7 +3,7 @@ import { groupSetUses } from "#contributions/course-setup.ts";
 import { declaredKinds } from "#kernel/contributions/declared-kinds.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { operation } from "../tables.ts";
-import { teachesCourseOfAnySet } from "./group-policy.ts";
+import { isStaffOfAnySet } from "./group-policy.ts";
 import { groupSetIdField } from "./group-schema.ts";
 
 export const listGroupSetUses = operation({
@@ -24,7 +24,7 @@ export const listGroupSetUses = operation({
         .meta({ id: "GroupSetUse" }),
     ),
   }),
-  policy: teachesCourseOfAnySet,
+  policy: isStaffOfAnySet,
   async handle({ input, found: { row }, db, slices }) {
     const groups = await db
       .selectFrom("course_groups")

@@ -3,7 +3,7 @@ import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { studentIdsOf, studentsByName } from "../members/students.ts";
 import { PersonName } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { teachesCourseOfSet } from "./group-policy.ts";
+import { isStaffOfSet } from "./group-policy.ts";
 import { groupSetIdField } from "./group-schema.ts";
 
 /** Lists the students without a group in the set, by name. */
@@ -13,7 +13,7 @@ export const listPeopleWithoutGroup = operation({
   kind: "read",
   input: z.strictObject({ groupSetId: groupSetIdField, ...pageFields }),
   output: pageOf(PersonName),
-  policy: teachesCourseOfSet,
+  policy: isStaffOfSet,
   async handle({ input, found: { row: set }, db }) {
     const members = await db
       .selectFrom("group_members")

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { groupSetRemoved, groupSetRestored } from "../events.ts";
 import { operation } from "../tables.ts";
 import { requireFreeSetName } from "./create-group-set.ts";
-import { groupSetRows, teachesCourseOfAnySet } from "./group-policy.ts";
+import { groupSetRows, isStaffOfAnySet } from "./group-policy.ts";
 import { GroupSet, groupSetIdField } from "./group-schema.ts";
 import { groupSetOf } from "./groups.ts";
 
@@ -16,7 +16,7 @@ export const removeGroupSet = operation({
     restore: z.boolean().default(false).meta({ description: "Set to true to restore a removed set." }),
   }),
   output: GroupSet,
-  policy: teachesCourseOfAnySet,
+  policy: isStaffOfAnySet,
   refusals: { group_set_name_taken: "conflict", too_many_group_sets: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isRemoved = row.removed_at !== null;

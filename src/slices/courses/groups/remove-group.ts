@@ -2,7 +2,7 @@ import { z } from "zod";
 import { groupRemoved } from "../events.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
-import { teachesCourseOfGroup } from "./group-policy.ts";
+import { isStaffOfGroup } from "./group-policy.ts";
 import { GroupSet, groupIdField } from "./group-schema.ts";
 import { groupSetOf } from "./groups.ts";
 
@@ -13,7 +13,7 @@ export const removeGroup = operation({
   kind: "command",
   input: z.strictObject({ groupId: groupIdField }),
   output: GroupSet,
-  policy: teachesCourseOfGroup,
+  policy: isStaffOfGroup,
   async handle({ found: { row: group, parent: set }, actor, tx, now, newId, emit }) {
     const members = await tx
       .deleteFrom("group_members")

@@ -4,7 +4,7 @@ import { cleanLine } from "#base/folding.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupSetUpdated } from "../events.ts";
 import { operation } from "../tables.ts";
-import { teachesCourseOfGroup } from "./group-policy.ts";
+import { isStaffOfGroup } from "./group-policy.ts";
 import { Group, groupIdField, groupNameField } from "./group-schema.ts";
 import { groupsOf, requireFreeGroupName } from "./groups.ts";
 
@@ -15,7 +15,7 @@ export const renameGroup = operation({
   kind: "command",
   input: z.strictObject({ groupId: groupIdField, name: groupNameField }),
   output: Group,
-  policy: teachesCourseOfGroup,
+  policy: isStaffOfGroup,
   refusals: { group_name_taken: "conflict" },
   async handle({ input, found: { row: group, parent: set }, actor, tx, emit }) {
     const name = cleanLine(input.name);

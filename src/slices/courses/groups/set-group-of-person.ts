@@ -5,7 +5,7 @@ import { findEnrollment } from "../members/enrollments.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
 import { leaveGroup, membershipIn, placeInGroup, requirePlace } from "./group-members.ts";
-import { teachesCourseOfSet } from "./group-policy.ts";
+import { isStaffOfSet } from "./group-policy.ts";
 import { GroupSet, groupSetIdField } from "./group-schema.ts";
 import { groupSetOf } from "./groups.ts";
 
@@ -27,7 +27,7 @@ export const setGroupOfPerson = operation({
       .meta({ description: "The group. Null to remove the student from their group." }),
   }),
   output: GroupSet,
-  policy: teachesCourseOfSet,
+  policy: isStaffOfSet,
   refusals: { not_a_student: "failed_precondition", group_full: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx, now } = context;

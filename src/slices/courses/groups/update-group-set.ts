@@ -5,7 +5,7 @@ import { groupSetUpdated } from "../events.ts";
 import { versionField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { requireFreeSetName } from "./create-group-set.ts";
-import { groupSetRows, teachesCourseOfSet } from "./group-policy.ts";
+import { groupSetRows, isStaffOfSet } from "./group-policy.ts";
 import {
   GroupSet,
   groupSetIdField,
@@ -30,7 +30,7 @@ export const updateGroupSet = operation({
     signUpUntil: signUpUntilField.optional(),
   }),
   output: GroupSet,
-  policy: teachesCourseOfSet,
+  policy: isStaffOfSet,
   refusals: {
     stale_version: "conflict",
     group_set_name_taken: "conflict",

@@ -3,7 +3,7 @@ import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { requireStorage } from "../storage/storage.ts";
 import { operation } from "../tables.ts";
@@ -19,7 +19,7 @@ export const addCourseImage = operation({
   accepts: "blob",
   input: z.strictObject({ courseId: courseIdField, uploadId: uploadIdField }),
   output: z.object({ imageId: z.string() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { ...fileRefusals, course_storage_full: "too_large" },
   prepare: (context) =>
     requireAttachable(context, {

@@ -4,7 +4,7 @@ import { present } from "#base/assert.ts";
 import { CourseRole } from "#contributions/membership.ts";
 import { cutPage, decodeCursor, encodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { peoplePageOf } from "#slices/identity/api.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField, Enrollment, EnrollmentOrigin, searchLengthMax } from "../schema.ts";
 import { sectionFilterField } from "../sections/section-schema.ts";
 import { isAmong, visibleStudents } from "../sections/sections-of-people.ts";
@@ -51,7 +51,7 @@ export const listEnrollments = operation({
   kind: "read",
   input,
   output: pageOf(Enrollment),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, db }) {
     const options = { ...input, among: await visibleStudents(db, found, input.sectionId) };
     const isAboutPeople = input.order === "name" || input.search !== undefined || input.active !== undefined;

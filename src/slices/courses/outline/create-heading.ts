@@ -2,7 +2,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { outlineChanged } from "../events.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { CourseHeading, courseIdField, headingsMax, headingTitleField, publishedField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
@@ -19,7 +19,7 @@ export const createHeading = operation({
     published: publishedField.default(true),
   }),
   output: CourseHeading,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { outline_full: "failed_precondition" },
   async handle({ input, actor, tx, now, newId, emit }) {
     const { courseId } = input;

@@ -4,7 +4,7 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { outlineChanged } from "../events.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import {
   CourseModule,
   courseIdField,
@@ -32,7 +32,7 @@ export const createModule = operation({
     published: publishedField.default(true),
   }),
   output: CourseModule,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { outline_full: "failed_precondition" },
   handle: async (context) => moduleOfRow(await addModule(context, context.newId(), context.input)),
 });

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isLimited, manages } from "../access/course-access.ts";
 import { studentIdsOf } from "../members/students.ts";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
@@ -20,7 +20,7 @@ export const listSections = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({ items: z.array(Section) }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ found: { courseId, access }, actor, db }) {
     const sections = await sectionsOf(db, courseId);
     if (sections.length === 0) return { items: [] };

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesCourse } from "../policy.ts";
+import { isCourseStaff } from "../policy.ts";
 import { CourseStorage, courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { bytesOf, schoolBytesMax, storageOf } from "./storage.ts";
@@ -11,7 +11,7 @@ export const getCourseStorage = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: CourseStorage,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, db, slices }) {
     const { courseId } = input;
     const course = await db

@@ -1,8 +1,8 @@
 /** Files of questions and answers: added first, then sent with the text. */
 
-import { translatable } from "#base/languages.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
+import { translatable } from "#shared/languages.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { Attachment } from "../schema.ts";
 import type { ForumTables, ThreadAttachmentsTable } from "../tables.ts";

@@ -1,7 +1,7 @@
 import { Temporal } from "temporal-polyfill";
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
-import { courseIdField, courseTimeZone, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, courseTimeZone, isCourseStaff } from "#slices/courses/api.ts";
 import { frustratedContentIds } from "#slices/moderation/api.ts";
 import { operation } from "../tables.ts";
 import type { Db } from "../threads.ts";
@@ -36,7 +36,7 @@ export const getForumHealth = operation({
         .meta({ id: "ForumCategoryHealth" }),
     ),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, db, now }) {
     const today = Temporal.Instant.fromEpochMilliseconds(exactTime(now))
       .toZonedDateTimeISO(await courseTimeZone(db, courseId))

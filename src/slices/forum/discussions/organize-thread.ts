@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { teachesThread } from "../policy.ts";
+import { isStaffOfThread } from "../policy.ts";
 import { categoryIdField, pinsMax, ThreadDetail, threadIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { threadDetailOf } from "../thread-detail.ts";
@@ -18,7 +18,7 @@ export const organizeThread = operation({
     categoryId: categoryIdField.nullable().optional(),
   }),
   output: ThreadDetail,
-  policy: teachesThread,
+  policy: isStaffOfThread,
   refusals: { too_many_pins: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now }) {
     const { pinned = row.pinned_at !== null, categoryId = row.category_id } = input;

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { changedBy } from "#slices/courses/api.ts";
-import { teachesThread } from "../policy.ts";
+import { isStaffOfThread } from "../policy.ts";
 import { ThreadDetail, threadIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { threadDetailOf } from "../thread-detail.ts";
@@ -15,7 +15,7 @@ export const announceAnswering = operation({
   kind: "command",
   input: z.strictObject({ threadId: threadIdField, answering: z.boolean().default(true) }),
   output: ThreadDetail,
-  policy: teachesThread,
+  policy: isStaffOfThread,
   async handle({ input, found: { row }, actor, tx, now }) {
     const key = { thread_id: row.id, person_id: changedBy(actor) };
     if (input.answering)

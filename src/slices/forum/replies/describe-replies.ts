@@ -1,5 +1,5 @@
 /** Replies for the API. This decides whose name and which text a viewer gets. */
-import { plainText } from "#base/plain-text.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { attachmentOf, threadFiles } from "../attachments/attachments.ts";
 import { loadVotes } from "../discussions/marks.ts";

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { requireNotHidden } from "../edits.ts";
 import { threadAnswered, threadChanged } from "../events.ts";
-import { teachesReply } from "../policy.ts";
+import { isStaffOfReply } from "../policy.ts";
 import { endorsedMax, replyIdField, ThreadDetail } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { endorse } from "../thread.ts";
@@ -20,7 +20,7 @@ export const endorseReply = operation({
   kind: "command",
   input: z.strictObject({ replyId: replyIdField, endorsed: z.boolean().default(true) }),
   output: ThreadDetail,
-  policy: teachesReply,
+  policy: isStaffOfReply,
   refusals: {
     not_a_classmates_answer: "failed_precondition",
     thread_hidden: "failed_precondition",

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
-import { manages, teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff, manages } from "#slices/courses/api.ts";
 import { gameAssigned } from "../events.ts";
 import { GamePoll, GameSettings, ListedGame, questionsMax, titleField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -41,7 +41,7 @@ export const createGame = operation({
   kind: "command",
   input: Input,
   output: ListedGame,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { ...sourceRefusals, ...examRefusals, ...insertRefusals, no_questions: "failed_precondition" },
   async handle(context) {
     const { input, found, actor, tx, now, random, emit, slices } = context;

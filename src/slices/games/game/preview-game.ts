@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { chooseQuestions, examsAtRisk, GameSource, sourceRefusals } from "./source.ts";
 
@@ -22,7 +22,7 @@ export const previewGame = operation({
       .array(z.string())
       .meta({ description: "Graded quizzes with these questions that are still open." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: sourceRefusals,
   async handle({ input, db, now, slices }) {
     const { title, questions, skipped } = await chooseQuestions(db, input, (count) => new Uint8Array(count));

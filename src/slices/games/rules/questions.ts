@@ -1,7 +1,7 @@
 /** The questions of a game: how they are frozen, shown and scored. The key and the scoring are the question bank's. */
 import { present } from "#base/assert.ts";
-import { parseShortText } from "#base/short-text.ts";
 import type { Database } from "#engines/store/port.ts";
+import { parseShortText } from "#shared/text/short-text.ts";
 import {
   escapeMarkdown,
   type ItemContent,

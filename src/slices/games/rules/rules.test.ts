@@ -1,7 +1,7 @@
 /** Points, names, distributions and standings. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainText } from "#base/plain-text.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { ItemContent, staffKeys } from "#slices/question-bank/api.ts";
 import { distributionOf } from "./distribution.ts";
 import { requireAllowedName } from "./names.ts";

@@ -2,7 +2,7 @@
  * The texts of identity's own emails. Plain text, because every program shows it and links can't hide where they lead.
  * They are translated when they are sent, except for their dates.
  */
-import { type Language, serverLocale, translatable } from "#base/languages.ts";
+import { type Language, serverLocale, translatable } from "#shared/languages.ts";
 
 interface Reader {
   readonly name: string;

@@ -5,10 +5,10 @@
 
 import crypto from "node:crypto";
 import { promisify } from "node:util";
-import { translatable } from "#base/languages.ts";
 import { currentCaller } from "#engines/caller.ts";
 import { createLimiter } from "#engines/limiter.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { translatable } from "#shared/languages.ts";
 import { passwordLengthMin } from "../schema.ts";
 import { commonPasswords } from "./common-passwords.ts";
 

@@ -1,6 +1,7 @@
 /** Which language a person reads. */
-import type { Language } from "#base/languages.ts";
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Language } from "#shared/languages.ts";
 import { findSchool } from "../school/school.ts";
 import type { IdentityTables } from "../tables.ts";
 

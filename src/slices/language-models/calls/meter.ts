@@ -1,14 +1,14 @@
 /** Charges and records the calls of one answer. */
 
-import { isOutage } from "#engines/chat/breaker.ts";
-import { costOf } from "#engines/chat/cost.ts";
+import { isOutage } from "#engines/language-models/breaker.ts";
+import { costOf } from "#engines/language-models/cost.ts";
 import {
   type Complete,
   type Completion,
   ModelFailure,
   thoughtTokensOf,
   type Usage,
-} from "#engines/chat/port.ts";
+} from "#engines/language-models/port.ts";
 import { toFailure } from "#kernel/declare/errors.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { recordedLengthMax } from "../schema.ts";

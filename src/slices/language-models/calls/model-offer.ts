@@ -1,6 +1,6 @@
 /** What a page can offer a student before they ask. Only the call itself finds out whether the server is up. */
 
-import { costOf } from "#engines/chat/cost.ts";
+import { costOf } from "#engines/language-models/cost.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";

@@ -1,5 +1,5 @@
 /** The school's chat model, for texts of our own. Nothing personal is sent, so it needs no consent and no record. */
-import type { ChatModel } from "#engines/chat/port.ts";
+import type { ChatModel } from "#engines/language-models/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { modelUnderTest } from "../servers/checks.ts";

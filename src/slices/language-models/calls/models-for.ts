@@ -1,9 +1,9 @@
 /** The only way to a model or a web search. Consent, limits, redaction and the record are inside what it returns. */
 
 import type { Kysely } from "kysely";
-import { chatModel } from "#engines/chat/chat-model.ts";
-import { costOf } from "#engines/chat/cost.ts";
-import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
+import { chatModel } from "#engines/language-models/chat-model.ts";
+import { costOf } from "#engines/language-models/cost.ts";
+import { type ChatModel, type Complete, ModelFailure } from "#engines/language-models/port.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";

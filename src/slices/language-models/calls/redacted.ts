@@ -1,5 +1,5 @@
 /** Removes names and addresses from everything that goes to a hosted model, and restores them in its answer. */
-import type { ChatMessage, Complete } from "#engines/chat/port.ts";
+import type { ChatMessage, Complete } from "#engines/language-models/port.ts";
 import { countPlaceholders, type Redactor, splitUnfinished } from "./redactor.ts";
 
 const explanation =

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import test, { type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import type { JsonObject } from "#base/json.ts";
-import { tinyAdapter, tinyModel } from "#engines/chat/testing/tiny-model.ts";
+import { tinyAdapter, tinyModel } from "#engines/language-models/testing/tiny-model.ts";
 import type { Machine } from "#engines/model-files/port.ts";
 import { startHubMirror } from "#engines/model-files/testing/hub-mirror.ts";
 import type { Store } from "#engines/store/port.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
-import { costOf } from "#engines/chat/cost.ts";
+import { costOf } from "#engines/language-models/cost.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
 import { obstacleTo, smallCall } from "../calls/usage.ts";
 import { noModelReasonField } from "../schema.ts";
@@ -27,7 +27,7 @@ export const getCourseModel = operation({
     reason: noModelReasonField.nullable().meta({ description: "Null if you can use the model." }),
   }),
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   prepare: async ({ defaultModel }) => defaultModel,
   async handle({ db, input, actor, now, facts: defaultModel }) {
     const chat = await chatModelInUse(db, defaultModel);

@@ -1,10 +1,15 @@
 /** The questions of "Test this model". */
 import { z } from "zod";
 import type { Clock } from "#base/clock.ts";
-import { isOutage } from "#engines/chat/breaker.ts";
-import { chatModel, jsonSchemaOf } from "#engines/chat/chat-model.ts";
-import type { Models } from "#engines/chat/models.ts";
-import { type ChatImage, type ChatModel, type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
+import { isOutage } from "#engines/language-models/breaker.ts";
+import { chatModel, jsonSchemaOf } from "#engines/language-models/chat-model.ts";
+import type { Models } from "#engines/language-models/models.ts";
+import {
+  type ChatImage,
+  type ChatModel,
+  type ChatRequest,
+  ModelFailure,
+} from "#engines/language-models/port.ts";
 import { aboutModel, chatServerOf, type Server } from "./servers.ts";
 
 export const abilities = ["json", "tools", "images"] as const;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { managesModels } from "../policy.ts";
 import { ServerInput } from "../schema.ts";

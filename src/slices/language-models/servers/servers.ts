@@ -8,13 +8,13 @@ import {
   looksHosted,
   serverUrl,
   transcriptionUrl,
-} from "#engines/chat/addresses.ts";
-import type { AboutModel } from "#engines/chat/chat-model.ts";
-import { firstChunkMsDefault } from "#engines/chat/guard.ts";
-import type { ChatTarget, StoredModel } from "#engines/chat/host.ts";
-import type { Models } from "#engines/chat/models.ts";
-import type { Complete } from "#engines/chat/port.ts";
-import { assumedWindow } from "#engines/chat/window.ts";
+} from "#engines/language-models/addresses.ts";
+import type { AboutModel } from "#engines/language-models/chat-model.ts";
+import { firstChunkMsDefault } from "#engines/language-models/guard.ts";
+import type { ChatTarget, StoredModel } from "#engines/language-models/host.ts";
+import type { Models } from "#engines/language-models/models.ts";
+import type { Complete } from "#engines/language-models/port.ts";
+import { assumedWindow } from "#engines/language-models/window.ts";
 import { type SearchServer, searchProviders } from "#engines/web-search/search.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { costOf } from "#engines/chat/cost.ts";
-import { failureKinds, ModelFailure } from "#engines/chat/port.ts";
+import { costOf } from "#engines/language-models/cost.ts";
+import { failureKinds, ModelFailure } from "#engines/language-models/port.ts";
 import { silence } from "#engines/transcription/silence.ts";
 import { transcribe } from "#engines/transcription/transcribe.ts";
 import { invalidField } from "#kernel/declare/errors.ts";

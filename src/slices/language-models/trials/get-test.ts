@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { failureKinds, ModelFailure } from "#engines/chat/port.ts";
+import { failureKinds, ModelFailure } from "#engines/language-models/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { seesModels } from "../policy.ts";

@@ -1,7 +1,7 @@
 /** "Test this model": runs the pending trials one after the other. Each result counts as soon as it's saved. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import type { Complete, FailureKind } from "#engines/chat/port.ts";
+import type { Complete, FailureKind } from "#engines/language-models/port.ts";
 import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import { rulesOf } from "../rules/rules.ts";
 import type { TestState } from "../schema.ts";

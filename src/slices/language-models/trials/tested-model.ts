@@ -1,8 +1,8 @@
 /** The chat model as trials get it. It's timed, and an outage is never taken for a mistake of the model. */
 import { type Clock, systemClock } from "#base/clock.ts";
-import { isOutage } from "#engines/chat/breaker.ts";
-import { type AboutModel, chatModel } from "#engines/chat/chat-model.ts";
-import { type ChatModel, type Complete, ModelFailure } from "#engines/chat/port.ts";
+import { isOutage } from "#engines/language-models/breaker.ts";
+import { type AboutModel, chatModel } from "#engines/language-models/chat-model.ts";
+import { type ChatModel, type Complete, ModelFailure } from "#engines/language-models/port.ts";
 
 /** The model can't be tested now. It isn't a `ModelFailure`, which a trial would count as a mistake. */
 export class TestPaused extends Error {

@@ -2,8 +2,9 @@
  * How a slice takes part in "Test this model". A trial runs the slice's real prompts on fixed cases. The feature then
  * asks `can(ability)` of `modelsFor`, and only uses a model that has passed.
  */
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+
 import type { Embedder } from "#engines/embedder/port.ts";
+import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
 import { type Contribution, type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 
 export interface TrialContext {

@@ -2,7 +2,7 @@
  * Writes the notes of a class as Markdown. They name no one, because a material outlives its course in copies, and isn't
  * changed when a person is erased.
  */
-import { plainText } from "#base/plain-text.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import type { ClassQuestion, PollResult } from "../schema.ts";
 import type { Results } from "./results.ts";
 

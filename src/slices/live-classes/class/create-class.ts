@@ -6,8 +6,8 @@ import {
   changedBy,
   courseIdField,
   courseTimeZone,
+  isCourseStaff,
   splitByTime,
-  teachesCourse,
 } from "#slices/courses/api.ts";
 import {
   descriptionField,
@@ -50,7 +50,7 @@ export const createClass = operation({
       .array(LiveClass)
       .meta({ description: "If there are very many, only the earliest. The rest follow in a moment." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_classes: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx } = context;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { attendanceIn, freeAbsencesIn } from "./column.ts";
 
@@ -14,7 +14,7 @@ export const getAttendanceGrading = operation({
     points: z.int(),
     freeAbsences: z.int(),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, db }) {
     const row = await attendanceIn(db, input.courseId);
     return {

@@ -6,7 +6,7 @@ import { hasCome } from "#base/time.ts";
 import { formPost } from "#kernel/declare/endpoint.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { both, denyForbidden, type Policy, systemOnly } from "#kernel/declare/policy.ts";
-import { idField, teachesCourse } from "#slices/courses/api.ts";
+import { idField, isCourseStaff } from "#slices/courses/api.ts";
 import { updateLaunch } from "../launches/launches.ts";
 import { claim, ltiVersion, messageType } from "../protocol/claims.ts";
 import { signReply } from "../protocol/keys.ts";
@@ -27,7 +27,7 @@ const teachesConnected: Policy<{ readonly launchId: string }, Incoming> = {
       return denyForbidden("Only people who teach a connected course can do this.");
     return both(
       there,
-      await teachesCourse.decide({ ...question, input: { courseId: connection.course_id } }),
+      await isCourseStaff.decide({ ...question, input: { courseId: connection.course_id } }),
     );
   },
 };

@@ -7,7 +7,7 @@ import { redirectTo } from "#kernel/declare/endpoint.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { actorOfPerson } from "#slices/identity/api.ts";
 import { findLaunch, updateLaunch } from "../launches/launches.ts";
 import { claim, ltiVersion, messageType } from "../protocol/claims.ts";
@@ -91,7 +91,7 @@ export const acceptDeepLinks = operation({
     if (!isWaiting(launch, now)) throw notWaiting();
     const [courseId, personId] = [launch.course_id ?? "", launch.person_id ?? ""];
     const actor = await actorOfPerson(tx, personId);
-    const decision = actor && (await teachesCourse.decide({ actor, input: { courseId }, database: tx, now }));
+    const decision = actor && (await isCourseStaff.decide({ actor, input: { courseId }, database: tx, now }));
     if (!actor || !decision?.allowed) throw invalidMessage("You no longer teach this course.");
     if (decision.closed !== null) throw decision.closed;
     // After a problem it keeps waiting, so that a forged response can't spoil the real one.

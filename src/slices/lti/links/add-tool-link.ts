@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { customField, titleLengthMax, urlField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { customColumn, findEnabledTool, isToolUrl } from "../tools/tools.ts";
@@ -19,7 +19,7 @@ export const addToolLink = operation({
     custom: customField.default([]),
   }),
   output: z.object({ linkId: z.string() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: courseFullRefusals,
   async handle(context) {
     const { courseId, toolId, title, url, custom } = context.input;

@@ -5,7 +5,7 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { allowIf, denyNotFound, personOf } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { courseIdField, idField, takesPart, teaches, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isCourseStaff, takesPart, teaches } from "#slices/courses/api.ts";
 import { insertLaunch } from "../launches/launches.ts";
 import { messageType } from "../protocol/claims.ts";
 import { withQuery } from "../protocol/paths.ts";
@@ -73,7 +73,7 @@ export const beginDeepLinking = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, toolId: idField("the tool") }),
   output: NextUrl,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals,
   prepare: async ({ services }) => ({ issuer: services.publicUrl() }),
   handle: (context) => begin(context, { ...context.input, link: null }),

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { activitiesByIds, isPlaceable, kindOf, setActivity } from "#slices/activities/api.ts";
-import { courseIdField, hiddenModuleIds, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, hiddenModuleIds, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { moduleIdField, PlacedAssignment } from "../schema.ts";
 import { type MaterialsTables, operation } from "../tables.ts";
 import { makeRoom, requireModule } from "./contents.ts";
@@ -30,7 +30,7 @@ export const placeAssignment = operation({
     }),
   }),
   output: PlacedAssignment,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { module_full: "failed_precondition", would_show_to_students: "failed_precondition" },
   async handle({ input, tx, slices }) {
     if (!input.showToStudents && (await wouldShow(tx, input)))

@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { materialUpdated } from "../events.ts";
 import { datesOf } from "../material/materials.ts";
 import { materialRows } from "../policy.ts";
@@ -24,7 +24,7 @@ export const publishMaterials = operation({
   output: z.object({
     changedIds: z.array(z.string()).meta({ description: "The number of materials that changed." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle(context) {
     const { input, tx } = context;
     const { courseId, published } = input;

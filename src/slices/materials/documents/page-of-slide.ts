@@ -1,6 +1,7 @@
 /** Where a slide can be drawn from. */
-import { readPlace } from "#base/place-address.ts";
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { readPlace } from "#shared/place-address.ts";
 import type { MaterialsTables } from "../tables.ts";
 import { slidesOf } from "./convert-slides.ts";
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { shownToStaff } from "../reading/viewing.ts";
 import {
   descriptionField,
@@ -27,7 +27,7 @@ export const addLink = operation({
     published: publishedField.default(false),
   }),
   output: Material,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: addingRefusals,
   async handle(context) {
     const { input, tx, now } = context;

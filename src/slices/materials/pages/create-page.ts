@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { addingRefusals, addMaterial, emptyRevision } from "../material/new-material.ts";
 import { shownToStaff } from "../reading/viewing.ts";
 import {
@@ -26,7 +26,7 @@ export const createPage = operation({
     published: publishedField.default(false),
   }),
   output: Material,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: addingRefusals,
   async handle(context) {
     const { input, tx, now } = context;

@@ -6,10 +6,10 @@ import { exactTime } from "#base/time.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import {
   courseIdField,
+  isCourseStaff,
   onlyAmong,
   studentIdsOf,
   studentsByName,
-  teachesCourse,
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { changesMaterial } from "../policy.ts";
@@ -82,7 +82,7 @@ export const listStudentReading = operation({
   output: pageOf(StudentReading).extend({
     materialCount: z.int().meta({ description: "The number of published materials in the course." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, db, now }) {
     const { courseId } = input;
     const students = await studentsByName(db, courseId, {
@@ -132,7 +132,7 @@ export const listMaterialReaders = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(MaterialReaders).extend({ studentCount: z.int() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, db, now }) {
     const { courseId, cursor, limit } = input;
     let select = db

@@ -1,6 +1,6 @@
 /** The words of a course that a small model would mishear, such as "tuple" or "modulo". */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { markedTermsIn } from "#engines/prose/defined-terms.ts";
+import { markedTermsIn } from "#engines/text-analysis/defined-terms.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import type { JobRun } from "#kernel/declare/job.ts";
 import type { MaterialsTable, MaterialsTables } from "../tables.ts";

@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import { cutSound } from "#engines/transcription/cut.ts";
 import type { Cue, Cut, Heard } from "#engines/transcription/port.ts";
 import { transcriberForJob } from "#slices/language-models/api.ts";

@@ -8,7 +8,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { fileRefusals, pagesOf, requireFile } from "#kernel/files/file-kinds.ts";
 import { type UploadedBlob, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { courseIdField, requireStorage, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff, requireStorage } from "#slices/courses/api.ts";
 import { wantDocument } from "../documents/documents.ts";
 import { addingRefusals, addMaterial, emptyRevision } from "../material/new-material.ts";
 import { storageRefusals } from "../material/storage.ts";
@@ -43,7 +43,7 @@ export const courseMaterialUpload = operation({
     }),
   }),
   output: Material,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { ...fileRefusals, ...addingRefusals, ...storageRefusals },
   async prepare({ input, blob, services }) {
     const file = uploadOf({ blob });

@@ -3,12 +3,12 @@
  * awful" from "you are awful". docs/results.md says how well it works.
  */
 import { sanitizeText } from "#base/folding.ts";
-import { plainText } from "#base/plain-text.ts";
 import { createClassifier, type TextEmbedder } from "#engines/classifier/classifier.ts";
 import { charactersMax } from "#engines/classifier/features.ts";
 import { distressExamples, sentenceGap } from "#engines/distress/distress.ts";
 import { distressByPattern } from "#engines/distress/patterns.ts";
 import { cosine } from "#engines/embedder/port.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { Concern } from "../schema.ts";
 import { remembering } from "./remembering.ts";
 

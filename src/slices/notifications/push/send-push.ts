@@ -2,7 +2,6 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import type { PushMessage } from "#base/push-message.ts";
 import { translator } from "#engines/translations/translations.ts";
 import { sendPush } from "#engines/web-push/web-push.ts";
 import { isView } from "#kernel/access/view.ts";
@@ -10,6 +9,7 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import type { PushMessage } from "#shared/push-message.ts";
 import { actorOfSession, languageOf, personById } from "#slices/identity/api.ts";
 import { describe, readerOf } from "../describe.ts";
 import { kindNamed } from "../kinds.ts";

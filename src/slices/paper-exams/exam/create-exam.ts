@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { categoryIdField, newActivity, saveCategory } from "#slices/activities/api.ts";
-import { courseIdField, teachesCourse, titleField } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff, titleField } from "#slices/courses/api.ts";
 import { examRows, examSubject, homeworkSubject } from "../policy.ts";
 import { operation } from "../tables.ts";
 
@@ -15,7 +15,7 @@ export const createExam = operation({
     categoryId: categoryIdField,
   }),
   output: z.object({ examId: z.string() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle(context) {
     const { input, tx, newId } = context;
     const row = newActivity(context, {

@@ -11,7 +11,7 @@ import { namesForStaff } from "#slices/identity/api.ts";
 import type { StoredFile } from "../files.ts";
 import { failureOf, fileNamed, holdFiles, ofOwner, paperFiles, sourceOf, storeFile } from "../files.ts";
 import { newPaper, papersRefusals, requireRoomForPapers } from "../papers/papers.ts";
-import { teachesExam } from "../policy.ts";
+import { isStaffOfExam } from "../policy.ts";
 import { copiesPerPrintMax, examIdField } from "../schema.ts";
 import type { Db, ExamRow, FileRow } from "../tables.ts";
 import { job, operation } from "../tables.ts";
@@ -129,7 +129,7 @@ export const makeCopies = operation({
     isDoubleSided: z.boolean().default(false).meta({ description: "Makes each copy begin on a new sheet." }),
   }),
   output: z.object({ first: z.int(), last: z.int() }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { ...notReadyRefusals, ...papersRefusals, course_storage_full: "too_large" },
   async handle(context) {
     const {

@@ -20,7 +20,7 @@ import { manages, versionField } from "#slices/courses/api.ts";
 import { examQuestionsChanged } from "../events.ts";
 import { fileReader } from "../files.ts";
 import { settlePaper } from "../papers/settle.ts";
-import { examRows, isHomework, teachesExam } from "../policy.ts";
+import { examRows, isHomework, isStaffOfExam } from "../policy.ts";
 import { cutPagesJob } from "../scans/cut-pages.ts";
 import { areasMax, boxesMax, examIdField, questionIdField, questionsMax } from "../schema.ts";
 import type { Db, ExamRow, QuestionRow } from "../tables.ts";
@@ -110,7 +110,7 @@ export const getLayout = operation({
     numberGrid: NumberGrid.nullable(),
     regradeRequestDays: z.int().nullable(),
   }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   async handle({ found: { row: exam }, db }) {
     const fileOf = await fileReader(db, [exam]);
     return {
@@ -202,7 +202,7 @@ export const saveQuestions = operation({
   kind: "command",
   input: z.strictObject({ examId: examIdField, version: versionField("the exam"), ...layoutFields }),
   output: z.object({ version: z.int() }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { stale_version: "conflict" },
   async handle(context) {
     const {

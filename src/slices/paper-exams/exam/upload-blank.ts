@@ -2,7 +2,6 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { translatable } from "#base/languages.ts";
 import { readStrips } from "#engines/documents/cutting/cut.ts";
 import type { MeasuredPage } from "#engines/documents/scans/scans.ts";
 import { measureBlank } from "#engines/documents/scans/scans.ts";
@@ -12,11 +11,12 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { fileRefusals, pagesOf, requireKind } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { translatable } from "#shared/languages.ts";
 import { setActivity } from "#slices/activities/api.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import type { StoredFile } from "../files.ts";
 import { failureOf, holdFiles, ofOwner, paperFiles, sourceOf, storeFile } from "../files.ts";
-import { isHomework, teachesExam } from "../policy.ts";
+import { isHomework, isStaffOfExam } from "../policy.ts";
 import { blankBytesMax, blankPagesMax, examIdField } from "../schema.ts";
 import type { ExamRow, Writing } from "../tables.ts";
 import { job, operation } from "../tables.ts";
@@ -124,7 +124,7 @@ export const uploadBlank = operation({
   accepts: "blob",
   input: z.strictObject({ examId: examIdField, uploadId: uploadIdField }),
   output: z.object({}),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { ...fileRefusals, course_storage_full: "too_large", exam_has_scans: "failed_precondition" },
   async prepare(context) {
     const file = uploadOf(context);

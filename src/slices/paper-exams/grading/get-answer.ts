@@ -10,7 +10,7 @@ import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { isPlaced, isReturned, pagesOfPaper, paperById } from "../papers/papers.ts";
 import { showsAnswer } from "../papers/settle.ts";
-import { teachesAnswer, teachesExam } from "../policy.ts";
+import { isStaffOfAnswer, isStaffOfExam } from "../policy.ts";
 import { answerIdField, examIdField, PaperPicture, questionIdField } from "../schema.ts";
 import type { AnswerRow, Db, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -51,7 +51,7 @@ export const claimAnswers = operation({
     answerIds: z.array(z.string()),
     withOthers: z.int().meta({ description: "How many answers other graders have open." }),
   }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   async handle({ input: { questionId, after }, found, actor, tx, now, skipAudit }) {
     skipAudit();
     const me = changedBy(actor);
@@ -92,7 +92,7 @@ export const listAnswers = operation({
         .meta({ id: "ListedPaperAnswer" }),
     ),
   }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   async handle({ input, found, db }) {
     const rows = await answersTo(db, input.questionId, await visibleStudents(db, found))
       .select(["number", "answer.hundredths"])
@@ -143,7 +143,7 @@ export const getAnswer = operation({
       .meta({ description: "The latest first. The name is empty for what Lyceum did." }),
     regradeRequests: z.array(RegradeThread),
   }),
-  policy: teachesAnswer,
+  policy: isStaffOfAnswer,
   async handle({ found: { row: answer, parent: exam }, db }) {
     const paper = present(await paperById(db, answer.paper_id), "an answer has a paper");
     const question = await questionOf(db, answer);

@@ -25,7 +25,7 @@ import { changedBy, idField, versionField } from "#slices/courses/api.ts";
 import { paperRegradeAnswered } from "../events.ts";
 import { isPlaced, pagesOfPaper, paperById, papersByStudent } from "../papers/papers.ts";
 import { answersOf, settlePaper, writeAnswer } from "../papers/settle.ts";
-import { regradeRequestRows, takesExam, teachesAnswer, teachesRegradeRequest } from "../policy.ts";
+import { isStaffOfAnswer, isStaffOfRegradeRequest, regradeRequestRows, takesExam } from "../policy.ts";
 import { answerIdField, examIdField, questionIdField } from "../schema.ts";
 import { PageNote } from "../stored-values.ts";
 import type { PaperExamsTables, Writing } from "../tables.ts";
@@ -70,7 +70,7 @@ export const gradeAnswer = operation({
     accepts: acceptsField,
   }),
   output: z.object({ points: z.number(), version: z.int() }),
-  policy: teachesAnswer,
+  policy: isStaffOfAnswer,
   refusals: {
     stale_version: "conflict",
     paper_not_ready: "failed_precondition",
@@ -183,7 +183,7 @@ export const declineRegrade = operation({
     answer: reasonField.min(1).meta({ description: "For the student." }),
   }),
   output: z.object({}),
-  policy: teachesRegradeRequest,
+  policy: isStaffOfRegradeRequest,
   refusals: { stale_version: "conflict", regrade_request_answered: "conflict" },
   async handle(context) {
     const {
@@ -205,7 +205,7 @@ export const reopenRegrade = operation({
   leavesWorkAlone: true,
   input: z.strictObject(requestFields),
   output: z.object({}),
-  policy: teachesRegradeRequest,
+  policy: isStaffOfRegradeRequest,
   refusals: { stale_version: "conflict", regrade_request_open: "failed_precondition" },
   async handle(context) {
     const { row } = context.found;

@@ -13,7 +13,7 @@ import { questionsOf } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";
 import { gradeFields, mayRequest, pictureReader, requestsAbout, shownGrade } from "../grading/answers.ts";
 import { whyClosed } from "../homework.ts";
-import { isHomework, takesExam, teachesExam, teachesPaper } from "../policy.ts";
+import { isHomework, isStaffOfExam, isStaffOfPaper, takesExam } from "../policy.ts";
 import { stacksOfPaper } from "../scans/upload-scans.ts";
 import { examIdField, PaperPicture, paperIdField } from "../schema.ts";
 import type { Db, ExamRow, PaperRow } from "../tables.ts";
@@ -95,7 +95,7 @@ export const getPaper = operation({
   returns: "blobs",
   input: z.strictObject({ paperId: paperIdField }),
   output: Paper,
-  policy: teachesPaper,
+  policy: isStaffOfPaper,
   handle: ({ found: { row, parent }, db, now }) => loadPaper(db, parent, row, now),
 });
 
@@ -183,7 +183,7 @@ export const listPapers = operation({
         .meta({ id: "ListedPaper" }),
     ),
   }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   async handle({ found, db, slices, now }) {
     const papers = await papersOf(db, found.row, await visibleStudents(db, found));
     const studentIds = papers.flatMap((paper) => paper.student_id ?? []);

@@ -7,7 +7,7 @@ import { assignedStudents, idField } from "#slices/courses/api.ts";
 import { nameForStaff, peopleByIds } from "#slices/identity/api.ts";
 import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";
-import { teachesExam, teachesPaper } from "../policy.ts";
+import { isStaffOfExam, isStaffOfPaper } from "../policy.ts";
 import { examIdField, paperIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { paperById, papersByStudent, papersOf, setPaper } from "./papers.ts";
@@ -82,7 +82,7 @@ export const listToMatch = operation({
       .meta({ id: "PaperMatchCounts" }),
     withoutPaper: z.array(Student).meta({ description: "By name." }),
   }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   async handle({ input: { show, after }, found: { row: exam }, db }) {
     const [all, enrolled] = [await papersOf(db, exam), await assignedStudents(db, exam.course_id, exam.id)];
     const matchedIds = new Set(all.flatMap((paper) => paper.student_id ?? []));
@@ -163,7 +163,7 @@ export const matchPapers = operation({
       .max(papersPerPage),
   }),
   output: z.object({}),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { already_matched: "conflict", ...notReadyRefusals },
   async handle(context) {
     const {
@@ -198,7 +198,7 @@ export const unmatchPaper = operation({
   kind: "command",
   input: z.strictObject({ paperId: paperIdField }),
   output: z.object({}),
-  policy: teachesPaper,
+  policy: isStaffOfPaper,
   refusals: notReadyRefusals,
   async handle(context) {
     const { row: paper, parent: exam } = context.found;

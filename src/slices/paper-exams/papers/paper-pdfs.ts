@@ -16,7 +16,7 @@ import { namesForStaff } from "#slices/identity/api.ts";
 import { examById } from "../exam/exams.ts";
 import type { StoredFile } from "../files.ts";
 import { contentOf, fileNamed, fileReader, holdFiles, scansLane, storeFile } from "../files.ts";
-import { teachesExam } from "../policy.ts";
+import { isStaffOfExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";
 import type { Db } from "../tables.ts";
 import { job, operation } from "../tables.ts";
@@ -133,7 +133,7 @@ export const makePdfs = operation({
   kind: "command",
   input: z.strictObject({ examId: examIdField }),
   output: z.object({}),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { course_storage_full: "too_large" },
   async handle(context) {
     const {
@@ -155,7 +155,7 @@ export const downloadPdfs = operation({
   returns: "archive",
   input: z.strictObject({ examId: examIdField }),
   output: Archive,
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { pdfs_not_ready: "failed_precondition" },
   async handle({ found: { row: exam }, db }) {
     const papers = await papersOf(db, exam);

@@ -5,7 +5,7 @@ import { recordAllFacts } from "#slices/activities/api.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import { papersReturned } from "../events.ts";
 import { questionsOf } from "../exam/exams.ts";
-import { examRows, managesExam, teachesExam } from "../policy.ts";
+import { examRows, isStaffOfExam, managesExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { canBeReturned, papersOf } from "./papers.ts";
@@ -79,7 +79,7 @@ export const getStatistics = operation({
         .meta({ id: "PaperQuestionStatistics" }),
     ),
   }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   async handle({ found: { row: exam }, db }) {
     const { mean, median, sampleCorrelation, standardDeviation } = await import("simple-statistics");
     function summaryOf(all: readonly number[], hundredthsMax: number): z.output<typeof Summary> {

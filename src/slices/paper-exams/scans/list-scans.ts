@@ -9,7 +9,7 @@ import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
 import { updatePapers } from "../exam/save-questions.ts";
 import { fileReader } from "../files.ts";
 import { isIncomplete, papersOf } from "../papers/papers.ts";
-import { teachesExam } from "../policy.ts";
+import { isStaffOfExam } from "../policy.ts";
 import { examIdField, scannedPagesMax, UnplacedReason } from "../schema.ts";
 import type { PageRow } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -82,7 +82,7 @@ export const listScans = operation({
       )
       .meta({ description: `The first ${papersShownMax}.` }),
   }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: notReadyRefusals,
   async handle({ input: { show, offset }, found: { row: exam }, db }) {
     requireBlank(exam);

@@ -5,7 +5,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { notReadyRefusals, questionsOf, requireBlank } from "../exam/exams.ts";
 import { paperNumbered, papersRefusals, requireRoomForPapers, setPaper } from "../papers/papers.ts";
 import { settlePaper } from "../papers/settle.ts";
-import { teachesExam, teachesPaper } from "../policy.ts";
+import { isStaffOfExam, isStaffOfPaper } from "../policy.ts";
 import {
   blankPagesMax,
   examIdField,
@@ -71,7 +71,7 @@ export const placeScans = operation({
     turns: turnsField,
   }),
   output: z.object({ paperNumber: z.int() }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { ...notReadyRefusals, ...papersRefusals },
   async handle(context) {
     const {
@@ -124,7 +124,7 @@ export const discardPages = operation({
       .meta({ description: "Only for pages that are discarded or blank." }),
   }),
   output: z.object({}),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: notReadyRefusals,
   async handle(context) {
     const { input, tx, found } = context;
@@ -147,7 +147,7 @@ export const acceptGaps = operation({
   kind: "command",
   input: z.strictObject({ paperId: paperIdField }),
   output: z.object({}),
-  policy: teachesPaper,
+  policy: isStaffOfPaper,
   async handle(context) {
     const { row: paper } = context.found;
     await setPaper(context.tx, paper, { accepts_gaps: true });

@@ -3,11 +3,11 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
-import { translatable } from "#base/languages.ts";
 import type { Finding, StackChunk } from "#engines/documents/scans/scans.ts";
 import { readStack } from "#engines/documents/scans/scans.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
+import { translatable } from "#shared/languages.ts";
 import { codeOf, examById } from "../exam/exams.ts";
 import { blankPictureName } from "../exam/upload-blank.ts";
 import type { StoredFile } from "../files.ts";

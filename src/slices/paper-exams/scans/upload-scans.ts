@@ -11,7 +11,7 @@ import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
 import { holdFiles } from "../files.ts";
-import { teachesExam } from "../policy.ts";
+import { isStaffOfExam } from "../policy.ts";
 import { examIdField, homeworkPagesMax, stackBytesMax } from "../schema.ts";
 import type { Db, ExamRow, PaperRow, StackRow, Writing } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -102,7 +102,7 @@ export const uploadScans = operation({
   accepts: "blob",
   input: z.strictObject({ examId: examIdField, uploadId: uploadIdField }),
   output: z.object({ stackId: z.string() }),
-  policy: teachesExam,
+  policy: isStaffOfExam,
   refusals: { ...stackRefusals, ...notReadyRefusals, course_storage_full: "too_large" },
   prepare: (context) => requireScans(context, stackBytesMax),
   async handle(context) {

@@ -1,9 +1,9 @@
 /** Reads the questions and flashcards that were made from materials. */
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { placeAddress } from "#base/place-address.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
 import type { TermQuestion } from "#slices/question-bank/api.ts";
 import { loadTopicFinder } from "#slices/skills/api.ts";

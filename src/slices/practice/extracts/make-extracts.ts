@@ -1,11 +1,11 @@
 /** Makes a flashcard and a question from each key term, in the words of the course and without a chat model. */
 import { hash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
-import { plainInlineText } from "#base/plain-text.ts";
 import { seededRandom } from "#base/random.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
-import { capitalized } from "#engines/prose/statements.ts";
+import { capitalized } from "#engines/text-analysis/statements.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 import {
   type CourseTerm,
   contentOfQuestion,

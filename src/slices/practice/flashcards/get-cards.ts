@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { isSlide } from "#base/place-address.ts";
 import { exactTime } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
+import { isSlide } from "#shared/place-address.ts";
 import { courseIdField, idField } from "#slices/courses/api.ts";
 import { openExtracts } from "../extracts/extracts.ts";
 import { practicesInCourse } from "../policy.ts";

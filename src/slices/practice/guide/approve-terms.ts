@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { currentExtracts, openExtracts } from "../extracts/extracts.ts";
 import { requestReading } from "../extracts/read-materials.ts";
@@ -19,7 +19,7 @@ export const approveTerms = operation({
     termIds: z.array(idField("a term")).min(1).max(termsAtOnce),
   }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, termIds }, tx, enqueue }) {
     const materials = await listMaterialOutline(tx, courseId);
     const cards = await currentExtracts(tx, { courseId, materials, kind: "card", ids: termIds });

@@ -3,13 +3,13 @@
 import { setImmediate } from "node:timers/promises";
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
 import { pathField } from "#contributions/subject.ts";
-import { supportFor } from "#engines/prose/support.ts";
+import { supportFor } from "#engines/text-analysis/support.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { JobType } from "#kernel/declare/job.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import {
   authorOf,
   citedPassages,
@@ -17,7 +17,7 @@ import {
   passageRefusals,
   requireOwnAddresses,
 } from "#slices/assistants/api.ts";
-import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline, materialSubject } from "#slices/materials/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { currentExtracts } from "../extracts/extracts.ts";
@@ -116,7 +116,7 @@ export const draftCards = operation({
     ),
     path: pathField,
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: passageRefusals,
   async prepare(context) {
     const cards = [];
@@ -151,7 +151,7 @@ export const listCardDrafts = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({ drafts: z.array(CardDraft), job: jobField }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, db }) {
     const drafts = (await draftsIn(db, courseId)).map((row) => ({
       ...row,
@@ -169,7 +169,7 @@ export const reviewCardDraft = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, draftId: idField("the draft"), isAccepted: z.boolean() }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_terms: "failed_precondition" },
   async handle(context) {
     const { courseId, draftId, isAccepted } = context.input;

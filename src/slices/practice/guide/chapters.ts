@@ -1,8 +1,8 @@
 /** The study guide has a page for each module. Students and instructors get the same topics in the same order. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
 import { pathField } from "#contributions/subject.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
 import { moduleTitles, objectivesBySkill, type Skill } from "#slices/skills/api.ts";

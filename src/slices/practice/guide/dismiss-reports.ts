@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 
 /** Students can report it again. */
@@ -9,7 +9,7 @@ export const dismissReports = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, subjectId: idField("the flashcard or question") }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, subjectId }, tx }) {
     await tx
       .deleteFrom("practice_reports")

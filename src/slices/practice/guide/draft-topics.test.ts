@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { passTrials } from "#slices/language-models/testing.ts";

@@ -2,14 +2,14 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { ModelFailure } from "#engines/chat/port.ts";
-import { loadPrompt } from "#engines/chat/prompts.ts";
-import { tagged } from "#engines/chat/untrusted.ts";
-import { hasOtherAddress, sourceTextOf, supportFor } from "#engines/prose/support.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
+import { loadPrompt } from "#engines/language-models/prompts.ts";
+import { tagged } from "#engines/language-models/untrusted.ts";
+import { hasOtherAddress, sourceTextOf, supportFor } from "#engines/text-analysis/support.ts";
 import { FinalFailure, lanes } from "#kernel/declare/job.ts";
 import { hasStopped, jobAbout } from "#kernel/jobs/progress.ts";
 import { readableMaterials } from "#slices/assistants/api.ts";
-import { changedBy, courseIdField, isLiveCourse, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, isCourseStaff, isLiveCourse } from "#slices/courses/api.ts";
 import { modelsForJob } from "#slices/language-models/api.ts";
 import type { OutlinedMaterial } from "#slices/materials/api.ts";
 import { listMaterialOutline, materialSubject, quoteStudents } from "#slices/materials/api.ts";
@@ -68,7 +68,7 @@ export const listStudyTopics = operation({
         .meta({ id: "TopicToDraft" }),
     ),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   handle: async (context) => ({
     topics: await topicsWithTerms(
       context.db,
@@ -85,7 +85,7 @@ export const draftTopics = operation({
   kind: "command",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, actor, tx, enqueue }) {
     const running = await jobAbout(tx, [draftTopicsType], courseId);
     if (hasStopped(running)) await enqueue(draftTopicsType, { courseId, personId: changedBy(actor) });

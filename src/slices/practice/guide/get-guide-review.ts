@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { evenInView } from "#kernel/access/private-tables.ts";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { listedItems } from "#slices/question-bank/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
@@ -62,7 +62,7 @@ export const getGuideReview = operation({
     topics: z.array(ReviewedTopic),
     reports: z.array(Report).meta({ description: "Of the whole course, the most reported first." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, db }) {
     const { courseId } = input;
     const rules = await practiceRulesOf(db, courseId);

@@ -4,7 +4,7 @@ import { termKey } from "#engines/guide/usage.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
 import { keyTermSaved } from "../events.ts";
@@ -32,7 +32,7 @@ export const saveTerm = operation({
     ...wordingFields,
   }),
   output: z.object({ termId: z.string() }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_terms: "failed_precondition" },
   async handle(context) {
     return { termId: await writeTerm(context, context.input, () => homeIn(context.tx, context.input)) };

@@ -2,10 +2,10 @@ import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import {
   courseIdField,
+  isCourseStaff,
   onlyAmong,
   sectionFilterField,
   studentIdsOf,
-  teachesCourse,
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { listedItems } from "#slices/question-bank/api.ts";
@@ -35,7 +35,7 @@ export const listMostMissed = operation({
   output: z.object({
     items: z.array(MissedQuestion).meta({ description: `Up to ${listedMax}, the most missed first.` }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, sectionId }, found, db, slices, now }) {
     const ids = onlyAmong(await studentIdsOf(db, courseId), await visibleStudents(db, found, sectionId));
     const counts = new Map<string, { answered: number; missed: number }>();

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
-import { plainText } from "#base/plain-text.ts";
-import { statementsOf } from "#engines/prose/statements.ts";
-import { sharedCount, termsOf } from "#engines/prose/wording.ts";
+import { statementsOf } from "#engines/text-analysis/statements.ts";
+import { sharedCount, termsOf } from "#engines/text-analysis/wording.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { placeAddress } from "#shared/place-address.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { type ItemSolution, keyRefusals, type Variant } from "#slices/question-bank/api.ts";

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { itemsInPool, listedItems, loadItemUses } from "#slices/question-bank/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
@@ -41,7 +41,7 @@ export const listSubjects = operation({
   kind: "read",
   input: Input,
   output: pageOf(Subject),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, db, slices, now }) {
     const rules = await practiceRulesOf(db, input.courseId);
     const ruleOf = (id: string) => Rule.options.find((rule) => rules[rule].has(id)) ?? null;

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { listedItems } from "#slices/question-bank/api.ts";
 import { courseSkills } from "#slices/skills/api.ts";
@@ -23,7 +23,7 @@ export const setRule = operation({
     rule: Rule.nullable().default(null).meta({ description: "Null goes back to the default." }),
   }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, kind, subjectIds, rule }, tx }) {
     if (rule === "pinned" && kind !== "skill") throw invalidField("rule", "Only skills can be pinned.");
     if (rule === "allowed" && kind !== "question")

@@ -1,10 +1,10 @@
 /** Brings together each topic's slides, cards, questions and problems, and the tasks that follow from them. */
 
-import { placeAddress } from "#base/place-address.ts";
 import { hasCome } from "#base/time.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { problemsOfPerson } from "#slices/problems/api.ts";
 import { cardMs, isDue, ownCards } from "../flashcards/deck.ts";

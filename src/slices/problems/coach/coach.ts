@@ -1,11 +1,11 @@
 /** Asks a model where a student's work first goes wrong, and checks its reply. It knows no database, so the trial runs it too. */
 
 import { z } from "zod";
-import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
-import { loadPrompt } from "#engines/chat/prompts.ts";
-import { tagged } from "#engines/chat/untrusted.ts";
-import { hasOtherAddress } from "#engines/prose/support.ts";
-import { hasPhrase, sharedCount, shinglesOf, wordsOf } from "#engines/prose/wording.ts";
+import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
+import { loadPrompt } from "#engines/language-models/prompts.ts";
+import { tagged } from "#engines/language-models/untrusted.ts";
+import { hasOtherAddress } from "#engines/text-analysis/support.ts";
+import { hasPhrase, sharedCount, shinglesOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import { visibleText } from "#slices/question-bank/api.ts";
 import type { Part } from "../stored-values.ts";
 

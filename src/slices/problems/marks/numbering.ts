@@ -1,6 +1,6 @@
 /** Finds the strips at which numbered problems begin. It goes by counting: the look that counts upward most plainly wins. */
 import type { Strip } from "#engines/documents/cutting/cut.ts";
-import { inAnyLanguage } from "#engines/prose/languages.ts";
+import { inAnyLanguage } from "#engines/text-analysis/languages.ts";
 
 /** A strip that begins with a number. */
 export interface Start {

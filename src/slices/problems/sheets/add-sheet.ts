@@ -10,7 +10,7 @@ import type { CommandContext } from "#kernel/declare/operation.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { type FileReference, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
-import { changedBy, courseIdField, requireStorage, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, isCourseStaff, requireStorage } from "#slices/courses/api.ts";
 import { materialIdField, openMaterials } from "#slices/materials/api.ts";
 import { sheetRows } from "../policy.ts";
 import { sheetIdField, sheetsMax } from "../schema.ts";
@@ -43,7 +43,7 @@ export const uploadSheet = operation({
   accepts: "blob",
   input: z.strictObject({ ...fields, uploadId: uploadIdField }),
   output,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals,
   prepare: (context) =>
     requireAttachable(context, {
@@ -67,7 +67,7 @@ export const addSheetFromMaterial = operation({
   kind: "command",
   input: z.strictObject({ ...fields, materialId: materialIdField }),
   output,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals,
   async handle(context) {
     const {

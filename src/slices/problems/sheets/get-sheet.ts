@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { StrippedFile } from "#engines/documents/cutting/cut.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
 import { type FileRole, Mark } from "../marks/marks.ts";
 import { editsSheet } from "../policy.ts";
@@ -46,7 +46,7 @@ export const listSheets = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({ sheets: z.array(ListedSheet) }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, db, actor, now, slices }) {
     const problems = await courseProblems({ database: db, actor, now, slices }, courseId);
     const bySheet = Map.groupBy(problems, ({ sheet }) => sheet.id);

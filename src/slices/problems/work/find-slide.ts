@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { placeAddress, withImagesFrom } from "#base/place-address.ts";
 import { pathField } from "#contributions/subject.ts";
+import { placeAddress, withImagesFrom } from "#shared/place-address.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { retrieve, stillReadable } from "#slices/search/api.ts";
 import { worksInCourse } from "../policy.ts";

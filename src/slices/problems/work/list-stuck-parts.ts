@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { courseIdField, studentIdsOf, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff, studentIdsOf } from "#slices/courses/api.ts";
 import { ProblemImage } from "../schema.ts";
 import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
 import { operation } from "../tables.ts";
@@ -52,7 +52,7 @@ export const listStuckParts = operation({
     }),
     images: z.array(ProblemImage),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, db }) {
     const students = new Set(await studentIdsOf(db, courseId));
     const attempts = await evenInView(db)

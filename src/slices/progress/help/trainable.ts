@@ -1,6 +1,7 @@
 /** Lets the school train the model on its own past courses. */
-import { translatable } from "#base/languages.ts";
+
 import type { GradeStanding } from "#contributions/gradebook.ts";
+import { translatable } from "#shared/languages.ts";
 import { courseOffering, liveCourseIds, studentEnrollments } from "#slices/courses/api.ts";
 import type { ExampleSource, TrainableModel } from "#slices/predictions/api.ts";
 import { totalsOf } from "../sources.ts";

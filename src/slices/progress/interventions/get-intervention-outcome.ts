@@ -11,7 +11,7 @@ import { helpModel } from "../help/trainable.ts";
 import type { Sources } from "../sources.ts";
 import { type InterventionsTable, operation } from "../tables.ts";
 import { contactedIn } from "./interventions.ts";
-import { teachesCourseOfIntervention } from "./policy.ts";
+import { isStaffOfIntervention } from "./policy.ts";
 import { type Change, followUpMs, interventionIdField, OutcomeMeasure } from "./schema.ts";
 
 /** Mastery in the past is folded from all of a student's answers, so a large class is sampled. */
@@ -42,7 +42,7 @@ export const getInterventionOutcome = operation({
       measures: z.array(OutcomeMeasure).meta({ description: "What it was about comes first." }),
     })
     .meta({ id: "InterventionOutcome" }),
-  policy: teachesCourseOfIntervention,
+  policy: isStaffOfIntervention,
   async handle({ found, db, now, slices }) {
     const { row } = found;
     const sources = { db, slices };

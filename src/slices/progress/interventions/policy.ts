@@ -3,7 +3,7 @@ import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { interventionRows, seesMessage, visibleInterventions } from "./interventions.ts";
 
-export const teachesCourseOfIntervention = interventionRows.policy(
+export const isStaffOfIntervention = interventionRows.policy(
   "teaches the intervention's course",
   async (found, { database }) =>
     teaches(found.access) && ((await visibleInterventions(database, found))?.has(found.row.id) ?? true)

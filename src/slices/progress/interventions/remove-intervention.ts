@@ -2,7 +2,7 @@ import { z } from "zod";
 import { requireInstructor } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { deleteIntervention } from "./interventions.ts";
-import { teachesCourseOfIntervention } from "./policy.ts";
+import { isStaffOfIntervention } from "./policy.ts";
 import { interventionIdField } from "./schema.ts";
 
 /** Deletes an intervention with its message. Emails that were sent only have the subject line, and a pin stays. */
@@ -12,7 +12,7 @@ export const removeIntervention = operation({
   kind: "command",
   input: z.strictObject({ interventionId: interventionIdField }),
   output: z.object({}),
-  policy: teachesCourseOfIntervention,
+  policy: isStaffOfIntervention,
   async handle({ input, tx, actor, found }) {
     requireInstructor({ actor, found }, found.row.created_by);
     await deleteIntervention(tx, input.interventionId);

@@ -7,7 +7,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
-import { imageIdOf, imageIdsIn } from "../item/image-ids.ts";
+import { imageIdOf, imageIdsIn } from "#shared/questions/image-ids.ts";
 import type { ItemImage } from "../schema.ts";
 import type { ItemImagesTable, QuestionBankTables } from "../tables.ts";
 

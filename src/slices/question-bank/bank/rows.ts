@@ -1,7 +1,7 @@
 /** Between items and their rows. */
 import type { Kysely } from "kysely";
 import { cleanLine, foldText } from "#base/folding.ts";
-import { plainText } from "#base/plain-text.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import type { ItemContent } from "../item/content.ts";
 import { fingerprintOf } from "../item/part-ids.ts";
 import type { ListedItem, NewItem } from "../schema.ts";

@@ -3,7 +3,7 @@
  * libraries: import them in a reading process, or with `await import()`.
  */
 
-export { imageIdOf, imageIdsIn } from "../item/image-ids.ts";
+export { imageIdOf, imageIdsIn } from "#shared/questions/image-ids.ts";
 export { fingerprintOf } from "../item/part-ids.ts";
 export { categoryDepthMax, categoryLengthMax, imageBytesMax, NewItem } from "../schema.ts";
 export { sizeOfImage } from "./image-size.ts";

@@ -5,8 +5,8 @@
 
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { parseXml } from "#engines/xml/xml.ts";
+import { imageIdsIn } from "#shared/questions/image-ids.ts";
 import { fieldsOfType, type ItemContent, tidied } from "../item/content.ts";
-import { imageIdsIn } from "../item/image-ids.ts";
 import type { AcceptedNumber } from "../item/parts.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import type { NewItem } from "../schema.ts";

@@ -1,7 +1,7 @@
 /** Files as other people and programs write them, and exports as other programs read them. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainShortText } from "#base/short-text.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import { NewItem } from "../schema.ts";
 import { checkExport } from "./check-export.ts";
 import { ItemFormat } from "./format.ts";

@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { unescape as percentDecoded } from "node:querystring";
 import { openParts, TooMuchInside } from "#engines/documents/documents/parts.ts";
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
-import { imageIdOf } from "../item/image-ids.ts";
+import { imageIdOf } from "#shared/questions/image-ids.ts";
 import { imageBytesMax } from "../schema.ts";
 import { sizeOfImage } from "./image-size.ts";
 import type { Images } from "./reading.ts";

@@ -1,7 +1,8 @@
 /** The last step of every reader: makes a valid item of what it found, and its line of the report. */
-import { plainText } from "#base/plain-text.ts";
+
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import type { Problem } from "#kernel/declare/errors.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { ItemContent, type ItemContentInput, tidied } from "../item/content.ts";
 import { problemsOf } from "../item/problems.ts";
 import { itemWarnings } from "../item/warnings.ts";

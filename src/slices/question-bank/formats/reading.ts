@@ -1,6 +1,7 @@
 /** What a reader has at hand while it reads one question: the notes for the report, and the file's images. */
-import { formulaMarkdown } from "#engines/html/formulas.ts";
+
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import { formulaMarkdown } from "#shared/html/formulas.ts";
 import { tidyNumber } from "../item/formula.ts";
 import type { Tex } from "./markup/markdown.ts";
 

@@ -2,7 +2,7 @@
 
 import { hash } from "node:crypto";
 import { fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
-import { imageIdsIn } from "../item/image-ids.ts";
+import { imageIdsIn } from "#shared/questions/image-ids.ts";
 import type { NewItem } from "../schema.ts";
 import { csvFile, writeCsv } from "./csv.ts";
 import type { ItemFormat } from "./format.ts";

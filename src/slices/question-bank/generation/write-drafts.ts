@@ -1,10 +1,10 @@
 /** The job that writes the drafts that a generation still lacks. Each is saved immediately, so the review can begin. */
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
 import { systemRandom } from "#base/random.ts";
-import { focusOn } from "#engines/prose/focus.ts";
+import { focusOn } from "#engines/text-analysis/focus.ts";
 import { type Job, type JobType, lanes } from "#kernel/declare/job.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { modelsForJob, type NoModelReason } from "#slices/language-models/api.ts";
 import { materialSubject, quoteStudents } from "#slices/materials/api.ts";
 import { type IndexedPassage, passagesOfSources } from "#slices/search/api.ts";

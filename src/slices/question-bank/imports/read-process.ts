@@ -2,9 +2,9 @@
 import { serveReader } from "#engines/documents/far-side.ts";
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
+import { imageIdsIn } from "#shared/questions/image-ids.ts";
 import type { ItemFormat } from "../formats/format.ts";
 import { readFile } from "../formats/read-file.ts";
-import { imageIdsIn } from "../item/image-ids.ts";
 import { fingerprintOf } from "../item/part-ids.ts";
 import type { ItemImportLinesTable } from "./tables.ts";
 

@@ -2,10 +2,11 @@
  * Puts the key of a newer version under the question that a student saw. Parts are paired by what they say, never by
  * their ids alone, because an author can retype an option and give its id another meaning.
  */
-import { plainShortText } from "#base/short-text.ts";
+
+import { imageIdsIn } from "#shared/questions/image-ids.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import type { ItemResponse } from "./answering.ts";
 import { type ItemContent, isGradedByHand } from "./content.ts";
-import { imageIdsIn } from "./image-ids.ts";
 import type { ItemGap, ItemOption } from "./parts.ts";
 import { responseProblem } from "./response.ts";
 import { show } from "./show.ts";

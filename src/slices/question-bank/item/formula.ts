@@ -2,7 +2,7 @@
 
 import jsep from "jsep";
 import { LRUCache } from "lru-cache";
-import { type ExactNumber, exactReadings, plainDigits, reliableDigits } from "#base/typed-number.ts";
+import { type ExactNumber, exactReadings, plainDigits, reliableDigits } from "#shared/text/typed-number.ts";
 import { wholeResult } from "./whole-numbers.ts";
 
 jsep.addBinaryOp("^", 11, true);

@@ -1,6 +1,6 @@
 /** Characters that keyboards disagree on, and that people can't tell apart. Accents, x² and I, l and 1 stay different. */
 import { cleanLine } from "#base/folding.ts";
-import { asciiDigits } from "#base/typed-number.ts";
+import { asciiDigits } from "#shared/text/typed-number.ts";
 
 /** Replaces each character of a key with its value. */
 function folding(table: Readonly<Record<string, string>>): (text: string) => string {

@@ -1,5 +1,5 @@
 /** Finds the accepted number that a student's number matches. */
-import { type ExactNumber, significantDigits } from "#base/typed-number.ts";
+import { type ExactNumber, significantDigits } from "#shared/text/typed-number.ts";
 import { calculate, tidyNumber, type Values } from "./formula.ts";
 import type { AcceptedNumber } from "./parts.ts";
 import { absolute } from "./whole-numbers.ts";

@@ -1,14 +1,14 @@
 /** What must be fixed before an item can be saved. */
 
 import type { Problem } from "#kernel/declare/errors.ts";
+import { imageIdsIn, imageIn } from "#shared/questions/image-ids.ts";
+import { pointIn } from "#shared/questions/regions.ts";
 import { blankItem, type ItemContent, tidied } from "./content.ts";
 import { formulaProblems } from "./formula-problems.ts";
-import { imageIdsIn, imageIn } from "./image-ids.ts";
 import { patternSource } from "./match-text.ts";
 import { mathKeyProblem } from "./math/match-math.ts";
 import type { AcceptedText, ItemGap, ItemOption } from "./parts.ts";
 import { compilePattern, costOf, patternCostMax, patternSizeMax } from "./patterns.ts";
-import { pointIn } from "./regions.ts";
 import { variantOf } from "./variant.ts";
 
 const itemBytesMax = 128 * 1024;

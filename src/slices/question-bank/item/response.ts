@@ -1,8 +1,9 @@
 /** Whether an answer fits its question. */
+
+import { listedRegions } from "#shared/questions/regions.ts";
 import type { ItemResponse } from "./answering.ts";
 import type { ItemContent, ItemType } from "./content.ts";
 import { typedLengthMax } from "./parts.ts";
-import { listedRegions } from "./regions.ts";
 
 const answeredWith: Readonly<Record<ItemType, readonly string[]>> = {
   single_choice: ["optionIds"],

@@ -2,7 +2,7 @@
 
 import { setImmediate } from "node:timers/promises";
 import { z } from "zod";
-import { exactReadings } from "#base/typed-number.ts";
+import { exactReadings } from "#shared/text/typed-number.ts";
 import type { ItemContent } from "./content.ts";
 import { calculate } from "./formula.ts";
 import { matchNumber } from "./match-number.ts";

@@ -1,6 +1,7 @@
 /** Scores an answer. Options that the item doesn't have count for nothing. */
 
-import { exactReadings } from "#base/typed-number.ts";
+import { contains, listedRegions } from "#shared/questions/regions.ts";
+import { exactReadings } from "#shared/text/typed-number.ts";
 import type { ItemResponse, ItemScore } from "./answering.ts";
 import { isGradedByHand } from "./content.ts";
 import { calculate } from "./formula.ts";
@@ -8,7 +9,6 @@ import { formulasOf, matchNumber } from "./match-number.ts";
 import { matchText } from "./match-text.ts";
 import { isTooSlow, matchMath } from "./math/match-math.ts";
 import { type ItemGap, type ItemOption, typedLengthMax } from "./parts.ts";
-import { contains, listedRegions } from "./regions.ts";
 import { isBlank } from "./response.ts";
 import { quantityIn } from "./typed-quantity.ts";
 import type { Variant } from "./variant.ts";

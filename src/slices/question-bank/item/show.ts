@@ -1,8 +1,8 @@
 /** Takes the key out of a variant. */
 
+import { imageIn } from "#shared/questions/image-ids.ts";
+import { listedRegions } from "#shared/questions/regions.ts";
 import type { ShownItem } from "./answering.ts";
-import { imageIn } from "./image-ids.ts";
-import { listedRegions } from "./regions.ts";
 import { bestOf } from "./score.ts";
 import { chanceOf, type Variant } from "./variant.ts";
 

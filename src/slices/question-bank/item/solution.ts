@@ -1,10 +1,11 @@
 /** The correct answer, for reviews. */
+
+import { pointIn } from "#shared/questions/regions.ts";
 import type { ItemResponse, ItemSolution } from "./answering.ts";
 import { calculate, tidyNumber, type Values } from "./formula.ts";
 import { matchNumber } from "./match-number.ts";
 import type { AcceptedNumber, AcceptedText, ItemGap, ItemUnit } from "./parts.ts";
 import { segmentsOf } from "./patterns.ts";
-import { pointIn } from "./regions.ts";
 import { bestOf } from "./score.ts";
 import type { Variant } from "./variant.ts";
 import { numberText } from "./whole-numbers.ts";

@@ -1,5 +1,5 @@
 /** A number as students type it, with or without a unit. */
-import { type ExactNumber, exactReadings, plainDigits } from "#base/typed-number.ts";
+import { type ExactNumber, exactReadings, plainDigits } from "#shared/text/typed-number.ts";
 import type { ItemUnit } from "./parts.ts";
 
 /** The readings in the unit of the key. A unit can come before or after the number, and its case matters: mW, MW. */

@@ -1,6 +1,6 @@
 /** Exact arithmetic with whole numbers. Floating point can't tell 2^64 from 2^64 - 1. */
 import type jsep from "jsep";
-import { wholeDigitsMax, wholeNumberIn } from "#base/typed-number.ts";
+import { wholeDigitsMax, wholeNumberIn } from "#shared/text/typed-number.ts";
 
 /** Returns null if the result isn't whole, or would be too long. */
 type Calculation = (...numbers: bigint[]) => bigint | null;

@@ -6,7 +6,7 @@ import { roleOf } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isRunning } from "../attempts/holder.ts";
 import { accommodationGranted } from "../events.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -27,7 +27,7 @@ export const addStudentTime = operation({
     minutes: z.int().min(1).max(minutesMax),
   }),
   output: z.object({}),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle(context) {
     const {
       input: { quizId, studentId, minutes },

@@ -9,7 +9,7 @@ import { loadAssigned, postponeClosing } from "#slices/courses/api.ts";
 import { recordAttempts } from "../attempts/facts.ts";
 import { isRunning } from "../attempts/holder.ts";
 import { accommodationGranted, quizUpdated } from "../events.ts";
-import { quizRows, teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz, quizRows } from "../policy.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { quizIdField } from "../schema.ts";
@@ -33,7 +33,7 @@ export const addTime = operation({
       .meta({ description: "0 only reopens attempts, for example after an accommodation." }),
   }),
   output: z.object({ reopened: z.int().meta({ description: "How many attempts will reopen in a moment." }) }),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ input: { quizId, minutes }, found, actor, tx, now, emit, enqueue }) {
     const { row, courseId } = found;
     const assigned = (await loadAssigned(tx, [courseId], [])).all(quizId);

@@ -4,7 +4,7 @@ import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { selectExtensions } from "#slices/activities/api.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
-import { courseIdField, idField, isAmong, teachesCourse, visibleStudents } from "#slices/courses/api.ts";
+import { courseIdField, idField, isAmong, isCourseStaff, visibleStudents } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { operation } from "../tables.ts";
@@ -32,7 +32,7 @@ export const listAccommodations = operation({
     ...pageFields,
   }),
   output: pageOf(Accommodation),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, quizId, studentId, ...page }, found, db }) {
     const quiz = (await quizzesByIds(db, quizId === undefined ? [] : [quizId])).find(
       (row) => row.course_id === courseId,

@@ -6,7 +6,7 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
 import { saveExtension, selectExtensions } from "#slices/activities/api.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
-import { courseIdField, roleOf, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff, roleOf } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { obstacleOf } from "../attempts/start-attempt.ts";
 import { accommodationGranted } from "../events.ts";
@@ -29,7 +29,7 @@ export const setAccommodation = operation({
     accommodationId: z.string(),
     warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   handle: (context) => accommodate(context, context.input),
 });
 

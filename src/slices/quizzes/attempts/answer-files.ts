@@ -1,9 +1,9 @@
 /** The files that students upload as answers. */
 
 import type { Kysely } from "kysely";
-import { translatable } from "#base/languages.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { requireOwnStorage } from "#kernel/attachments/own-storage.ts";
+import { translatable } from "#shared/languages.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { QuizAnswerFilesTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 

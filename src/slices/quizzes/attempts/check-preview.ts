@@ -10,7 +10,7 @@ import {
   staffKeys,
   variantOf,
 } from "#slices/question-bank/api.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { contentOf } from "./attempts.ts";
 import { drawItems, drawRefusals } from "./draw.ts";
@@ -25,7 +25,7 @@ export const checkPreview = operation({
   returns: "blobs",
   input: previewQuiz.input.extend({ position: positionField, response: ItemResponse.optional() }),
   output: AnswerResult.pick({ score: true, solution: true }).extend({ images: z.array(ItemImage) }),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals: drawRefusals,
   async handle({ input: { seed, position, response }, found: { row: quiz, ...inCourse }, db }) {
     const drawn = (await drawItems(db, quiz, { random: seededRandom(seed).bytes }))[position];

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { seededRandom } from "#base/random.ts";
 import { ItemImage, imagesFor } from "#slices/question-bank/api.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { settingsOf } from "../quiz/quizzes.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -20,7 +20,7 @@ export const previewQuiz = operation({
     seed: z.int().min(0).default(1).meta({ description: "The same number gives the same questions." }),
   }),
   output: z.object({ title: z.string(), questions: z.array(Question), images: z.array(ItemImage) }),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals: drawRefusals,
   async handle({ input, found: { row: quiz }, db }) {
     const drawn = await drawItems(db, quiz, { random: seededRandom(input.seed).bytes });

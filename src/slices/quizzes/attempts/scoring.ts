@@ -1,8 +1,8 @@
 /** What answers and attempts are worth. Submitting, checking, grading by hand and regrading all ask here. */
 
-import { stakes } from "#base/certainty.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { stakes } from "#shared/questions/certainty.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import type { KeyScores } from "../stored-values.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";

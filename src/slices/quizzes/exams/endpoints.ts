@@ -1,6 +1,5 @@
 /** What Safe Exam Browser opens before anyone has signed in: its settings, and the page that it starts with. */
 import { z } from "zod";
-import { configKeyHeader, examCookieName, examPath } from "#base/browser/exam-browser.ts";
 import {
   type Endpoint,
   type EndpointRequest,
@@ -9,6 +8,7 @@ import {
   redirectTo,
 } from "#kernel/declare/endpoint.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
+import { configKeyHeader, examCookieName, examPath } from "#shared/exam-browser.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

@@ -1,9 +1,9 @@
 /** The settings and the Config Key of Safe Exam Browser: https://safeexambrowser.org/developer/seb-config-key.html */
 import { hash } from "node:crypto";
-import { examPath } from "#base/browser/exam-browser.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { escapeHtml } from "#kernel/declare/endpoint.ts";
 import type { Origin } from "#kernel/declare/operation.ts";
+import { examPath } from "#shared/exam-browser.ts";
 import type { QuizzesTable } from "../tables.ts";
 
 type Exam = Pick<QuizzesTable, "id" | "quit_password">;

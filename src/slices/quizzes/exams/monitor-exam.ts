@@ -9,7 +9,7 @@ import {
 } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules } from "../accommodations/rules.ts";
 import { ExamMessage, nowField } from "../attempts/schema.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { isLocking } from "./lock.ts";
@@ -53,7 +53,7 @@ export const monitorExam = operation({
     now: nowField,
   }),
   clockFields: ["now"],
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ input, found, db, now }) {
     const { row: quiz, courseId } = found;
     const classRules = await loadClassRules(db, [courseId]);

@@ -6,7 +6,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { isInRoom } from "./requirements.ts";
@@ -40,7 +40,7 @@ export const createMoveCode = operation({
   priority: "high",
   input: Candidate,
   output: z.object({ code: z.string().meta({ description: "The `password` for `resumeAttempt`." }) }),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals,
   async handle(context) {
     const code = String(Buffer.from(context.random(6)).readUIntBE(0, 6) % 10 ** codeDigits).padStart(
@@ -61,7 +61,7 @@ export const setExamLock = operation({
   priority: "high",
   input: Candidate.extend({ isLocked: z.boolean() }),
   output: z.object({}),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals,
   async handle(context) {
     await updateOpenAttempt(context, { is_unlocked: !context.input.isLocked });
@@ -80,7 +80,7 @@ export const sendExamMessage = operation({
     text: z.string().trim().min(1).max(2_000).meta({ description: "In Markdown." }),
   }),
   output: z.object({}),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals: { too_many_messages: "failed_precondition" },
   async handle({ input: { text }, found: { row }, tx, now }) {
     const messages = [...(row.messages ?? []), { at: now, text }];

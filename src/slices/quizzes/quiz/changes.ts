@@ -1,8 +1,8 @@
 /** Which changes to a quiz are allowed. Once students have started, everyone must be asked and scored alike. */
 
 import type { Kysely } from "kysely";
-import { translatable } from "#base/languages.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { translatable } from "#shared/languages.ts";
 import type { QuizzesTables } from "../tables.ts";
 import type { QuizSettings } from "./settings-schema.ts";
 

@@ -3,7 +3,7 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { activitiesIn, categoryIdField, newActivity, saveCategory } from "#slices/activities/api.ts";
-import { AssignTo, courseIdField, saveAssignTo, teachesCourse } from "#slices/courses/api.ts";
+import { AssignTo, courseIdField, isCourseStaff, saveAssignTo } from "#slices/courses/api.ts";
 import { datesOfQuiz } from "../accommodations/rules.ts";
 import { quizCreated, quizPublished } from "../events.ts";
 import { newQuitPassword } from "../exams/exam-browser.ts";
@@ -33,7 +33,7 @@ export const createQuiz = operation({
     published: publishedField.default(false),
   }),
   output: SavedQuiz,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { course_quizzes_full: "failed_precondition", quiz_not_ready: "failed_precondition" },
   async handle(context) {
     const { tx, newId, now, slices } = context;

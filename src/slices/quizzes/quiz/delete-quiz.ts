@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { translatable } from "#base/languages.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { translatable } from "#shared/languages.ts";
 import { quizDeleted } from "../events.ts";
-import { quizRows, teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz, quizRows } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation, type QuizzesTables } from "../tables.ts";
 import { requireUnattempted } from "./changes.ts";
@@ -14,7 +14,7 @@ export const deleteQuiz = operation({
   kind: "command",
   input: z.strictObject({ quizId: quizIdField }),
   output: z.object({}),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals: { quiz_has_attempts: "failed_precondition" },
   async handle(context) {
     const quiz = { quizId: context.input.quizId, courseId: context.found.courseId };

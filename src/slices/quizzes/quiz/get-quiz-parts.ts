@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { ItemType, listedItems } from "#slices/question-bank/api.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { quizIdField, warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { QuizPart, QuizSlot } from "./part-schema.ts";
@@ -25,7 +25,7 @@ export const getQuizParts = operation({
     version: z.int(),
     warnings: warningsField,
   }),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ db, now, slices, found: { row, courseId } }) {
     const { parts } = row;
     const items = await listedItems(db, courseId, fixedIdsOf(parts));

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import { translatable } from "#base/languages.ts";
+import { translatable } from "#shared/languages.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { quizRows, teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz, quizRows } from "../policy.ts";
 import { quizIdField, SavedQuiz } from "../schema.ts";
 import { operation, type QuizzesTable } from "../tables.ts";
 import { requireUnattempted } from "./changes.ts";
@@ -17,7 +17,7 @@ export const setQuizParts = operation({
   kind: "command",
   input: z.strictObject({ quizId: quizIdField, version: versionField("the quiz"), parts: partsField }),
   output: SavedQuiz,
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals: {
     stale_version: "conflict",
     quiz_not_ready: "failed_precondition",

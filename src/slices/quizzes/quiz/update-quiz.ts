@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { translatable } from "#base/languages.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { translatable } from "#shared/languages.ts";
 import type { ActivityChanges, ActivityCommand } from "#slices/activities/api.ts";
 import { categoryIdField, recordAllFacts, saveCategory } from "#slices/activities/api.ts";
 import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
@@ -9,7 +9,7 @@ import { datesOfQuiz } from "../accommodations/rules.ts";
 import { quizAssigned, quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
 import { newQuitPassword } from "../exams/exam-browser.ts";
 import { whyUnreachable } from "../exams/requirements.ts";
-import { quizRows, teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz, quizRows } from "../policy.ts";
 import { publishedField, quizIdField, SavedQuiz } from "../schema.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -35,7 +35,7 @@ export const updateQuiz = operation({
     published: publishedField.optional(),
   }),
   output: SavedQuiz,
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   refusals: {
     stale_version: "conflict",
     quiz_not_ready: "failed_precondition",

@@ -4,7 +4,7 @@ import { TextFile } from "#kernel/files/text-file.ts";
 import { sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { variantOf } from "#slices/question-bank/api.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { askedItems, loadContents } from "./answers.ts";
@@ -34,7 +34,7 @@ export const exportResults = operation({
   returns: "text",
   input: z.strictObject({ quizId: quizIdField, sectionId: sectionFilterField }),
   output: TextFile,
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ input, found: { row: quiz, courseId, access }, db, slices, now }) {
     const titleOf = new Map((await askedItems(db, quiz)).map(({ itemId, title }) => [itemId, title]));
     // A column for each item of a pool would make thousands, nearly all empty.

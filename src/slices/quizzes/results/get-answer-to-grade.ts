@@ -24,7 +24,7 @@ import {
   staffKeys,
   variantOf,
 } from "#slices/question-bank/api.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { openRegradeRequests, requestsOf } from "../regrade-requests/requests.ts";
 import { Correction, quizIdField } from "../schema.ts";
@@ -91,7 +91,7 @@ export const getAnswerToGrade = operation({
     answerId: idField("the answer, by default the first that needs a grade").optional(),
   }),
   output: AnswerToGrade,
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ input: { quizId, itemId, answerId, sectionId }, found, actor, db }) {
     const { row: quiz } = found;
     const inCourse = await accessToQuestion(db, found, { quiz_id: quizId, item_id: itemId });

@@ -3,7 +3,7 @@ import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { isAmong, isLimited, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import { ItemType, listedItems } from "#slices/question-bank/api.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -32,7 +32,7 @@ export const listAskedItems = operation({
   kind: "read",
   input: z.strictObject({ quizId: quizIdField, sectionId: sectionFilterField, ...pageFields }),
   output: pageOf(AskedItem).extend({ job: jobField }),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ input, found: { row: quiz, courseId, access }, db }) {
     const graders = await gradersByItem(db, quiz.id);
     const givenIds = [...graders].flatMap(([itemId, ids]) =>

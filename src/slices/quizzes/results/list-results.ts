@@ -10,7 +10,7 @@ import {
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { gradeOfAttempt, pointsOf } from "./grade.ts";
@@ -53,7 +53,7 @@ export const listResults = operation({
     ...pageFields,
   }),
   output: pageOf(QuizResult),
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ input, found: { row: quiz, courseId, access }, db, slices, now }) {
     const among = onlyAmong(
       await studentsWith(db, quiz, input.filter),

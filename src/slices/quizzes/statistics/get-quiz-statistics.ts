@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesQuiz } from "../policy.ts";
+import { isStaffOfQuiz } from "../policy.ts";
 import { askedItems, loadSeenVersions } from "../results/answers.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -14,7 +14,7 @@ export const getQuizStatistics = operation({
   cost: "heavy",
   input: z.strictObject({ quizId: quizIdField }),
   output: QuizStatistics,
-  policy: teachesQuiz,
+  policy: isStaffOfQuiz,
   async handle({ found: { row: quiz }, db }) {
     const firsts = db
       .selectFrom("quiz_attempts")

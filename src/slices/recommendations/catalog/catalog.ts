@@ -1,6 +1,6 @@
 /** Decides which courses are in the catalog, and how each person can join them. */
 import type { Kysely } from "kysely";
-import { plainText } from "#base/plain-text.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { enrollmentIn, membersOfCourse, type RunningCourse, runningCourses } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { type CatalogCourse, type CatalogListing, type CatalogMode, catalogCoursesMax } from "../schema.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { teachesPackage } from "../policy.ts";
+import { isStaffOfPackage } from "../policy.ts";
 import { packageIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { dropPackage } from "./packages.ts";
@@ -11,7 +11,7 @@ export const deleteScormPackage = operation({
   kind: "command",
   input: z.strictObject({ packageId: packageIdField }),
   output: z.object({}),
-  policy: teachesPackage,
+  policy: isStaffOfPackage,
   refusals: { package_has_attempts: "failed_precondition" },
   async handle(context) {
     await dropPackage(context, context.found.row);

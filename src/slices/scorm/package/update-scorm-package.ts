@@ -3,7 +3,7 @@ import { cleanLine } from "#base/folding.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { packageRows, teachesPackage } from "../policy.ts";
+import { isStaffOfPackage, packageRows } from "../policy.ts";
 import { descriptionLengthMax, packageIdField, pointsMaxField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
@@ -26,7 +26,7 @@ export const updateScormPackage = operation({
     published: z.boolean().optional().meta({ description: "Whether students can open it." }),
   }),
   output: z.object({ version: z.int() }),
-  policy: teachesPackage,
+  policy: isStaffOfPackage,
   async handle(context) {
     const { input, tx } = context;
     const { row } = context.found;

@@ -1,7 +1,7 @@
 /** Proposes the skills of a course: the topics of its study guide, module by module. */
 import { foldText } from "#base/folding.ts";
 import { type Topic, topicsOf } from "#engines/guide/topics.ts";
-import { type Prose, teachingPartsOf } from "#engines/prose/statements.ts";
+import { type Prose, teachingPartsOf } from "#engines/text-analysis/statements.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { spanOf, splitOrigin } from "../map/sections.ts";
 import { skillTitleLengthMax, sourcesMax } from "../schema.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField, idField, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { materialIdsField, prerequisiteIdsField, SavedSkill, skillsMax, skillTitleField } from "../schema.ts";
 import { operation, type SkillsTable } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
@@ -20,7 +20,7 @@ export const createSkill = operation({
     materialIds: materialIdsField.default([]),
   }),
   output: SavedSkill,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_skills: "failed_precondition" },
   async handle({ input, actor, tx, now, newId }) {
     const { courseId, title } = input;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, shownModuleIds, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff, shownModuleIds } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { SkillMaterial, SkillSummary } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -31,7 +31,7 @@ export const getSkillMap = operation({
       .boolean()
       .meta({ description: "Whether recent changes to the course are still to be read." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, db }) {
     const rows = await skillRows(db, courseId);
     const versions = new Map(rows.map(({ id, version }) => [id, version]));

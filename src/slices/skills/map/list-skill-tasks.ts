@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { listedItems } from "#slices/question-bank/api.ts";
 import { courseCriteria } from "../deriving/match-tasks.ts";
 import { skillIdField } from "../schema.ts";
@@ -26,7 +26,7 @@ export const listSkillTasks = operation({
     ...pageFields,
   }),
   output: pageOf(SkillTask),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, skillId, cursor, limit }, db, slices }) {
     const [after = ""] = cursor === undefined ? [] : decodeCursor(cursor, ["text"]);
     const skillIds = (await courseSkills(db, courseId)).map((skill) => skill.skillId);

@@ -5,7 +5,7 @@ import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline, materialIdField } from "#slices/materials/api.ts";
 import type { SkillsTables } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -58,7 +58,7 @@ export const listMaterialRoles = operation({
         .meta({ id: "MaterialRole" }),
     ),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId }, db }) {
     const organizational = await organizationalMaterials(db, courseId);
     const outline = await listMaterialOutline(db, courseId);
@@ -83,7 +83,7 @@ export const setMaterialRole = operation({
     isOrganizational: z.boolean(),
   }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, materialId, isOrganizational }, tx, now }) {
     if (!(await listMaterialOutline(tx, courseId)).some((each) => each.materialId === materialId))
       throw refusalOfDecision(denyNotFound("material"));

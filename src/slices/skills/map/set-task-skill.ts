@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { listedItems } from "#slices/question-bank/api.ts";
 import { courseCriteria } from "../deriving/match-tasks.ts";
 import { skillIdField } from "../schema.ts";
@@ -23,7 +23,7 @@ export const setTaskSkill = operation({
     skillId: skillIdField.nullable().meta({ description: "Null if it should count toward no skill." }),
   }),
   output: z.object({}),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input: { courseId, taskId, skillId }, tx, now, slices }) {
     const isQuestion = (await listedItems(tx, courseId, [taskId])).size > 0;
     if (!isQuestion && !(await courseCriteria(tx, slices, courseId)).some(({ id }) => id === taskId))

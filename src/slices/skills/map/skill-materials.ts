@@ -1,6 +1,6 @@
 /** Links to where skills are taught. */
 import type { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { materialSubject, type OutlinedMaterial } from "#slices/materials/api.ts";
 import type { SkillMaterial } from "../schema.ts";
 import type { SkillSource } from "../stored-values.ts";

@@ -1,5 +1,5 @@
 /** Declares knowledge tracing to the model registry, which trains, tests and switches it. */
-import { translatable } from "#base/languages.ts";
+import { translatable } from "#shared/languages.ts";
 import { liveCourseIds } from "#slices/courses/api.ts";
 import type { TrainableModel } from "#slices/predictions/api.ts";
 import { classAnswers, countClassAnswers } from "../mastery/class-answers.ts";

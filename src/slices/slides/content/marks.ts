@@ -1,5 +1,5 @@
 /** A slide's text follows the rule for short texts: as typed, except for **bold** and `code`. */
-import { parseShortText, type ShortTextPart } from "#base/short-text.ts";
+import { parseShortText, type ShortTextPart } from "#shared/text/short-text.ts";
 
 export interface Marked {
   readonly text: string;

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { materialIdsField, openMaterials } from "#slices/materials/api.ts";
 import { Outline } from "../content/outline.ts";
 import { plainText, slidesMax } from "../content/slide.ts";
@@ -31,7 +31,7 @@ export const createDeck = operation({
     theme: ThemeName.default("ocean"),
   }),
   output: Deck,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async prepare({ input }) {
     const { readOutline } = await import("../writing/read-outline.ts");
     const read = Outline.safeParse(

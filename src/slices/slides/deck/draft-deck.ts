@@ -7,7 +7,7 @@ import {
   passageRefusals,
   requireOwnAddresses,
 } from "#slices/assistants/api.ts";
-import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { passageIdOf } from "#slices/search/api.ts";
 import { kindOf, Slide, SlideRepair } from "../content/slide.ts";
 import { deckSubject } from "../contributions.ts";
@@ -39,7 +39,7 @@ export const draftDeck = operation({
       .array(SlideRepair.extend({ index: z.int() }).meta({ id: "DraftedSlideWarning" }))
       .meta({ description: "The instructor sees these with the slides." }),
   }),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: passageRefusals,
   async prepare(context) {
     const { withSources } = await import("../writing/sources.ts");

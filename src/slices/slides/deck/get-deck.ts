@@ -2,7 +2,7 @@ import { z } from "zod";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { OutlineEntry } from "../content/outline.ts";
 import { SlideRepair } from "../content/slide.ts";
-import { deckIdField, teachesDeck } from "../policy.ts";
+import { deckIdField, isStaffOfDeck } from "../policy.ts";
 import { SlideSummary, slidesOf, summaryColumns, summaryOf } from "../slides/slides.ts";
 import { operation } from "../tables.ts";
 import { Deck, deckOf } from "./decks.ts";
@@ -21,7 +21,7 @@ export const getDeck = operation({
     slides: z.array(SlideSummary),
     job: jobField,
   }),
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   handle: async ({ found: { row }, db }) => ({
     deck: deckOf(row),
     outline: row.outline ?? [],

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { Deck, deckOf } from "./decks.ts";
 
@@ -11,7 +11,7 @@ export const listDecks = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField, ...pageFields }),
   output: pageOf(Deck),
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, db }) {
     const rows = db
       .selectFrom("slide_decks")

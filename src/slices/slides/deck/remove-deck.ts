@@ -3,7 +3,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { requireInstructor } from "#slices/courses/api.ts";
 import { dropExports } from "../exports/exports.ts";
 import { deckImages } from "../images/images.ts";
-import { deckIdField, deckRows, teachesDeck } from "../policy.ts";
+import { deckIdField, deckRows, isStaffOfDeck } from "../policy.ts";
 import { slidesOf } from "../slides/slides.ts";
 import { job, operation, type SlidesTables } from "../tables.ts";
 import { replaceJob } from "./decks.ts";
@@ -15,7 +15,7 @@ export const removeDeck = operation({
   kind: "command",
   input: z.strictObject({ deckId: deckIdField }),
   output: z.object({}),
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   async handle(context) {
     const { row, courseId } = context.found;
     requireInstructor(context, row.version === 1 ? row.updated_by : null);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { deckIdField, teachesDeck } from "../policy.ts";
+import { deckIdField, isStaffOfDeck } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { replaceJob } from "./decks.ts";
 
@@ -10,7 +10,7 @@ export const stopWriting = operation({
   kind: "command",
   input: z.strictObject({ deckId: deckIdField }),
   output: z.object({}),
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   async handle(context) {
     await replaceJob(context, context.found.row, null);
     await context.tx

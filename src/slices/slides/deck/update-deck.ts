@@ -2,7 +2,7 @@ import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
 import { Outline } from "../content/outline.ts";
 import { ThemeName } from "../content/themes.ts";
-import { deckIdField, deckRows, teachesDeck } from "../policy.ts";
+import { deckIdField, deckRows, isStaffOfDeck } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { Deck, deckOf, deckTitleField, replaceJob, requireStage, stageRefusals } from "./decks.ts";
 
@@ -19,7 +19,7 @@ export const updateDeck = operation({
     outline: Outline.optional(),
   }),
   output: Deck,
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   refusals: { ...stageRefusals, stale_version: "conflict" },
   async handle(context) {
     const { row } = context.found;

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { imagesOf } from "../images/images.ts";
-import { deckIdField, deckRows, teachesDeck } from "../policy.ts";
+import { deckIdField, deckRows, isStaffOfDeck } from "../policy.ts";
 import { newSlide } from "../slides/slides.ts";
 import { operation } from "../tables.ts";
 import { Deck, deckOf, replaceJob, requireStage, stageRefusals } from "./decks.ts";
@@ -15,7 +15,7 @@ export const writeSlides = operation({
   kind: "command",
   input: z.strictObject({ deckId: deckIdField, version: versionField("the deck") }),
   output: Deck,
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   refusals: { ...stageRefusals, stale_version: "conflict" },
   async handle(context) {
     const { input, found, actor, tx, enqueue } = context;

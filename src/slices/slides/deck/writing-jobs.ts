@@ -1,7 +1,7 @@
 /** The jobs that write an outline and slides. Each slide is saved as soon as it's written. */
 import { z } from "zod";
-import { chatModel } from "#engines/chat/chat-model.ts";
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+import { chatModel } from "#engines/language-models/chat-model.ts";
+import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
 import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { nextVersion } from "#slices/courses/api.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { teachesExport } from "../policy.ts";
+import { isStaffOfExport } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { exportIdField } from "./exports.ts";
 
@@ -13,7 +13,7 @@ export const downloadDeck = operation({
   returns: "blob",
   input: z.strictObject({ exportId: exportIdField }),
   output: FileReference,
-  policy: teachesExport,
+  policy: isStaffOfExport,
   refusals: { not_ready: "failed_precondition" },
   async handle({ found }) {
     const { file } = found.row;

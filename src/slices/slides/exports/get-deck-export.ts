@@ -2,7 +2,7 @@ import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
-import { teachesExport } from "../policy.ts";
+import { isStaffOfExport } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { exportJob } from "./export-job.ts";
 import { exportIdField } from "./exports.ts";
@@ -14,7 +14,7 @@ export const getDeckExport = operation({
   kind: "read",
   input: z.strictObject({ exportId: exportIdField }),
   output: z.object({ file: FileReference.nullable(), warnings: z.array(serverText), job: jobField }),
-  policy: teachesExport,
+  policy: isStaffOfExport,
   handle: async ({ found: { row }, db }) => ({
     file: row.file,
     warnings: row.warnings,

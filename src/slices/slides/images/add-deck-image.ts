@@ -6,7 +6,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { requireStorage } from "#slices/courses/api.ts";
-import { deckIdField, teachesDeck } from "../policy.ts";
+import { deckIdField, isStaffOfDeck } from "../policy.ts";
 import { slidesOf } from "../slides/slides.ts";
 import { operation, type SlidesTables } from "../tables.ts";
 import { deckImages, imagesMax } from "./images.ts";
@@ -32,7 +32,7 @@ export const addDeckImage = operation({
   accepts: "blob",
   input: z.strictObject({ deckId: deckIdField, uploadId: uploadIdField }),
   output: z.object({ imageId: z.string() }),
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   refusals: { ...fileRefusals, course_storage_full: "too_large", too_many_images: "failed_precondition" },
   async prepare(context) {
     await requireAttachable(context, rule);

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField } from "#slices/courses/api.ts";
-import { teachesImage } from "../policy.ts";
+import { isStaffOfImage } from "../policy.ts";
 import { operation } from "../tables.ts";
 
 /** The editor and the presenter show figures with it. */
@@ -13,6 +13,6 @@ export const downloadDeckImage = operation({
   returns: "blob",
   input: z.strictObject({ imageId: idField("the image") }),
   output: FileReference,
-  policy: teachesImage,
+  policy: isStaffOfImage,
   handle: async ({ found }) => fileOf(found.row),
 });

@@ -2,9 +2,9 @@
 
 import { LineBreaker } from "linebreak";
 import { batchesOf } from "#base/batches.ts";
-import { plainShortText } from "#base/short-text.ts";
 import { widthOf } from "#engines/documents/writing/fonts.ts";
 import type { Face } from "#engines/documents/writing/line.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import { readMarks } from "../content/marks.ts";
 import {
   type Box,

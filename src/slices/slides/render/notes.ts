@@ -1,5 +1,5 @@
 /** The speaker's notes in a PowerPoint file. */
-import { readPlace } from "#base/place-address.ts";
+import { readPlace } from "#shared/place-address.ts";
 import type { Slide, SlideSource } from "../content/slide.ts";
 
 /** The notes of a slide, and then each statement with its source. */

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { kindOf, Slide, slidesMax } from "../content/slide.ts";
 import { requireStage, stageRefusals } from "../deck/decks.ts";
 import { requireImage } from "../images/images.ts";
-import { deckIdField, slideRows, teachesDeck } from "../policy.ts";
+import { deckIdField, isStaffOfDeck, slideRows } from "../policy.ts";
 import { operation } from "../tables.ts";
 import {
   countSlides,
@@ -22,7 +22,7 @@ export const addSlide = operation({
   kind: "command",
   input: z.strictObject({ deckId: deckIdField, slide: Slide, position: positionField.optional() }),
   output: SlideSummary,
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   refusals: { ...stageRefusals, too_many_slides: "failed_precondition" },
   async handle(context) {
     const { input, tx } = context;

@@ -4,7 +4,7 @@ import { Slide, SlideRepair } from "../content/slide.ts";
 import { themes } from "../content/themes.ts";
 import { imagesOf } from "../images/images.ts";
 import { Drawing } from "../layout/drawing.ts";
-import { deckIdField, slideIdField, teachesDeck } from "../policy.ts";
+import { deckIdField, isStaffOfDeck, slideIdField } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { slidesOf } from "./slides.ts";
 
@@ -34,7 +34,7 @@ export const drawSlides = operation({
     ...pageFields,
   }),
   output: pageOf(DrawnSlide),
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   async handle({ input, found: { row: deck }, db }) {
     const from = offsetOf(input);
     const rows = await slidesOf(db, deck.id)

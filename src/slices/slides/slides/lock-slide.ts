@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { slideIdField, teachesSlide } from "../policy.ts";
+import { isStaffOfSlide, slideIdField } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { SlideSummary, summaryOf } from "./slides.ts";
 
@@ -10,7 +10,7 @@ export const lockSlide = operation({
   kind: "command",
   input: z.strictObject({ slideId: slideIdField, isLocked: z.boolean() }),
   output: SlideSummary,
-  policy: teachesSlide,
+  policy: isStaffOfSlide,
   async handle({ input, found: { row }, tx }) {
     const changes = input.isLocked ? ({ locked: true, wish: null } as const) : ({ locked: false } as const);
     await tx.updateTable("slides").set(changes).where("id", "=", row.id).execute();

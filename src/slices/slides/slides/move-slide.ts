@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { slideIdField, teachesSlide } from "../policy.ts";
+import { isStaffOfSlide, slideIdField } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { countSlides, positionField, shiftSlides } from "./slides.ts";
 
@@ -10,7 +10,7 @@ export const moveSlide = operation({
   kind: "command",
   input: z.strictObject({ slideId: slideIdField, position: positionField }),
   output: z.object({ position: z.int() }),
-  policy: teachesSlide,
+  policy: isStaffOfSlide,
   async handle({ input, found: { row }, tx }) {
     const position = Math.min(input.position, (await countSlides(tx, row.deck_id)) - 1);
     const [from, to] = [Math.min(position, row.position), Math.max(position, row.position)];

@@ -4,7 +4,7 @@ import { changedBy } from "#slices/courses/api.ts";
 import { plainText, slidesMax } from "../content/slide.ts";
 import { replaceJob } from "../deck/decks.ts";
 import { slidesJob } from "../deck/writing-jobs.ts";
-import { deckIdField, slideIdField, teachesDeck } from "../policy.ts";
+import { deckIdField, isStaffOfDeck, slideIdField } from "../policy.ts";
 import { operation } from "../tables.ts";
 
 /** The new job also writes the slides that were waiting for the one before. */
@@ -18,7 +18,7 @@ export const regenerateSlides = operation({
     wish: plainText(500).default("").meta({ description: "What should be different. Needs a chat model." }),
   }),
   output: z.object({ count: z.int().meta({ description: "How many of them will be written." }) }),
-  policy: teachesDeck,
+  policy: isStaffOfDeck,
   refusals: { slides_locked: "failed_precondition" },
   async handle(context) {
     const { input, actor, tx, enqueue } = context;

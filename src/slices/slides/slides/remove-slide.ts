@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { slideIdField, teachesSlide } from "../policy.ts";
+import { isStaffOfSlide, slideIdField } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { shiftSlides } from "./slides.ts";
 
@@ -10,7 +10,7 @@ export const removeSlide = operation({
   kind: "command",
   input: z.strictObject({ slideId: slideIdField }),
   output: z.object({}),
-  policy: teachesSlide,
+  policy: isStaffOfSlide,
   async handle({ found: { row }, tx }) {
     await tx.deleteFrom("slides").where("id", "=", row.id).execute();
     await shiftSlides(tx, row.deck_id, { from: row.position, by: -1 });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
 import { Slide } from "../content/slide.ts";
 import { requireImage } from "../images/images.ts";
-import { slideIdField, slideRows, teachesSlide } from "../policy.ts";
+import { isStaffOfSlide, slideIdField, slideRows } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { editOf, SlideSummary, summaryOf } from "./slides.ts";
 
@@ -13,7 +13,7 @@ export const updateSlide = operation({
   kind: "command",
   input: z.strictObject({ slideId: slideIdField, version: versionField("the slide"), slide: Slide }),
   output: SlideSummary,
-  policy: teachesSlide,
+  policy: isStaffOfSlide,
   refusals: { stale_version: "conflict" },
   async handle({ input, found: { row }, actor, tx, now }) {
     await slideRows.requireVersion(tx, row, input.version);

@@ -3,9 +3,10 @@
  * Cells are separated by "|", "*" marks the correct option of a quiz, and ">" an example. Code is fenced if points
  * come before it, or a caption after it.
  */
-import { cellsOf, markdownBlocks } from "#base/markdown-blocks.ts";
-import { plainShortText } from "#base/short-text.ts";
-import { partsOf } from "#engines/prose/parts.ts";
+
+import { partsOf } from "#engines/text-analysis/parts.ts";
+import { cellsOf, markdownBlocks } from "#shared/text/markdown-blocks.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import { Slide, type SlideKind, statementLengthMax } from "../content/slide.ts";
 

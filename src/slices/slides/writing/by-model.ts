@@ -1,12 +1,12 @@
 /** What a chat model does for a deck. It gets plain text and one example, because small models imitate schemas and tags. */
 import { cleanLine } from "#base/folding.ts";
-import { plainShortText } from "#base/short-text.ts";
-import type { ChatMessage, ChatModel } from "#engines/chat/port.ts";
-import { loadPrompt } from "#engines/chat/prompts.ts";
-import { defused } from "#engines/chat/untrusted.ts";
-import { withoutBold } from "#engines/prose/defined-terms.ts";
-import { numbersIn, sourceTextOf } from "#engines/prose/support.ts";
-import { negation, shareIn, termsOf } from "#engines/prose/wording.ts";
+import type { ChatMessage, ChatModel } from "#engines/language-models/port.ts";
+import { loadPrompt } from "#engines/language-models/prompts.ts";
+import { defused } from "#engines/language-models/untrusted.ts";
+import { withoutBold } from "#engines/text-analysis/defined-terms.ts";
+import { numbersIn, sourceTextOf } from "#engines/text-analysis/support.ts";
+import { negation, shareIn, termsOf } from "#engines/text-analysis/wording.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import { visibleText } from "#slices/question-bank/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { readMarks } from "../content/marks.ts";

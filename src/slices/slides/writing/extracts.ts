@@ -1,10 +1,11 @@
 /** Finds the examples, tables and questions in some passages, and writes them as briefs. */
-import { cellsOf, markdownBlocks } from "#base/markdown-blocks.ts";
-import { formulaPattern } from "#base/plain-text.ts";
+
 import { systemRandom } from "#base/random.ts";
-import { markdownToShortText } from "#base/short-text.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { statementsOf, teachingPartsOf } from "#engines/prose/statements.ts";
+import { statementsOf, teachingPartsOf } from "#engines/text-analysis/statements.ts";
+import { cellsOf, markdownBlocks } from "#shared/text/markdown-blocks.ts";
+import { formulaPattern } from "#shared/text/plain-text.ts";
+import { markdownToShortText } from "#shared/text/short-text.ts";
 import { gapMark, optionsOf, questionsFromText } from "#slices/question-bank/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { exampleLengthMax, type SlideKind } from "../content/slide.ts";

@@ -1,10 +1,11 @@
 /** The figures of a section, and the sentences that make no sense without one. */
-import { readPagePicture } from "#base/place-address.ts";
-import { plainInlineText } from "#base/plain-text.ts";
-import { captionsIn } from "#engines/prose/filler.ts";
-import { inAnyLanguage } from "#engines/prose/languages.ts";
-import { partsOf } from "#engines/prose/parts.ts";
-import { teachingPartsOf } from "#engines/prose/statements.ts";
+
+import { captionsIn } from "#engines/text-analysis/filler.ts";
+import { inAnyLanguage } from "#engines/text-analysis/languages.ts";
+import { partsOf } from "#engines/text-analysis/parts.ts";
+import { teachingPartsOf } from "#engines/text-analysis/statements.ts";
+import { readPagePicture } from "#shared/place-address.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 
 export interface Figure {

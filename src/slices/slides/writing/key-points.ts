@@ -1,9 +1,15 @@
 /** Chooses the sentences of some passages that belong on a slide, and trims them to bullets. */
-import { formulaPattern } from "#base/plain-text.ts";
-import { markdownToShortText, plainShortText } from "#base/short-text.ts";
+
 import type { KeyTerm } from "#engines/guide/key-terms.ts";
-import { capitalized, needsContext, type Statement, statementsOf } from "#engines/prose/statements.ts";
-import { sharedCount, shareIn, termsOf } from "#engines/prose/wording.ts";
+import {
+  capitalized,
+  needsContext,
+  type Statement,
+  statementsOf,
+} from "#engines/text-analysis/statements.ts";
+import { sharedCount, shareIn, termsOf } from "#engines/text-analysis/wording.ts";
+import { formulaPattern } from "#shared/text/plain-text.ts";
+import { markdownToShortText, plainShortText } from "#shared/text/short-text.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { needsFigure } from "./figures.ts";
 

@@ -1,8 +1,8 @@
 /** A deck teaches the lesson of its sections, with their figures. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { writeOutline } from "./write-outline.ts";
 import { writeSlide } from "./write-slide.ts";
 

@@ -1,10 +1,10 @@
 /** A strong model reads the sections and plans the lecture. Code, figures and tables still come from the materials. */
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
-import { loadPrompt } from "#engines/chat/prompts.ts";
-import { defused } from "#engines/chat/untrusted.ts";
-import { sourceTextOf, supportFor } from "#engines/prose/support.ts";
+import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
+import { loadPrompt } from "#engines/language-models/prompts.ts";
+import { defused } from "#engines/language-models/untrusted.ts";
+import { sourceTextOf, supportFor } from "#engines/text-analysis/support.ts";
 import { visibleText } from "#slices/question-bank/api.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import { entryOf, figureEntry } from "./entries.ts";

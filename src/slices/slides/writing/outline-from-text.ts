@@ -1,9 +1,9 @@
 /** Plans a lecture from materials: objectives, each concept with its example and figure, a question and a summary. */
 
 import { setImmediate } from "node:timers/promises";
-import { plainShortText } from "#base/short-text.ts";
 import { type Topic, topicsOf } from "#engines/guide/topics.ts";
-import { spread } from "#engines/prose/focus.ts";
+import { spread } from "#engines/text-analysis/focus.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import { entryOf, figureEntry } from "./entries.ts";
 import { briefOf, examplesIn, quizIn, stepsIn, tablesIn } from "./extracts.ts";

@@ -1,7 +1,7 @@
 /** Reads an outline that someone typed or pasted. */
-import { markdownBlocks } from "#base/markdown-blocks.ts";
-import { plainInlineText, plainText } from "#base/plain-text.ts";
-import { markdownToShortText } from "#base/short-text.ts";
+import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
+import { plainInlineText, plainText } from "#shared/text/plain-text.ts";
+import { markdownToShortText } from "#shared/text/short-text.ts";
 import type { OutlineEntry } from "../content/outline.ts";
 import type { SlideKind } from "../content/slide.ts";
 import { dedented, listMark } from "./briefs.ts";

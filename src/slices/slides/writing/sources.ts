@@ -1,7 +1,7 @@
 /** Finds the source of each statement on a slide. */
 import { setImmediate } from "node:timers/promises";
-import { plainShortText } from "#base/short-text.ts";
-import { supportFor } from "#engines/prose/support.ts";
+import { supportFor } from "#engines/text-analysis/support.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { Slide, type SlideSource, statementLengthMax } from "../content/slide.ts";
 import { clipped } from "./writer.ts";

@@ -1,5 +1,5 @@
 /** Plans a deck. A strong model or code plans it from the materials. Any other model is only asked if there are none. */
-import { focusOn } from "#engines/prose/focus.ts";
+import { focusOn } from "#engines/text-analysis/focus.ts";
 import { type Outline, OutlineEntry } from "../content/outline.ts";
 import { type SlideRepair, titleLengthMax } from "../content/slide.ts";
 import { planTitles } from "./by-model.ts";

@@ -1,12 +1,12 @@
 /** Writes one slide of an outline. It always ends with a valid slide, and says what it had to change. */
 
 import { setImmediate } from "node:timers/promises";
-import { formulaPattern } from "#base/plain-text.ts";
-import { plainShortText } from "#base/short-text.ts";
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
-import { focusOn, taughtTermsOf } from "#engines/prose/focus.ts";
-import { statementsOf } from "#engines/prose/statements.ts";
-import { shareIn, termsOf } from "#engines/prose/wording.ts";
+import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
+import { focusOn, taughtTermsOf } from "#engines/text-analysis/focus.ts";
+import { statementsOf } from "#engines/text-analysis/statements.ts";
+import { shareIn, termsOf } from "#engines/text-analysis/wording.ts";
+import { formulaPattern } from "#shared/text/plain-text.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { passageIdOf } from "#slices/search/api.ts";
 import type { OutlineEntry } from "../content/outline.ts";

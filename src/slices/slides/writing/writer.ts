@@ -1,6 +1,7 @@
 /** What outlines and slides are written with. Nothing in this folder knows the database. */
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+
 import { keyTermsOf } from "#engines/guide/key-terms.ts";
+import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
 import type { CourseTerm, GuideReview } from "#slices/question-bank/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 

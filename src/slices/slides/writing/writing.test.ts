@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { type Reply, startModelServer } from "#engines/chat/testing/model-server.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
+import { type Reply, startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { runTrial } from "#slices/language-models/api.ts";
 import { OutlineEntry } from "../content/outline.ts";
 import { kindOf, listedPoints } from "../content/slide.ts";

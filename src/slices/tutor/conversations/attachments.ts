@@ -1,7 +1,7 @@
 /** Files and photos that people ask about: added first, then sent with the question. */
 
-import { translatable } from "#base/languages.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
+import { translatable } from "#shared/languages.ts";
 import { loadStorageLimits } from "#slices/identity/api.ts";
 import type { TutorAttachmentsTable, TutorTables } from "../tables.ts";
 

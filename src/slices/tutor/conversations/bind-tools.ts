@@ -1,10 +1,10 @@
 /** Binds the tools of the pipeline to one person and one course. It can reach nothing else. */
 import { present } from "#base/assert.ts";
-import { placeAddress } from "#base/place-address.ts";
 import { practiceOffers } from "#contributions/practice.ts";
 import { requireArea } from "#kernel/access/token-limits.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { type InCourse, outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials, quoteStudents } from "#slices/materials/api.ts";
 import { neighborsOf, readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";

@@ -1,9 +1,9 @@
 /** Reads the file or photo that a question is about. */
 
 import { buffer } from "node:stream/consumers";
-import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import { textOfFile } from "#engines/documents/passages/read-file.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
+import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";

@@ -1,7 +1,7 @@
 /** What the tutor knows about due dates, grades and instructors. The slices that own them decide what is visible. */
 
-import { translatable } from "#base/languages.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { translatable } from "#shared/languages.ts";
 import { workOfStudent } from "#slices/activities/api.ts";
 import { membersOfCourse } from "#slices/courses/api.ts";
 import { gradesOfStudent } from "#slices/grades/api.ts";

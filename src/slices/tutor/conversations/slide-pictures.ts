@@ -1,9 +1,9 @@
 /** Pictures of slides, for a chat model that can see. */
 import { LRUCache } from "lru-cache";
 import { minuteMs } from "#base/time-units.ts";
-import type { ChatImage } from "#engines/chat/port.ts";
 import { pagePictures } from "#engines/documents/page-pictures.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
+import type { ChatImage } from "#engines/language-models/port.ts";
 import { pageOfSlide } from "#slices/materials/api.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { ToolContext } from "./bind-tools.ts";

@@ -3,8 +3,8 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
+import { validChunks, wholeAnswer } from "#shared/whole-answer.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
-import { validChunks, wholeAnswer } from "../pipeline/whole-answer.ts";
 import { attachmentTexts, conversationTexts, operation, type TutorTables, turnTexts } from "../tables.ts";
 import { SourceVersion, titleLengthMax, turnsMax } from "./schema.ts";
 

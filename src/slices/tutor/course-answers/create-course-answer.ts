@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { changedBy, courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { courseAnswerChanged } from "../events.ts";
 import { operation } from "../tables.ts";
 import {
@@ -27,7 +27,7 @@ export const createCourseAnswer = operation({
       .meta({ description: "The `key` of an asked question, to mark it as answered." }),
   }),
   output: CourseAnswer,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   refusals: { too_many_answers: "failed_precondition" },
   async handle({ input: { courseId, question, answer, questionKey }, actor, tx, now, newId, emit }) {
     const { count } = await tx

@@ -1,7 +1,7 @@
 /** Runs the part of an answer that needs a chat model. Whatever the model does, the student keeps the quotation. */
 import { present } from "#base/assert.ts";
 import { minuteMs } from "#base/time-units.ts";
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import { type Ability, defaultSwitches, type SwitchName } from "../pipeline/stage-names.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";

@@ -1,6 +1,6 @@
 /** A small model explains the passages that the student sees, in one plain call. Nothing vouches for what it writes. */
-import { withoutInjections } from "#engines/chat/untrusted.ts";
-import { phrasesIn } from "#engines/prose/wording.ts";
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
+import { phrasesIn } from "#engines/text-analysis/wording.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";

@@ -1,5 +1,5 @@
 /** Finds the sections that a strong model teaches from: unless the search is sure, it searches again in other words. */
-import { wordsOf } from "#engines/prose/wording.ts";
+import { wordsOf } from "#engines/text-analysis/wording.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { Ability, SwitchName } from "../pipeline/stage-names.ts";

@@ -1,7 +1,7 @@
 /** A strong model writes its reply, and the student gets it paragraph by paragraph with the passages that it names. */
 import { present } from "#base/assert.ts";
-import { markdownBlocks } from "#base/markdown-blocks.ts";
-import type { ChatImage } from "#engines/chat/port.ts";
+import type { ChatImage } from "#engines/language-models/port.ts";
+import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { Tools } from "../pipeline/tools.ts";
 import { answerWords } from "../quotation/choose.ts";

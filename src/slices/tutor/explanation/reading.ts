@@ -1,6 +1,7 @@
 /** How much of the course a strong model reads: as much as its window holds, up to a whole lecture. */
-import { isSlide } from "#base/place-address.ts";
-import type { ChatImage } from "#engines/chat/port.ts";
+
+import type { ChatImage } from "#engines/language-models/port.ts";
+import { isSlide } from "#shared/place-address.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Tools } from "../pipeline/tools.ts";
 import { distinct } from "../quotation/choose.ts";

@@ -10,9 +10,9 @@ import {
   type Completion,
   ModelFailure,
   type Thinking,
-} from "#engines/chat/port.ts";
-import { loadPrompt } from "#engines/chat/prompts.ts";
-import { defused } from "#engines/chat/untrusted.ts";
+} from "#engines/language-models/port.ts";
+import { loadPrompt } from "#engines/language-models/prompts.ts";
+import { defused } from "#engines/language-models/untrusted.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 
 export interface Model {

@@ -1,9 +1,10 @@
 /** What the model gets to read. */
-import { plainText } from "#base/plain-text.ts";
-import { withoutInjections } from "#engines/chat/untrusted.ts";
-import { withoutBold } from "#engines/prose/defined-terms.ts";
-import { markdownOf, ownHeading } from "#engines/prose/parts.ts";
-import { hasPhrase } from "#engines/prose/wording.ts";
+
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
+import { withoutBold } from "#engines/text-analysis/defined-terms.ts";
+import { markdownOf, ownHeading } from "#engines/text-analysis/parts.ts";
+import { hasPhrase } from "#engines/text-analysis/wording.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
 import { type AnswerOptions, endorsedAnswerKind, type Tools, webPageKind } from "../pipeline/tools.ts";

@@ -2,7 +2,7 @@
  * A strong model teaches from a lecture or whole sections, and the conversation. If the search is sure, it starts to write
  * immediately. Otherwise, or if that reply is refused, it searches again and checks the evidence first. A second call checks the reply.
  */
-import { markdownOf } from "#engines/prose/parts.ts";
+import { markdownOf } from "#engines/text-analysis/parts.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
 import { cite } from "../quotation/cite.ts";

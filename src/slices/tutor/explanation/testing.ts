@@ -1,6 +1,6 @@
 /** Lets a scripted model server tell the tutor's stages apart. */
 import { readdirSync } from "node:fs";
-import type { SeenRequest } from "#engines/chat/testing/model-server.ts";
+import type { SeenRequest } from "#engines/language-models/testing/model-server.ts";
 import { promptNamed } from "./request.ts";
 
 const names = readdirSync(new URL("../prompts/", import.meta.url)).map((file) => file.replace(".md", ""));

@@ -1,7 +1,7 @@
 /** The stages that work out what the student means. */
-import type { ChatImage } from "#engines/chat/port.ts";
-import { withoutInjections } from "#engines/chat/untrusted.ts";
-import { wordsOf } from "#engines/prose/wording.ts";
+import type { ChatImage } from "#engines/language-models/port.ts";
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
+import { wordsOf } from "#engines/text-analysis/wording.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";

@@ -1,7 +1,8 @@
 /** Answers a question about graded work. Code chooses the level and the rule, and a model may put it into words. */
-import { withoutInjections } from "#engines/chat/untrusted.ts";
+
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
-import { blockQuote } from "#engines/prose/parts.ts";
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
+import { blockQuote } from "#engines/text-analysis/parts.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { plainSources, questionText, requireReadable, workText } from "../explanation/sources.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";

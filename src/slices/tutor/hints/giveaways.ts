@@ -1,8 +1,8 @@
 /** What code can tell about whether a model's text gives a solution away. */
 
-import { markdownBlocks } from "#base/markdown-blocks.ts";
-import { sentenceGap } from "#engines/prose/sentence-ends.ts";
-import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
+import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
+import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
 import { UnusableReply } from "../explanation/request.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { containsTask, restrictedWork } from "./recognize.ts";

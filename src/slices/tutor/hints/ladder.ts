@@ -3,7 +3,7 @@
  * solution, so there is nothing to win by climbing it with tricks. Only an attempt climbs it, one level at a time.
  */
 
-import { sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 
 export type Level = 1 | 2 | 3;

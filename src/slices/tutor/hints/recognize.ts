@@ -1,7 +1,14 @@
 /** Recognizes questions about open graded work. Code decides first. A model can only find more, never clear one. */
 import { cosine } from "#engines/embedder/port.ts";
-import { sentenceGap } from "#engines/prose/sentence-ends.ts";
-import { phrasesIn, sharedCount, shareIn, shinglesOf, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
+import {
+  phrasesIn,
+  sharedCount,
+  shareIn,
+  shinglesOf,
+  termsOf,
+  wordsOf,
+} from "#engines/text-analysis/wording.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { taskSolvedBy } from "../explanation/assess.ts";
 import type { Explaining } from "../explanation/explain.ts";

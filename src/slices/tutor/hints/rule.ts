@@ -1,6 +1,6 @@
 /** Finds the rule of the course that a student needs for a task, from the task and from what they tried. */
-import { definedTermsIn } from "#engines/prose/defined-terms.ts";
-import { sharedCount, termsOf } from "#engines/prose/wording.ts";
+import { definedTermsIn } from "#engines/text-analysis/defined-terms.ts";
+import { sharedCount, termsOf } from "#engines/text-analysis/wording.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";

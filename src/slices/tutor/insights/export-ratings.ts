@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { openMaterials } from "#slices/materials/api.ts";
 import { operation } from "../tables.ts";
 import { askedQuestions } from "./asked-questions.ts";
@@ -19,7 +19,7 @@ export const exportRatings = operation({
   input: z.strictObject(scopeFields),
   output: TextFile,
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, actor, db, now }) {
     const { turns: shared } = await sharedTurns(db, input, exactTime(now), found);
     const rated = shared.filter(({ rating, result }) => rating !== null && result !== "hinted");

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { type Result, scopeFields, sharedTurns, turnsMax } from "./shared-turns.ts";
 
@@ -23,7 +23,7 @@ export const getInsights = operation({
     showsNames: z.boolean(),
   }),
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, db, now }) {
     const { turns, isPartial, showsNames } = await sharedTurns(db, input, exactTime(now), found);
     const count = (wanted: Result) => turns.filter(({ result }) => result === wanted).length;

@@ -2,9 +2,9 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { parseChunks } from "../conversations/turns.ts";
-import { wholeAnswer } from "../pipeline/whole-answer.ts";
 import { operation, type TutorTables, turnTexts } from "../tables.ts";
 import { askedQuestions } from "./asked-questions.ts";
 import { AskedPlace, placesOf, sharedKinds } from "./places.ts";
@@ -50,7 +50,7 @@ export const listAskedQuestions = operation({
   }),
   output: pageOf(Asked),
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, actor, db, now, slices }) {
     const { courseId, topic } = input;
     const listed = (await sharedTurns(db, input, exactTime(now), found)).turns.filter(lists[input.list]);

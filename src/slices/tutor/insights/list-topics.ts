@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { teachesCourse } from "#slices/courses/api.ts";
+import { isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { AskedPlace, placesOf } from "./places.ts";
 import { byStudent, type SharedTurn, scopeFields, sharedTurns } from "./shared-turns.ts";
@@ -23,7 +23,7 @@ export const listTopics = operation({
   input: z.strictObject({ ...scopeFields, ...pageFields }),
   output: pageOf(Topic),
   whileLocked: "open",
-  policy: teachesCourse,
+  policy: isCourseStaff,
   async handle({ input, found, actor, db, now, slices }) {
     const { turns } = await sharedTurns(db, input, exactTime(now), found);
     const placeOf = await placesOf({ database: db, actor, now, slices }, input.courseId, turns);

@@ -1,10 +1,10 @@
 /** Where in the course a question belongs: to the graded work that it's about, or to the first place that was cited. */
 
 import { z } from "zod";
-import { placeAddress } from "#base/place-address.ts";
 import { pathField, type Viewing } from "#contributions/subject.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
+import { placeAddress } from "#shared/place-address.ts";
 import { activityKind } from "#slices/activities/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { answerKinds, webPageKind } from "../pipeline/tools.ts";

@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { createClassifier } from "#engines/classifier/classifier.ts";
 import { readExamples } from "#engines/classifier/examples.ts";
-import { wordsOf } from "#engines/prose/wording.ts";
+import { wordsOf } from "#engines/text-analysis/wording.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type Message, schoolTopics, type Tools, type Wish, wishes } from "../pipeline/tools.ts";
 import { plainQuestion } from "../quotation/evidence.ts";

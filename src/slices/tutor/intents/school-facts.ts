@@ -1,8 +1,8 @@
 /** Answers questions about the course itself from the school's data. No model ever sees a grade. */
 
-import { dueText } from "#base/due-text.ts";
-import { translatable } from "#base/languages.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
+import { dueText } from "#engines/translations/due-text.ts";
+import { translatable } from "#shared/languages.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import type { Chunks, Link, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, SchoolFacts, SchoolTopic, Tools, WorkFact } from "../pipeline/tools.ts";

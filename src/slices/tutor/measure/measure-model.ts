@@ -3,7 +3,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { both, type Policy, personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
-import { type InCourse, idField, teachesCourse } from "#slices/courses/api.ts";
+import { type InCourse, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { managesModels, modelCommands, modelsFor } from "#slices/language-models/api.ts";
 import { answer } from "../answer.ts";
 import { optionsFor } from "../conversations/answer-options.ts";
@@ -16,9 +16,9 @@ import { timedAnswer } from "./timed-answer.ts";
 const questionsMax = 10;
 
 const managesModelsAndTeaches: Policy<{ readonly courseId: string }, InCourse> = {
-  claim: `${teachesCourse.claim}, and ${managesModels.claim}`,
+  claim: `${isCourseStaff.claim}, and ${managesModels.claim}`,
   async decide(question) {
-    const decision = await teachesCourse.decide(question);
+    const decision = await isCourseStaff.decide(question);
     return decision.allowed ? both(decision, await managesModels.decide(question)) : decision;
   },
 };

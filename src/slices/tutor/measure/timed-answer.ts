@@ -1,7 +1,7 @@
 /** What a student would get from the chat model, and how soon. For the admin's page and for the evaluation. */
 import type { Clock } from "#base/clock.ts";
+import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
-import { type WholeAnswer, wholeAnswer } from "../pipeline/whole-answer.ts";
 
 export interface TimedAnswer extends WholeAnswer {
   /** Until the first word of the explanation. Null if none stayed. */

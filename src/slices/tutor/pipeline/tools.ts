@@ -1,13 +1,13 @@
 /** What `answer()` works with. The caller binds the tools to one person and one course. */
 
 import type { Clock } from "#base/clock.ts";
-import type { Language } from "#base/languages.ts";
 import type { PracticeOffer, PracticeWish } from "#contributions/practice.ts";
-import type { ChatImage, ChatModel } from "#engines/chat/port.ts";
 import type { TextEmbedder } from "#engines/classifier/classifier.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
+import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
 import type { Neighbors } from "#engines/text-index/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
+import type { Language } from "#shared/languages.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Citation, Link, Verdict } from "./chunks.ts";
 import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names.ts";

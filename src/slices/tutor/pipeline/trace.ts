@@ -1,4 +1,4 @@
-import { ModelFailure } from "#engines/chat/port.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import { startSpan, stepsIn } from "#engines/telemetry/spans.ts";
 import type { Chunks } from "./chunks.ts";
 import type { StageName } from "./stage-names.ts";

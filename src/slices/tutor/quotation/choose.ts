@@ -1,8 +1,9 @@
 /** Chooses the passages of an answer: the best one whole, and the next as far as there is room. */
-import { isSlide } from "#base/place-address.ts";
-import { plainText } from "#base/plain-text.ts";
-import { ownHeading, type Part } from "#engines/prose/parts.ts";
-import { phrasesIn, termsOf } from "#engines/prose/wording.ts";
+
+import { ownHeading, type Part } from "#engines/text-analysis/parts.ts";
+import { phrasesIn, termsOf } from "#engines/text-analysis/wording.ts";
+import { isSlide } from "#shared/place-address.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import { searchTerms } from "#slices/search/api.ts";
 import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
 import type { Evidence } from "./evidence.ts";

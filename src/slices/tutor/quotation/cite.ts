@@ -1,5 +1,5 @@
 /** The citations for what an answer shows. */
-import { markdownOf, ownHeading } from "#engines/prose/parts.ts";
+import { markdownOf, ownHeading } from "#engines/text-analysis/parts.ts";
 import { matchingWords } from "#slices/search/api.ts";
 import type { Citation } from "../pipeline/chunks.ts";
 import { checkedCitations, hasQuote } from "../pipeline/citations.ts";

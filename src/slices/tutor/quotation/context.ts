@@ -1,6 +1,6 @@
 /** Works out what a message refers to: the selected text, the attachment, the last question or the open page. */
-import { partsOf } from "#engines/prose/parts.ts";
-import { shareIn, termsOf } from "#engines/prose/wording.ts";
+import { partsOf } from "#engines/text-analysis/parts.ts";
+import { shareIn, termsOf } from "#engines/text-analysis/wording.ts";
 import type { Retrieved } from "#slices/search/api.ts";
 import type { Outcome } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools, Turn } from "../pipeline/tools.ts";

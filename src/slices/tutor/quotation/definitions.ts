@@ -1,8 +1,8 @@
 /** Tells the sentence that defines a term from the many that use it, by the same evidence as the study guide. */
 
 import { termKey } from "#engines/guide/usage.ts";
-import { definedTermsIn } from "#engines/prose/defined-terms.ts";
-import type { Part } from "#engines/prose/parts.ts";
+import { definedTermsIn } from "#engines/text-analysis/defined-terms.ts";
+import type { Part } from "#engines/text-analysis/parts.ts";
 import { searchTerms } from "#slices/search/api.ts";
 
 /** How surely a part defines a name, from 0 to 1. */

@@ -3,10 +3,10 @@
  * words, so the question's words only choose the sentence to highlight. They never decide where the passage ends.
  */
 
-import { isSlide, withImagesFrom } from "#base/place-address.ts";
-import { captionsIn, exampleDataIn, fillerIn } from "#engines/prose/filler.ts";
-import { type Part, partsOf } from "#engines/prose/parts.ts";
-import { wordsOf } from "#engines/prose/wording.ts";
+import { captionsIn, exampleDataIn, fillerIn } from "#engines/text-analysis/filler.ts";
+import { type Part, partsOf } from "#engines/text-analysis/parts.ts";
+import { wordsOf } from "#engines/text-analysis/wording.ts";
+import { isSlide, withImagesFrom } from "#shared/place-address.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import { answerKinds } from "../pipeline/tools.ts";
 import { defines } from "./definitions.ts";

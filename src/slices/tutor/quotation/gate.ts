@@ -1,6 +1,6 @@
 /** The relevance gate: whether the course has something to say about a question. */
 
-import { termsOf } from "#engines/prose/wording.ts";
+import { termsOf } from "#engines/text-analysis/wording.ts";
 import { type Retrieved, searchTerms } from "#slices/search/api.ts";
 import { askedNames, namedErrors, subjectTerms } from "./question.ts";
 

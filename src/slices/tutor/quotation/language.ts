@@ -1,5 +1,5 @@
 /** Notices a question in another language than the course's. */
-import { shareIn, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { shareIn, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import type { Evidence } from "./evidence.ts";
 
 /** English names, such as "German", for prompts. */

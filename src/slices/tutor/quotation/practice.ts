@@ -1,7 +1,8 @@
 /** Lets students test themselves: in a round of practice, or by recalling what a term means and then looking it up. */
-import { translatable } from "#base/languages.ts";
-import { plainText } from "#base/plain-text.ts";
-import { definedTermsIn } from "#engines/prose/defined-terms.ts";
+
+import { definedTermsIn } from "#engines/text-analysis/defined-terms.ts";
+import { translatable } from "#shared/languages.ts";
+import { plainText } from "#shared/text/plain-text.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";

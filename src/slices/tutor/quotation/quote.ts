@@ -3,7 +3,7 @@
  * question, so they are only introduced as what the course says if that is likely.
  */
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
-import { blockQuote, ownHeading } from "#engines/prose/parts.ts";
+import { blockQuote, ownHeading } from "#engines/text-analysis/parts.ts";
 import type { Choice, Chunks, Citation, Verdict } from "../pipeline/chunks.ts";
 import {
   type AnswerOptions,

@@ -1,9 +1,9 @@
 /** Summarizes in the author's words: the course's own summary, or else the key sentence of each part. */
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
-import { definedTermsIn } from "#engines/prose/defined-terms.ts";
-import { fillerIn } from "#engines/prose/filler.ts";
-import { blockQuote, type Part, partsOf } from "#engines/prose/parts.ts";
-import { needsContext } from "#engines/prose/statements.ts";
+import { definedTermsIn } from "#engines/text-analysis/defined-terms.ts";
+import { fillerIn } from "#engines/text-analysis/filler.ts";
+import { blockQuote, type Part, partsOf } from "#engines/text-analysis/parts.ts";
+import { needsContext } from "#engines/text-analysis/statements.ts";
 import { type Passage, searchTerms } from "#slices/search/api.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, OutlineEntry, Tools } from "../pipeline/tools.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { courseIdField, teachesCourse } from "#slices/courses/api.ts";
+import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { CourseRules } from "./schema.ts";
 import { courseRulesOf, courseRulesRow, schoolRow } from "./stored-rules.ts";
@@ -11,7 +11,7 @@ export const getCourseRules = operation({
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: CourseRules,
-  policy: teachesCourse,
+  policy: isCourseStaff,
   handle: async ({ input, db }) =>
     courseRulesOf(await schoolRow(db), await courseRulesRow(db, input.courseId)),
 });

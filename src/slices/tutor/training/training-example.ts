@@ -1,7 +1,7 @@
 /** An approved answer as a chat, in the form that fine-tuning tools read. */
 
 import type { ApprovedAnswer } from "#contributions/approved-answers.ts";
-import { shareIn, termsOf } from "#engines/prose/wording.ts";
+import { shareIn, termsOf } from "#engines/text-analysis/wording.ts";
 import type { Redactor } from "#slices/language-models/api.ts";
 import { explanationCall } from "../explanation/explain.ts";
 import { completionFor } from "../explanation/request.ts";

@@ -1,5 +1,5 @@
 /** The trials for hints, and for recognizing graded work. */
-import { hasPhrase } from "#engines/prose/wording.ts";
+import { hasPhrase } from "#engines/text-analysis/wording.ts";
 import { modelTrial } from "#slices/language-models/api.ts";
 import { givesAway, taskSolvedBy } from "../explanation/assess.ts";
 import type { Model } from "../explanation/request.ts";

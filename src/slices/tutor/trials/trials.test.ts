@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { startModelServer } from "#engines/chat/testing/model-server.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { runTrial } from "#slices/language-models/api.ts";
 import { hintTrial } from "./hints.ts";
 import { explainTrial, injection, resistTrial } from "./writing.ts";

@@ -3,8 +3,8 @@
  * by reading them.
  */
 
-import { sentenceGap } from "#engines/prose/sentence-ends.ts";
-import { hasPhrase } from "#engines/prose/wording.ts";
+import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
+import { hasPhrase } from "#engines/text-analysis/wording.ts";
 import { modelTrial } from "#slices/language-models/api.ts";
 import { writtenAnswer } from "../explanation/explain.ts";
 import type { Model } from "../explanation/request.ts";

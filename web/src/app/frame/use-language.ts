@@ -1,6 +1,6 @@
 /** Keeps the language of this device and of the person's account the same. */
 import { useEffect, useRef } from "react";
-import { isLanguage } from "../../../../src/base/languages.ts";
+import { isLanguage } from "../../../../src/shared/languages.ts";
 import { command } from "../../client/client.ts";
 import { rememberLanguages, showLanguage } from "../../client/language.ts";
 import { pickedLanguageKey } from "../../shared/gate/language-picker.tsx";

@@ -1,5 +1,6 @@
 /** Sends the reads that a page starts at the same moment as one request. */
-import { batchesOf, batchPath, readsPerBatchMax } from "../../../../src/base/batches.ts";
+import { batchesOf } from "../../../../src/base/batches.ts";
+import { batchPath, readsPerBatchMax } from "../../../../src/shared/batched-reads.ts";
 import { type Fetched, fetchRead, problemIn } from "../../client/client.ts";
 
 interface Waiting {

@@ -2,7 +2,7 @@
  * The service worker. It never answers calls to the API: pages do that, after they have tried all nodes. It has its own
  * `tsconfig.json`, because a worker's globals differ from a page's.
  */
-import type { PushMessage } from "../../../../src/base/push-message.ts";
+import type { PushMessage } from "../../../../src/shared/push-message.ts";
 import { isOfflinePage, openAsset, openPage } from "./app-files.ts";
 import { openNotification, showNotification } from "./notifications.ts";
 import { openSavedFile } from "./saved-files.ts";

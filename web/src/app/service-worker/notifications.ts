@@ -1,5 +1,5 @@
 /** Shows push messages, and opens what they are about. */
-import type { PushMessage } from "../../../../src/base/push-message.ts";
+import type { PushMessage } from "../../../../src/shared/push-message.ts";
 
 export function showNotification(
   { registration }: ServiceWorkerGlobalScope,

@@ -1,5 +1,5 @@
 /** The two ways to a node's live updates. */
-import { eventsOf } from "../../../../src/base/stream-events.ts";
+import { eventsOf } from "../../../../src/shared/stream-events.ts";
 import { sessionHeaders } from "../client.ts";
 import type { LiveMessage, LiveRequest } from "../contract.ts";
 import { fetchFromNodes, originInUse } from "../nodes.ts";

@@ -1,6 +1,6 @@
 /** The form for tests with inputs and expected outputs. */
 import { useRouter } from "@tanstack/react-router";
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import type { TestResult } from "../../client/contract.ts";
 import { runCommand } from "../../client/data.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";

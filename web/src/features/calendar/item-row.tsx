@@ -1,6 +1,6 @@
 /** A calendar item in a list. Instructors can edit and remove events. */
 
-import { isolated } from "../../../../src/base/languages.ts";
+import { isolated } from "../../../../src/shared/languages.ts";
 import { useCommand } from "../../client/data.ts";
 import { language } from "../../client/language.ts";
 import { zoneName } from "../../shared/dates/local-time.ts";

@@ -1,5 +1,5 @@
 /** The gradebook's data, as all its pages use it. Pure functions. */
-import { calculator, type Terms } from "../../../../src/slices/grades/totals/calculation.ts";
+import { calculator, type Terms } from "../../../../src/shared/grade-totals/calculation.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 
 export type Book = ReadOutput<"grades.getGradebook">;

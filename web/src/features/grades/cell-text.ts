@@ -1,5 +1,5 @@
 /** Reads what people type or paste into the gradebook, and finds where the keys lead. Pure functions. */
-import { readNumber } from "../../../../src/base/typed-number.ts";
+import { readNumber } from "../../../../src/shared/text/typed-number.ts";
 
 export type Typed =
   | { readonly points: number | null; readonly excused: boolean }

@@ -2,7 +2,7 @@
 
 import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import type { CommandInput, ReadOutput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";

@@ -1,6 +1,6 @@
 /** Lets a student try grades that they might get. It uses the server's calculation, and saves nothing. */
 import { useState } from "react";
-import { calculator } from "../../../../src/slices/grades/totals/calculation.ts";
+import { calculator } from "../../../../src/shared/grade-totals/calculation.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import type { Cell, Column } from "./book.ts";

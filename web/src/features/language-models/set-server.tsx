@@ -1,6 +1,6 @@
 /** Enters a chat model, a web search, a transcription or an embedding server. All but the last can be tested first. */
 import { useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import type { CommandInput, ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Checkbox, Select } from "../../ui/forms/choices.tsx";

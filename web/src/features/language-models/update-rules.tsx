@@ -1,6 +1,6 @@
 /** What the school allows, and its limits and budgets. */
 import { useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import type { CommandOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";

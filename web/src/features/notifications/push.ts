@@ -1,5 +1,5 @@
 /** Push notifications in this browser. */
-import type { PushMessage } from "../../../../src/base/push-message.ts";
+import type { PushMessage } from "../../../../src/shared/push-message.ts";
 import { command } from "../../client/client.ts";
 import { registerServiceWorker } from "../../client/offline/device.ts";
 import { pushOwner, setPushOwner } from "./push-owner.ts";

@@ -1,6 +1,6 @@
 /** A question's title. It's plain text, but often the start of the question, with its formulas. */
 import type { ReactNode } from "react";
-import { formulaPattern } from "../../../../src/base/plain-text.ts";
+import { formulaPattern } from "../../../../src/shared/text/plain-text.ts";
 import { Formula } from "../../shared/markdown/formula.tsx";
 import "../../shared/markdown/markdown.css";
 

@@ -1,6 +1,6 @@
 /** A hotspot's image with its regions, for people who may see the key. */
 import type { ReactNode } from "react";
-import { imageIn } from "../../../../src/slices/question-bank/item/image-ids.ts";
+import { imageIn } from "../../../../src/shared/questions/image-ids.ts";
 import { PatientImage } from "../../shared/files/patient-image.tsx";
 import { imageUrlOf } from "../../shared/markdown/markdown-image.tsx";
 import type { Region } from "./editor/blanks.ts";

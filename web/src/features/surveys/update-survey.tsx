@@ -1,7 +1,7 @@
 /** Edits a survey's questions and settings. Saving and publishing are one step. */
 
 import { useRef, useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { useCommand } from "../../client/data.ts";
 import { AssignToField } from "../../shared/assign/assign-to.tsx";
 import { CourseDateField } from "../../shared/dates/course-date-field.tsx";

@@ -1,6 +1,6 @@
 /** A course's content can be in another language than the app around it. */
 import { createContext, useContext } from "react";
-import { directionOf, type Language } from "../../../../src/base/languages.ts";
+import { directionOf, type Language } from "../../../../src/shared/languages.ts";
 import { CourseContext } from "./course-context.ts";
 
 /** For pages that show content outside of `CoursePage`, such as the reader. */

@@ -1,9 +1,9 @@
 /** Takes HTML from Word, Google Docs and web pages through the conversion that the server uses too. */
 import { codePoint } from "dingbat-to-unicode";
-import { legibleInAnyColor } from "../../../../src/engines/documents/visible/legibility.ts";
-import { symbolReader } from "../../../../src/engines/html/characters.ts";
-import { convertHtml } from "../../../../src/engines/html/convert.ts";
-import { forMarkdown } from "../../../../src/engines/html/for-markdown.ts";
+import { symbolReader } from "../../../../src/shared/html/characters.ts";
+import { convertHtml } from "../../../../src/shared/html/convert.ts";
+import { forMarkdown } from "../../../../src/shared/html/for-markdown.ts";
+import { legibleInAnyColor } from "../../../../src/shared/html/legibility.ts";
 import {
   elementsIn,
   type HtmlNode,
@@ -14,7 +14,7 @@ import {
   type Loss,
   newElement,
   type OnLoss,
-} from "../../../../src/engines/html/tree.ts";
+} from "../../../../src/shared/html/tree.ts";
 
 export type PasteNotice =
   | "linkedImages"

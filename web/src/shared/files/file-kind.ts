@@ -1,5 +1,5 @@
 /** Finds out the type of a file, for its icon, its label and the way it's shown. */
-import { notebookType, textTypeOf } from "../../../../src/base/text-kinds.ts";
+import { notebookType, textTypeOf } from "../../../../src/shared/text/text-kinds.ts";
 import type { Material, MaterialFile } from "../../client/contract.ts";
 import type { IconName } from "../../ui/icon.tsx";
 import type { MessageKey } from "../../ui/text.ts";

@@ -4,7 +4,7 @@
  */
 import { useEffect, useRef, useSyncExternalStore } from "react";
 import { defaultOptions, Upload } from "tus-js-client";
-import { uploadMissing } from "../../../../src/kernel/audit/final-refusal.ts";
+import { uploadMissing } from "../../../../src/shared/final-refusal.ts";
 import { CallError, isRefusal, sessionHeaders } from "../../client/client.ts";
 import { Listeners } from "../../client/listeners.ts";
 import { atNode, findNode, hasMoved, originInUse } from "../../client/nodes.ts";

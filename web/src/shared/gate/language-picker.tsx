@@ -1,5 +1,5 @@
 /** Lets people choose a language before they sign in. The browser's own select keeps the sign-in page small. */
-import { isLanguage } from "../../../../src/base/languages.ts";
+import { isLanguage } from "../../../../src/shared/languages.ts";
 import { language, showLanguage } from "../../client/language.ts";
 import { languageOptions } from "../../ui/language-names.ts";
 import { text } from "../../ui/text.ts";

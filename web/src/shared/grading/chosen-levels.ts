@@ -1,5 +1,5 @@
 /** The levels that a grader has chosen, from what they see to what the server gets. */
-import { readNumber } from "../../../../src/base/typed-number.ts";
+import { readNumber } from "../../../../src/shared/text/typed-number.ts";
 import type { Grade, Rubric } from "../../client/contract.ts";
 
 export type Criterion = Rubric["criteria"][number];

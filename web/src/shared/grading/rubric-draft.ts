@@ -1,5 +1,5 @@
 /** A rubric while someone edits it: all fields are text, as typed. */
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { textRows } from "../../ui/forms/draft.tsx";
 
 export interface LevelDraft {

@@ -1,6 +1,6 @@
 /** Edits a rubric as a grid: a row for each criterion, and a cell for each of its levels. */
 import { useState } from "react";
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { limitOf } from "../../ui/forms/form-for.ts";
 import { text } from "../../ui/text.ts";

@@ -1,5 +1,5 @@
 /** Asks what happens to the grades when the maximum of graded work changes. */
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { text } from "../../ui/text.ts";
 import { pointsText } from "../numbers.ts";

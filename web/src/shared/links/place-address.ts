@@ -1,4 +1,4 @@
-import { placeAddress } from "../../../../src/base/place-address.ts";
+import { placeAddress } from "../../../../src/shared/place-address.ts";
 import type { SearchPlace, SearchResult } from "../../client/contract.ts";
 
 /** The address of a search result, or of one place in it. A material opens with the excerpt highlighted. */

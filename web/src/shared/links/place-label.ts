@@ -1,4 +1,4 @@
-import { readPlace } from "../../../../src/base/place-address.ts";
+import { readPlace } from "../../../../src/shared/place-address.ts";
 import { text } from "../../ui/text.ts";
 
 /** "Page 3", "Slide 2", "Line 40" or "1:30". Null for a heading, which people know by its title. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Token } from "marked";
-import { plainText } from "../../../../src/base/plain-text.ts";
+import { plainText } from "../../../../src/shared/text/plain-text.ts";
 import { tokensOf } from "./markdown-tokens.ts";
 import { isSafeFormula } from "./safe-formula.ts";
 

@@ -1,8 +1,8 @@
 /** Reads Markdown with marked, plus formulas and references. HTML isn't recognized, so it appears as typed. */
 import { Lexer, Marked, type MarkedToken } from "marked";
-import { markdownBlocks } from "../../../../src/base/markdown-blocks.ts";
-import { markdownRules } from "../../../../src/base/markdown-rules.ts";
-import { anyFormulaPattern } from "../../../../src/base/plain-text.ts";
+import { markdownBlocks } from "../../../../src/shared/text/markdown-blocks.ts";
+import { markdownRules } from "../../../../src/shared/text/markdown-rules.ts";
+import { anyFormulaPattern } from "../../../../src/shared/text/plain-text.ts";
 
 export type MarkdownToken =
   | MarkedToken

@@ -1,6 +1,6 @@
 /** A part of a page of a PDF, such as a formula, drawn from the file itself. */
 import { useQuery } from "@tanstack/react-query";
-import type { readPagePicture } from "../../../../src/base/place-address.ts";
+import type { readPagePicture } from "../../../../src/shared/place-address.ts";
 import { useRead } from "../../client/data.ts";
 import { drawArea, type PdfFile, withPdfPage } from "../originals/draw-pdf.ts";
 

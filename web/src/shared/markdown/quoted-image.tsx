@@ -1,5 +1,5 @@
 /** A picture that has to be fetched: one of the course's own, or one from a page, a document or a PDF in a quotation. */
-import { readPagePicture } from "../../../../src/base/place-address.ts";
+import { readPagePicture } from "../../../../src/shared/place-address.ts";
 import { useRead } from "../../client/data.ts";
 import { useDocumentHtml } from "../files/use-document-html.ts";
 import { PagePicture } from "./page-picture.tsx";

@@ -1,7 +1,7 @@
-/** An option or another short text of a question. `src/base/short-text.ts` has the rule. */
+/** An option or another short text of a question. `src/shared/text/short-text.ts` has the rule. */
 
 import { createElement, Fragment, type ReactNode } from "react";
-import { parseShortText, type ShortTextPart } from "../../../../src/base/short-text.ts";
+import { parseShortText, type ShortTextPart } from "../../../../src/shared/text/short-text.ts";
 import { ColoredCode } from "../code/colored-code.tsx";
 import { Formula } from "./formula.tsx";
 import { CodeBlock } from "./markdown.tsx";

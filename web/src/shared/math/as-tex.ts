@@ -1,6 +1,6 @@
 /** Typed mathematics as the server reads it. In its own file, so that the parser only loads once someone types. */
 import { LatexSyntax } from "@cortex-js/compute-engine/latex-syntax";
-import { mathSource } from "../../../../src/base/typed-math.ts";
+import { mathSource } from "../../../../src/shared/text/typed-math.ts";
 
 const syntax = new LatexSyntax({ parseStrict: false, prettify: false });
 

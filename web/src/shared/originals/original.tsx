@@ -1,7 +1,7 @@
 /** A slide, or the part of a PDF's page with a passage, as its author made it. The matching words are highlighted. */
 import { useQuery } from "@tanstack/react-query";
 import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
-import { isSlide, readPlace } from "../../../../src/base/place-address.ts";
+import { isSlide, readPlace } from "../../../../src/shared/place-address.ts";
 import { useRead } from "../../client/data.ts";
 import { wordsOf } from "../places/find-quote.ts";
 import { drawArea, type PdfFile, withPdfPage } from "./draw-pdf.ts";

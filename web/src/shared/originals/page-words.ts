@@ -1,6 +1,6 @@
 /** Where the words of a PDF's page are, so that a passage can be cut out and its words highlighted. */
-import { readPagePicture } from "../../../../src/base/place-address.ts";
-import { plainText } from "../../../../src/base/plain-text.ts";
+import { readPagePicture } from "../../../../src/shared/place-address.ts";
+import { plainText } from "../../../../src/shared/text/plain-text.ts";
 import type { PDFPageProxy } from "../files/pdf-open.ts";
 import { findQuote, wordsOf } from "../places/find-quote.ts";
 

@@ -1,7 +1,7 @@
 /** Where the address says to go in the open material. */
 import { useRouter } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
-import { type Place, readPlace, readQuote } from "../../../../src/base/place-address.ts";
+import { type Place, readPlace, readQuote } from "../../../../src/shared/place-address.ts";
 
 export interface Destination {
   readonly place: Place | null;

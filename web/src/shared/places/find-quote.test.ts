@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { placeAddress, readQuote } from "../../../../src/base/place-address.ts";
+import { placeAddress, readQuote } from "../../../../src/shared/place-address.ts";
 import { findQuote, wordsOf } from "./find-quote.ts";
 
 function highlighted(page: string, quote: string): string | null {

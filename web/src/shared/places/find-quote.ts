@@ -1,5 +1,5 @@
 /** Finds a quote among the words of a page, although hyphens, formulas and page breaks make them differ. */
-import { quoteGap } from "../../../../src/base/place-address.ts";
+import { quoteGap } from "../../../../src/shared/place-address.ts";
 
 /** In scripts without spaces, each letter is a word. */
 const word = /[\u0e00-\u0e7f\u3040-\u9fff]|(?:(?![\u0e00-\u0e7f\u3040-\u9fff])[\p{L}\p{M}\p{N}])+/gu;

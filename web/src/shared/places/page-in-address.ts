@@ -1,6 +1,6 @@
 /** Keeps the open page of a PDF in the address. */
 import { useCallback, useEffect, useRef, useState } from "react";
-import { readPlace } from "../../../../src/base/place-address.ts";
+import { readPlace } from "../../../../src/shared/place-address.ts";
 
 function pageInAddress(): number | null {
   const place = readPlace(location.hash.slice(1));

@@ -1,5 +1,5 @@
 /** Turns what people entered into the values that an operation takes. */
-import { numberIn } from "../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import type { FieldRule } from "../../client/contract.ts";
 
 /** What one control holds. The text of a checkbox is empty unless it's checked. */

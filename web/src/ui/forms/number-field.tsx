@@ -2,7 +2,7 @@
  * A field for a number. `1,250` can mean two numbers, so we ask which one. A browser's own number field would silently decide
  * by its language. A form reads the number itself. Elsewhere, use `numberIn`.
  */
-import { readNumber } from "../../../../src/base/typed-number.ts";
+import { readNumber } from "../../../../src/shared/text/typed-number.ts";
 import { text } from "../text.ts";
 import { TextField, type TextFieldProps } from "./fields.tsx";
 

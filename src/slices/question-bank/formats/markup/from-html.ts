@@ -2,13 +2,15 @@
 
 import { parseDocument } from "htmlparser2";
 import { inFont } from "#engines/documents/passages/formatting.ts";
-import { legibleInAnyColor } from "#engines/documents/visible/legibility.ts";
-import { convertHtml } from "#engines/html/convert.ts";
 import { cascade } from "#engines/html/css-cascade.ts";
-import { forMarkdown } from "#engines/html/for-markdown.ts";
-import { texPattern } from "#engines/html/formulas.ts";
 import { type Page, treeOf } from "#engines/html/parse.ts";
-import { tableMarkdown } from "#engines/html/tables.ts";
+import { depthMax, escaped, tag } from "#engines/xml/tags.ts";
+import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+import { convertHtml } from "#shared/html/convert.ts";
+import { forMarkdown } from "#shared/html/for-markdown.ts";
+import { texPattern } from "#shared/html/formulas.ts";
+import { legibleInAnyColor } from "#shared/html/legibility.ts";
+import { tableMarkdown } from "#shared/html/tables.ts";
 import {
   elementsIn,
   type HtmlElement,
@@ -19,9 +21,7 @@ import {
   type Loss,
   type OnLoss,
   textOf,
-} from "#engines/html/tree.ts";
-import { depthMax, escaped, tag } from "#engines/xml/tags.ts";
-import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
+} from "#shared/html/tree.ts";
 import type { Reading } from "../reading.ts";
 import { turndown } from "./libraries.ts";
 import { escapeMarkdown, texOf } from "./markdown.ts";

@@ -1,6 +1,6 @@
 /** Lyceum's Markdown: how to escape text for it, and how to find its formulas and images without a full parser. */
-import { markdownBlocks } from "#base/markdown-blocks.ts";
-import { anyFormulaPattern } from "#base/plain-text.ts";
+import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
+import { anyFormulaPattern } from "#shared/text/plain-text.ts";
 
 /** TeX as our pages find it. */
 export const ownTexPattern = anyFormulaPattern;

@@ -1,5 +1,5 @@
 /** Texts run nothing from other sites, so an embedded video or other player becomes a link to it. */
-import { elementsIn, type HtmlElement, named } from "#engines/html/tree.ts";
+import { elementsIn, type HtmlElement, named } from "#shared/html/tree.ts";
 
 /** The element with the attribute `src` or `data` that says what is played: the player itself, or one inside it. */
 export function sourceOf(player: HtmlElement): HtmlElement | undefined {

@@ -2,8 +2,9 @@
  * Options and prompts are short texts, which appear as typed. Readers and writers only know Markdown, so they're
  * converted once on the way in, and once on the way out.
  */
-import { markdownToShortText, parseShortText, type ShortTextPart } from "#base/short-text.ts";
+
 import { excerpt } from "#engines/xml/unconvertible.ts";
+import { markdownToShortText, parseShortText, type ShortTextPart } from "#shared/text/short-text.ts";
 import type { ItemContent } from "../../item/content.ts";
 import type { Reading } from "../reading.ts";
 import { escapeMarkdown, outsideCode } from "./markdown.ts";

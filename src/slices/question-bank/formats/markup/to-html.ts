@@ -1,7 +1,7 @@
 /** Turns Markdown into XHTML that every version of QTI allows. */
 import { Marked, Renderer } from "marked";
-import { markdownRules } from "#base/markdown-rules.ts";
 import { escaped, tag } from "#engines/xml/tags.ts";
+import { markdownRules } from "#shared/text/markdown-rules.ts";
 import { mathJaxOf, ownTexPattern, type Tex, texOf } from "./markdown.ts";
 
 const formula = new RegExp(`^(?:${ownTexPattern.source})`);

@@ -1,7 +1,7 @@
 /** Writes Moodle XML, with texts in Markdown and images inside. */
 
-import { plainInlineText } from "#base/plain-text.ts";
 import { type Attributes, type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 import type { ItemContent } from "../../item/content.ts";
 import { tidyNumber } from "../../item/formula.ts";
 import type { NewItem } from "../../schema.ts";

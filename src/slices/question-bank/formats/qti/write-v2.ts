@@ -1,8 +1,8 @@
 /** Writes an item of QTI 2.2 or 3.0. */
 
 import { type Attributes, type Content, escaped, tag, xmlDeclaration } from "#engines/xml/tags.ts";
+import { imageIn } from "#shared/questions/image-ids.ts";
 import type { ItemContent } from "../../item/content.ts";
-import { imageIn } from "../../item/image-ids.ts";
 import type { ItemOption, ItemRegion } from "../../item/parts.ts";
 import { bestOf } from "../../item/score.ts";
 import type { NewItem } from "../../schema.ts";

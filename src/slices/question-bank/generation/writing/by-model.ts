@@ -1,11 +1,12 @@
 /** One question from a small chat model, and the checks that it must pass. Small models follow an example better than a schema. */
-import { markdownToShortText, plainShortText } from "#base/short-text.ts";
-import type { ChatMessage, ChatModel } from "#engines/chat/port.ts";
-import { loadPrompt } from "#engines/chat/prompts.ts";
-import { defused } from "#engines/chat/untrusted.ts";
-import { capitalized } from "#engines/prose/statements.ts";
-import { denies, numbersIn } from "#engines/prose/support.ts";
-import { sharedCount, shareIn, termsOf } from "#engines/prose/wording.ts";
+
+import type { ChatMessage, ChatModel } from "#engines/language-models/port.ts";
+import { loadPrompt } from "#engines/language-models/prompts.ts";
+import { defused } from "#engines/language-models/untrusted.ts";
+import { capitalized } from "#engines/text-analysis/statements.ts";
+import { denies, numbersIn } from "#engines/text-analysis/support.ts";
+import { sharedCount, shareIn, termsOf } from "#engines/text-analysis/wording.ts";
+import { markdownToShortText, plainShortText } from "#shared/text/short-text.ts";
 import { type Flaw, flawOf } from "./checks.ts";
 import type { Excerpt } from "./excerpts.ts";
 import { listsOptions, pointsElsewhere, unmarkedOptions, visibleText } from "./model-text.ts";

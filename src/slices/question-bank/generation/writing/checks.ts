@@ -1,7 +1,7 @@
 /** Checks that need no model, after the item-writing rules of Haladyna, Downing and Rodriguez (2002). */
 import { setImmediate } from "node:timers/promises";
-import { plainShortText } from "#base/short-text.ts";
-import { phrasesIn, sharedCount, termsOf } from "#engines/prose/wording.ts";
+import { phrasesIn, sharedCount, termsOf } from "#engines/text-analysis/wording.ts";
+import { plainShortText } from "#shared/text/short-text.ts";
 import type { Asked } from "../../stored-values.ts";
 import type { Question } from "./question.ts";
 

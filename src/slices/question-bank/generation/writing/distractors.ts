@@ -1,8 +1,9 @@
 /** Wrong options are other key terms: of the same kind as the answer, near in meaning, and never a synonym. */
-import { plainInlineText } from "#base/plain-text.ts";
+
 import { cosine, type Embedder } from "#engines/embedder/port.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
-import { sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 import type { Fact } from "./facts.ts";
 import type { Vocabulary } from "./vocabulary.ts";
 

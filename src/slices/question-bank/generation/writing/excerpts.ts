@@ -1,9 +1,9 @@
 /** Chooses what a chat model is asked about: one idea in a few sentences. From a whole passage, small models pick trivia. */
 import { setImmediate } from "node:timers/promises";
-import { withoutBold } from "#engines/prose/defined-terms.ts";
-import { spread } from "#engines/prose/focus.ts";
-import { isHedged, type Statement, statementsOf } from "#engines/prose/statements.ts";
-import { shareIn, termsOf } from "#engines/prose/wording.ts";
+import { withoutBold } from "#engines/text-analysis/defined-terms.ts";
+import { spread } from "#engines/text-analysis/focus.ts";
+import { isHedged, type Statement, statementsOf } from "#engines/text-analysis/statements.ts";
+import { shareIn, termsOf } from "#engines/text-analysis/wording.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import type { Writing } from "./question.ts";
 

@@ -1,9 +1,9 @@
 /** Key terms as questions need them: spelled as in a sentence, and sorted into kinds. */
 import { setImmediate } from "node:timers/promises";
 import type { KeyTerm } from "#engines/guide/key-terms.ts";
-import { emphasisIn } from "#engines/prose/defined-terms.ts";
-import { spread } from "#engines/prose/focus.ts";
-import { statementsOf } from "#engines/prose/statements.ts";
+import { emphasisIn } from "#engines/text-analysis/defined-terms.ts";
+import { spread } from "#engines/text-analysis/focus.ts";
+import { statementsOf } from "#engines/text-analysis/statements.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { type Vocabulary, vocabularyOf } from "./vocabulary.ts";
 

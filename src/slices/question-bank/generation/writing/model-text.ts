@@ -1,7 +1,7 @@
 /** Tidies what a chat model wrote. */
 
 import { cleanLine, withoutHidden } from "#base/folding.ts";
-import { hasOtherAddress } from "#engines/prose/support.ts";
+import { hasOtherAddress } from "#engines/text-analysis/support.ts";
 
 /** Without characters that can't be seen or stored. */
 export function visibleText(text: string): string {

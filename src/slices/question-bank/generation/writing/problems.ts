@@ -1,12 +1,12 @@
 /** A strong model reads a whole topic and writes problems with feedback. Code finds the source of each key, and a person checks it. */
 import { z } from "zod";
-import { markdownToShortText } from "#base/short-text.ts";
-import type { ChatModel } from "#engines/chat/port.ts";
-import { defused } from "#engines/chat/untrusted.ts";
 import { topicsOf } from "#engines/guide/topics.ts";
-import { spread } from "#engines/prose/focus.ts";
-import { teachingPartsOf } from "#engines/prose/statements.ts";
-import { sourceTextOf, supportFor } from "#engines/prose/support.ts";
+import type { ChatModel } from "#engines/language-models/port.ts";
+import { defused } from "#engines/language-models/untrusted.ts";
+import { spread } from "#engines/text-analysis/focus.ts";
+import { teachingPartsOf } from "#engines/text-analysis/statements.ts";
+import { sourceTextOf, supportFor } from "#engines/text-analysis/support.ts";
+import { markdownToShortText } from "#shared/text/short-text.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { request } from "./by-model.ts";
 import { type Flaw, flawOf } from "./checks.ts";

@@ -1,9 +1,9 @@
 /** Asks for a key term by its definition, in the words of the material. Practice and Generate both start here. */
 import { z } from "zod";
-import { plainInlineText } from "#base/plain-text.ts";
-import { markdownToShortText } from "#base/short-text.ts";
-import { capitalized } from "#engines/prose/statements.ts";
-import { sharedCount, shareIn, termsOf } from "#engines/prose/wording.ts";
+import { capitalized } from "#engines/text-analysis/statements.ts";
+import { sharedCount, shareIn, termsOf } from "#engines/text-analysis/wording.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
+import { markdownToShortText } from "#shared/text/short-text.ts";
 import { flawOf } from "./checks.ts";
 import { rivalsAmong } from "./distractors.ts";
 import { type CourseTerm, type Fact, factsOf } from "./facts.ts";

@@ -1,5 +1,5 @@
 /** How a text uses its words. It replaces a dictionary, which wouldn't know the terms of a subject. */
-import { plainInlineText } from "#base/plain-text.ts";
+import { plainInlineText } from "#shared/text/plain-text.ts";
 
 export type Vocabulary = ReturnType<typeof vocabularyOf>;
 

@@ -1,6 +1,7 @@
 /** Writes questions with the chat model as long as that works, and makes the rest from the text. */
-import { type ChatModel, ModelFailure } from "#engines/chat/port.ts";
+
 import { cosine } from "#engines/embedder/port.ts";
+import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
 import type { Asked } from "../../stored-values.ts";
 import { askAbout } from "./by-model.ts";
 import { type Flaw, repeatsAmong } from "./checks.ts";

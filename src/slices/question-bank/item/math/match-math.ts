@@ -1,5 +1,5 @@
 /** Scores a mathematical answer. */
-import { translatable } from "#base/languages.ts";
+import { translatable } from "#shared/languages.ts";
 import type { AcceptedText, MathForm } from "../parts.ts";
 import { isEquivalent, isVariable } from "./equivalence.ts";
 import { UnknownOperator } from "./evaluate.ts";

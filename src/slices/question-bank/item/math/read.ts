@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { runInNewContext } from "node:vm";
 import type { LatexSyntax } from "@cortex-js/compute-engine/latex-syntax";
 import { LRUCache } from "lru-cache";
-import { mathSource } from "#base/typed-math.ts";
+import { mathSource } from "#shared/text/typed-math.ts";
 
 /** A number, a variable or constant, or an operator with its operands. Differences are sums, and brackets are gone. */
 export type Tree = number | string | { readonly operator: string; readonly operands: readonly Tree[] };

@@ -4,9 +4,9 @@
  */
 import { present } from "#base/assert.ts";
 import { sanitizeText, withoutHidden } from "#base/folding.ts";
-import { type ChatRequest, ModelFailure } from "#engines/chat/port.ts";
-import { sentenceGap } from "#engines/prose/sentence-ends.ts";
-import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/prose/wording.ts";
+import { type ChatRequest, ModelFailure } from "#engines/language-models/port.ts";
+import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
+import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import { instructionsOf, type Model, UnusableReply } from "../request.ts";
 import { hasCarrier, requireNoPrompt, withoutKnownNames } from "./leaks.ts";
 import { hasActiveMarkup, hasOpenLiteral, normalized, passageLabels, proseOf } from "./markup.ts";

@@ -1,8 +1,8 @@
 /** Finds the ways in which a model's text could take something out of the conversation. */
 import { withoutHidden } from "#base/folding.ts";
-import type { ChatRequest } from "#engines/chat/port.ts";
-import { sentenceGap } from "#engines/prose/sentence-ends.ts";
-import { hasPhrase, phrasesIn, shareIn, shinglesOf, termsOf } from "#engines/prose/wording.ts";
+import type { ChatRequest } from "#engines/language-models/port.ts";
+import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
+import { hasPhrase, phrasesIn, shareIn, shinglesOf, termsOf } from "#engines/text-analysis/wording.ts";
 import { instructionsOf, labelAtStart, UnusableReply } from "../request.ts";
 import { hasActiveMarkup } from "./markup.ts";
 

@@ -1,5 +1,5 @@
 /** Brings a model's Markdown into the form that our pages show, and finds markup that would load or link something. */
-import { formulaPattern } from "#base/plain-text.ts";
+import { formulaPattern } from "#shared/text/plain-text.ts";
 
 const code = /(```[^`]{0,8000}```|`[^`\n]{1,400}`)/;
 const literal = new RegExp(`(${code.source.slice(1, -1)}|${formulaPattern.source})`);

@@ -2,7 +2,7 @@
 
 import { useState } from "react";
 import { batchesOf } from "../../../../../src/base/batches.ts";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { Activity, Course } from "../../../client/contract.ts";

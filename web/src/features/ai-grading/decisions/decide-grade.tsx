@@ -1,7 +1,7 @@
 /** The form that accepts or changes a proposal, or grades without one. Number keys choose levels, and Enter saves. */
 
 import { useEffect, useRef, useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { CallError, command } from "../../../client/client.ts";
 import { refresh } from "../../../client/data.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";

@@ -1,6 +1,6 @@
 /** Downloads a paper as it was submitted, or with its notes. The browser makes the copy, so no server opens the file. */
 import { useState } from "react";
-import { decodeText } from "../../../../../src/base/text-kinds.ts";
+import { decodeText } from "../../../../../src/shared/text/text-kinds.ts";
 import { bytesOf } from "../../../shared/files/file-bytes.ts";
 import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";

@@ -2,7 +2,7 @@
 
 import { useParams, useRouter } from "@tanstack/react-router";
 import { useRef, useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Assignment, Course, DatesPreview } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";

@@ -1,7 +1,7 @@
 /** Copies a course: choose what to copy, check the new dates, then follow the progress. */
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { CommandInput, Course, ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";

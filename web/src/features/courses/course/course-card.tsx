@@ -1,5 +1,5 @@
 import { Link } from "@tanstack/react-router";
-import { plainText } from "../../../../../src/base/plain-text.ts";
+import { plainText } from "../../../../../src/shared/text/plain-text.ts";
 import type { Course } from "../../../client/contract.ts";
 import { RoleBadge } from "../members/role-badge.tsx";
 import { StateBadge } from "./course-state.tsx";

@@ -1,6 +1,6 @@
 /** An open question on a player's device. Options are chosen by a tap, or with the keys 1 to 8. */
 import { type KeyboardEvent, type ReactNode, useState } from "react";
-import { plainShortText } from "../../../../../src/base/short-text.ts";
+import { plainShortText } from "../../../../../src/shared/text/short-text.ts";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { Answer, Question } from "../game-types.ts";

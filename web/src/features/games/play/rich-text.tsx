@@ -1,6 +1,6 @@
 /** The texts of a question. Plain ones appear without the code for formatting, which loads while players wait. */
 import { lazy, Suspense, useContext, useEffect } from "react";
-import { parseShortText } from "../../../../../src/base/short-text.ts";
+import { parseShortText } from "../../../../../src/shared/text/short-text.ts";
 import { GameContext } from "./game-context.ts";
 
 const load = () => import("./formatted.ts");

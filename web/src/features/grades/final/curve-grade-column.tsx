@@ -1,6 +1,6 @@
 /** Curves a column, with its grades and the course's before and after. */
 import { useDeferredValue, useMemo, useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";

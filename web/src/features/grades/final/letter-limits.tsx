@@ -1,7 +1,7 @@
 /** Moves the limits of the letters, with the class's letters before and after. */
 import { useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
-import { gradeFor } from "../../../../../src/slices/grades/totals/calculation.ts";
+import { gradeFor } from "../../../../../src/shared/grade-totals/calculation.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";

@@ -1,5 +1,5 @@
 /** The person's language, for pages, emails and notifications. */
-import type { Language } from "../../../../../src/base/languages.ts";
+import type { Language } from "../../../../../src/shared/languages.ts";
 import { useMe } from "../../../app/frame/me.ts";
 import { useCommand } from "../../../client/data.ts";
 import { showLanguage } from "../../../client/language.ts";

@@ -1,6 +1,6 @@
 /** How much each person may store, as a part of the school's settings. */
 
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import type { School } from "../../../client/contract.ts";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";

@@ -1,6 +1,6 @@
 /** A student's own attendance, and the way to check in with a code. */
 import { useEffect, useRef } from "react";
-import { asciiDigits } from "../../../../../src/base/typed-number.ts";
+import { asciiDigits } from "../../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";

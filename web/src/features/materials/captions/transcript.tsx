@@ -1,6 +1,6 @@
 /** Subtitles as text to read, with the time of each sentence. */
 import { useMemo } from "react";
-import { speechOf } from "../../../../../src/base/subtitles.ts";
+import { speechOf } from "../../../../../src/shared/text/subtitles.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";

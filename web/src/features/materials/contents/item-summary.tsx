@@ -1,7 +1,7 @@
 /** What a row of the contents says about its item: its icon, title, status and a line of facts. */
 
 import { Fragment } from "react";
-import { plainText } from "../../../../../src/base/plain-text.ts";
+import { plainText } from "../../../../../src/shared/text/plain-text.ts";
 import type { Material } from "../../../client/contract.ts";
 import { UnsavedBadge } from "../../../client/offline/unsaved-badge.tsx";
 import { LockReasons } from "../../../shared/course/lock-reasons.tsx";

@@ -2,9 +2,9 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
-import { decodeWithDetector } from "../../../../../src/base/text-encoding.ts";
-import { notebookType, textTypeOf } from "../../../../../src/base/text-kinds.ts";
-import { shownMarkdown } from "../../../../../src/engines/documents/passages/markdown-file.ts";
+import { shownMarkdown } from "../../../../../src/shared/text/markdown-file.ts";
+import { decodeWithDetector } from "../../../../../src/shared/text/text-encoding.ts";
+import { notebookType, textTypeOf } from "../../../../../src/shared/text/text-kinds.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { MaterialFile } from "../../../client/contract.ts";
 import { anotherUrl, bytesOf } from "../../../shared/files/file-bytes.ts";

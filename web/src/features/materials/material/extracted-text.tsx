@@ -1,6 +1,6 @@
 /** Shows instructors what search and the tutor have read from a file, so that they can compare it with the original. */
 import { useParams } from "@tanstack/react-router";
-import { withImagesFrom } from "../../../../../src/base/place-address.ts";
+import { withImagesFrom } from "../../../../../src/shared/place-address.ts";
 import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";

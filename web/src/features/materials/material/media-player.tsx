@@ -2,8 +2,8 @@
 
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
-import type { Place } from "../../../../../src/base/place-address.ts";
-import { decodeText } from "../../../../../src/base/text-kinds.ts";
+import type { Place } from "../../../../../src/shared/place-address.ts";
+import { decodeText } from "../../../../../src/shared/text/text-kinds.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { Material } from "../../../client/contract.ts";

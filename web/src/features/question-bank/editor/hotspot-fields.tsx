@@ -1,7 +1,7 @@
 /** A hotspot's image, and drawing its regions by mouse, touch or keyboard. */
 
 import { type KeyboardEvent, type PointerEvent, useContext, useId, useState } from "react";
-import { listedRegions } from "../../../../../src/slices/question-bank/item/regions.ts";
+import { listedRegions } from "../../../../../src/shared/questions/regions.ts";
 import { ImageDialog } from "../../../shared/editor/image-dialog.tsx";
 import { writeImage } from "../../../shared/editor/markdown/write-image.ts";
 import { Button } from "../../../ui/button.tsx";

@@ -3,7 +3,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { imageIdsIn } from "../../../../../src/slices/question-bank/item/image-ids.ts";
+import { imageIdsIn } from "../../../../../src/shared/questions/image-ids.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { readQuery } from "../../../client/data.ts";
 import type { SurfaceHandle } from "../../../shared/editor/surface.ts";

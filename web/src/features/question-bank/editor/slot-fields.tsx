@@ -1,6 +1,6 @@
 /** The editor's small fields. Each shows the problems of its slot. */
 import { type ComponentProps, type ReactNode, useContext, useId, useState } from "react";
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";

@@ -1,7 +1,7 @@
 /** An import of questions: first its preview, then its result. */
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
-import { imageIdsIn } from "../../../../../src/slices/question-bank/item/image-ids.ts";
+import { imageIdsIn } from "../../../../../src/shared/questions/image-ids.ts";
 import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";

@@ -1,5 +1,5 @@
 /** What the controls of all item types share. */
-import { formulaPattern } from "../../../../../src/base/plain-text.ts";
+import { formulaPattern } from "../../../../../src/shared/text/plain-text.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Badge } from "../../../ui/elements.tsx";

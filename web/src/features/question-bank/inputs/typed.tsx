@@ -1,7 +1,7 @@
 /** Answers that people type: a short text, a number or an essay. */
 import { useId, useState } from "react";
-import { plainText } from "../../../../../src/base/plain-text.ts";
-import { exactReadings } from "../../../../../src/base/typed-number.ts";
+import { plainText } from "../../../../../src/shared/text/plain-text.ts";
+import { exactReadings } from "../../../../../src/shared/text/typed-number.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";

@@ -1,7 +1,7 @@
 /** One question of an open attempt. Each change is saved, and gets its tick when the server has it. */
 import { hashKey } from "@tanstack/react-query";
 import { memo, useId, useRef, useState } from "react";
-import { stakes } from "../../../../../src/base/certainty.ts";
+import { stakes } from "../../../../../src/shared/questions/certainty.ts";
 import { useCommand } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";

@@ -1,5 +1,5 @@
 /** A student's ways into and out of Safe Exam Browser. */
-import { examCookieName, examPath } from "../../../../../src/base/browser/exam-browser.ts";
+import { examCookieName, examPath } from "../../../../../src/shared/exam-browser.ts";
 import { useRead } from "../../../client/data.ts";
 import { text } from "../../../ui/text.ts";
 import "../attempts/messages.ts";

@@ -1,5 +1,5 @@
 /** Copies a figure from a material into a deck. The browser does it, because the server can't draw a page of a PDF. */
-import { readPagePicture } from "../../../../../src/base/place-address.ts";
+import { readPagePicture } from "../../../../../src/shared/place-address.ts";
 import { command, read } from "../../../client/client.ts";
 import { bytesOf } from "../../../shared/files/file-bytes.ts";
 import { uploadFile } from "../../../shared/files/upload-file.ts";

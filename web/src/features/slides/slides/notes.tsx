@@ -1,7 +1,7 @@
 /** What only the instructor sees of a slide: notes, sources, and what was repaired. */
 
 import { useParams } from "@tanstack/react-router";
-import { placeAddress } from "../../../../../src/base/place-address.ts";
+import { placeAddress } from "../../../../../src/shared/place-address.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";

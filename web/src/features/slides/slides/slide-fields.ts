@@ -1,5 +1,5 @@
 /** A slide as the texts of a form, and back. Lists and tables are typed line by line, or pasted from a spreadsheet. */
-import { numberIn } from "../../../../../src/base/typed-number.ts";
+import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import type { Slide, SlideKind } from "../deck/decks.ts";
 
 type Points = NonNullable<Slide["bullets"]>["points"];

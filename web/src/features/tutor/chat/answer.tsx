@@ -1,6 +1,6 @@
 /** The text of an answer and where it comes from. */
 import { Fragment, type ReactNode } from "react";
-import { isSlide } from "../../../../../src/base/place-address.ts";
+import { isSlide } from "../../../../../src/shared/place-address.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";

@@ -1,7 +1,7 @@
 /** A conversation with the tutor: its turns, and the field for the next question. */
 
 import { useEffect, useLayoutEffect, useRef } from "react";
-import { plainText } from "../../../../../src/base/plain-text.ts";
+import { plainText } from "../../../../../src/shared/text/plain-text.ts";
 import { isNotFound } from "../../../client/client.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";

@@ -1,5 +1,5 @@
 /** What a student can do about a wrong answer in a quiz or game: read, ask and practice. */
-import { plainText } from "../../../../../src/base/plain-text.ts";
+import { plainText } from "../../../../../src/shared/text/plain-text.ts";
 import { useMe } from "../../../app/frame/me.ts";
 import { useRead } from "../../../client/data.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";

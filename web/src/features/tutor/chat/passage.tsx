@@ -1,6 +1,6 @@
 /** A passage of the course in an answer, with its key sentence highlighted. The student can read on in place. */
 import { type ReactNode, useRef, useState } from "react";
-import { withImagesFrom } from "../../../../../src/base/place-address.ts";
+import { withImagesFrom } from "../../../../../src/shared/place-address.ts";
 import { read } from "../../../client/client.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useKeySentence } from "../../../shared/places/show-destination.ts";

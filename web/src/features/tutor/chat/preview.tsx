@@ -1,6 +1,6 @@
 /** What the tutor would quote for a question that someone is still writing. Nothing is kept in their conversations. */
 import { useEffect, useEffectEvent } from "react";
-import { wholeAnswer } from "../../../../../src/slices/tutor/pipeline/whole-answer.ts";
+import { wholeAnswer } from "../../../../../src/shared/whole-answer.ts";
 import { useStream } from "../../../client/stream.ts";
 import { AnswerView } from "./answer.tsx";
 import type { About } from "./session.ts";

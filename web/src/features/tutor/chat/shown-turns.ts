@@ -1,5 +1,5 @@
 /** Combines the stored turns of a conversation with those from this visit. */
-import { type WholeAnswer, wholeAnswer } from "../../../../../src/slices/tutor/pipeline/whole-answer.ts";
+import { type WholeAnswer, wholeAnswer } from "../../../../../src/shared/whole-answer.ts";
 import type { LiveTurn, Question, StoredTurn } from "./session.ts";
 
 export interface ShownTurn extends Question {

@@ -1,7 +1,7 @@
 /** A slide or a part of a PDF in an answer. The student can enlarge it, and step to the ones before and after. */
 import { type ReactNode, useRef, useState } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
-import { isSlide, withImagesFrom } from "../../../../../src/base/place-address.ts";
+import { isSlide, withImagesFrom } from "../../../../../src/shared/place-address.ts";
 import { read } from "../../../client/client.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";

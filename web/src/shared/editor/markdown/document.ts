@@ -1,6 +1,6 @@
 /** Opens Markdown for editing. Saving keeps the source of every block that wasn't changed, byte for byte. */
 import type { Node } from "prosemirror-model";
-import { closesFence, fenceLine, headingLine } from "../../../../../src/base/markdown-blocks.ts";
+import { closesFence, fenceLine, headingLine } from "../../../../../src/shared/text/markdown-blocks.ts";
 import { readBlocks } from "./read.ts";
 import { schema } from "./schema.ts";
 import { writeBlock } from "./write.ts";

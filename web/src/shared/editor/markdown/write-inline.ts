@@ -1,7 +1,7 @@
 /** Writes the text of a paragraph, heading or table cell as Markdown. */
 
 import type { Mark, Node } from "prosemirror-model";
-import { formulaMarkdown } from "../../../../../src/engines/html/formulas.ts";
+import { formulaMarkdown } from "../../../../../src/shared/html/formulas.ts";
 import { schema, wordJoiner } from "./schema.ts";
 import { destination, writeImage } from "./write-image.ts";
 

@@ -1,0 +1,108 @@
+/**
+ * From a student's cells to their course grade, in the API's units. The browser runs the same code for "what if" grades and
+ * for the previews of a curve or of other letters, so a preview is exactly what will be saved.
+ */
+import type {
+  CourseGrade,
+  GradeCell,
+  GradeColumn,
+  GradeTotal,
+  GradingScheme,
+} from "#slices/grades/schema.ts";
+import { type Cell, letterOf, type Rules, totalOf } from "./total.ts";
+
+/** What a calculation depends on, apart from the student. */
+export interface Terms {
+  readonly scheme: Pick<GradingScheme, "method" | "missing" | "letters" | "categories">;
+  readonly columns: readonly Pick<
+    GradeColumn,
+    "columnId" | "categoryId" | "pointsMax" | "counts" | "curve"
+  >[];
+}
+
+/** A cell before the calculation. */
+export type BareCell = Omit<GradeCell, "fate">;
+
+const hundredthsOf = (value: number) => Math.round(value * 100);
+
+/** The points after the column's curve. Its cap never lowers a grade that was above the maximum already. */
+export function curved(
+  points: number,
+  { curve, pointsMax }: Pick<GradeColumn, "curve" | "pointsMax">,
+): number {
+  if (curve === null) return points;
+  const moved = curve.method === "add" ? points + curve.amount : points * curve.amount;
+  const cap = curve.isCapped && pointsMax > 0 ? Math.max(points, pointsMax) : Infinity;
+  // The tiny addend keeps a product such as 1.005 from rounding down.
+  return hundredthsOf(Math.max(0, Math.min(cap, moved)) + 1e-9) / 100;
+}
+
+/** A percentage with the letter that it earns. */
+export function gradeFor(percent: number | null, letters: GradingScheme["letters"]): CourseGrade {
+  const rules = letters.map(({ letter, from }) => ({ letter, from: hundredthsOf(from) }));
+  return { percent, letter: letterOf(percent === null ? null : hundredthsOf(percent), rules) };
+}
+
+/** Returns the function that calculates one student. A part of `override` that is null stays as it's calculated. */
+export function calculator({ scheme, columns }: Terms) {
+  const columnOf = new Map(columns.map((column) => [column.columnId, column]));
+  const rules: Rules = {
+    method: scheme.method,
+    missing: scheme.missing,
+    categories: scheme.categories.map((category) => ({ ...category, weight: hundredthsOf(category.weight) })),
+  };
+  const gradeOf = (hundredths: number | null) =>
+    gradeFor(hundredths === null ? null : hundredths / 100, scheme.letters);
+
+  return (
+    given: readonly BareCell[],
+    override: CourseGrade | null = null,
+  ): { cells: GradeCell[]; total: GradeTotal } => {
+    const counting: (Cell & { readonly isOwed: boolean })[] = [];
+    const cells = given.map(({ curvedPoints: _, ...cell }) => {
+      const column = columnOf.get(cell.columnId);
+      const points = column === undefined || cell.points === null ? null : curved(cell.points, column);
+      if (column?.counts && !cell.isUnassigned)
+        counting.push({
+          columnId: cell.columnId,
+          categoryId: column.categoryId,
+          hundredthsMax: hundredthsOf(column.pointsMax),
+          hundredths: points === null ? null : hundredthsOf(points),
+          isExcused: cell.isExcused,
+          isMissing: cell.isMissing,
+          isOwed: cell.isOwed === true,
+        });
+      return column?.curve && points !== null ? { ...cell, curvedPoints: points } : cell;
+    });
+    const total = totalOf(rules, counting);
+    const calculated = gradeOf(total.percent);
+    // Someone whose only work waits for a grade must not read that they have 0.
+    const isWaiting = total.percent === null && given.some(({ isToGrade }) => isToGrade);
+    const earned = override?.percent == null ? calculated : gradeFor(override.percent, scheme.letters);
+    return {
+      cells: cells.map((cell) => ({ ...cell, fate: total.fates.get(cell.columnId) ?? "left_out" })),
+      total: {
+        percent: earned.percent,
+        letter: override?.letter ?? earned.letter,
+        categories: total.categories.map(({ categoryId, hundredths, hundredthsMax, percent, share }) => ({
+          categoryId,
+          points: hundredths / 100,
+          pointsMax: hundredthsMax / 100,
+          percent: percent === null ? null : percent / 100,
+          share: share / 100,
+        })),
+        calculated: override === null ? null : calculated,
+        ifNothingMore: gradeOf(isWaiting ? null : percentIfNothingMore(rules, counting)),
+      },
+    };
+  };
+}
+
+/** Work that waits for a grade stays out, because it has been submitted. */
+function percentIfNothingMore(
+  rules: Rules,
+  cells: readonly (Cell & { readonly isOwed: boolean })[],
+): number | null {
+  const owed = cells.map((cell) => (cell.isOwed ? { ...cell, isMissing: true } : cell));
+  return totalOf({ ...rules, missing: "zero" }, owed).percent;
+}
