@@ -32,7 +32,6 @@ export const coveredBy = {
   blocking: everyOperation,
   cluster: [...platform, "src/slices/{cluster,materials,assignments}/**"],
   slides: [...platform, "src/slices/slides/**"],
-  documents: [...platform, "docs/operate/**", "deploy/**"],
   erase: everyOperation,
   fuzz: everyOperation,
   games: [...platform, "src/slices/{games,question-bank,quizzes}/**"],

@@ -8,12 +8,14 @@ import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { requireMounts } from "./needs.ts";
 import type { ProofOptions } from "./run.ts";
 
 /** The size of the small disk. */
 const diskBytes = 24 << 20;
 
 export async function prove(options: ProofOptions): Promise<void> {
+  requireMounts();
   const disk = await mkdtemp(join(tmpdir(), "lyceum-prove-blobs-full-"));
   try {
     const mount = `mount -t tmpfs -o size=${diskBytes} none "$1" && exec "$2" "$3" "$1" "$4" "$5"`;
@@ -32,7 +34,7 @@ export async function prove(options: ProofOptions): Promise<void> {
         output += text;
       });
     const [code] = (await once(child, "close")) as [number | null];
-    assert.equal(code, 0, `the proof needs Linux with user namespaces (unshare), and to hold: ${output}`);
+    assert.equal(code, 0, output);
     for (const line of output.trim().split("\n")) options.print(line);
   } finally {
     await rm(disk, { recursive: true, force: true });

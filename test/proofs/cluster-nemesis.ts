@@ -1,13 +1,14 @@
 /**
  * Real nodes under real faults: `npm run nemesis` on three nodes, and in the full proof on five and on PostgreSQL. Nothing
  * acknowledged may be lost, duplicated or stale. Tests show that the checker finds such errors
- * (nemesis/checker.test.ts). Needs Linux. If mounts aren't allowed, it reports this and doesn't fill up any disk.
+ * (nemesis/checker.test.ts). Needs Linux with user namespaces.
  */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { requireMounts } from "./needs.ts";
 import type { ProofOptions } from "./run.ts";
 
 /** 500 are half an hour on each size. The sample's 8 are half a minute on three nodes. */
@@ -15,6 +16,7 @@ const countPerMinute = 16;
 const sampleCountMax = 8;
 
 export async function prove(options: ProofOptions): Promise<void> {
+  requireMounts();
   const { count, seed, print } = options;
   const isSample = count <= sampleCountMax;
   const words = [

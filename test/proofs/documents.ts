@@ -9,7 +9,12 @@ import { once } from "node:events";
 import { existsSync, mkdtempSync, rmdirSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { findPrograms } from "#app/fleet/local/programs.ts";
+import { CannotRun } from "./needs.ts";
 import type { ProofOptions } from "./run.ts";
+
+/** CI must not need root. */
+export const hasSample = false;
 
 /** When this process ends, so do its processes and mounts. */
 const apart = ["--mount", "--pid", "--fork", "--kill-child", "--mount-proc"];
@@ -18,13 +23,8 @@ const reader = join(import.meta.dirname, "documents/read-all.ts");
 export async function prove({ count, print }: ProofOptions): Promise<void> {
   const isSample = count < 100;
   const missing = missingHere();
-  if (isSample && missing !== null) {
-    print(`left out: ${missing}`);
-    return;
-  }
-  assert.equal(missing, null);
-  for (const needed of isSample ? [] : ["nginx", "curl"])
-    assert.equal(spawnSync(needed, ["-V"]).status, 0, `Install ${needed} first.`);
+  if (missing !== null) throw new CannotRun(missing);
+  if (!isSample) findPrograms(["nginx", "curl"]);
   const folder = mkdtempSync(join(tmpdir(), "lyceum-documents-"));
   try {
     const words = [...apart, process.execPath, reader, folder, isSample ? "sample" : "all"];
@@ -36,8 +36,8 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
 }
 
 function missingHere(): string | null {
-  if (process.platform !== "linux" || process.getuid?.() !== 0) return "it needs Linux and root";
-  if (!existsSync("/lib/systemd/systemd")) return "it needs systemd, which is not installed";
+  if (process.platform !== "linux" || process.getuid?.() !== 0) return "It needs Linux and root.";
+  if (!existsSync("/lib/systemd/systemd")) return "It needs systemd.";
   const { status, stderr } = spawnSync("unshare", [...apart, "true"], { encoding: "utf8" });
-  return status === 0 ? null : `it may not start machines inside this one: ${stderr.trim()}`;
+  return status === 0 ? null : `It may not start machines inside this one: ${stderr.trim()}`;
 }

@@ -2,15 +2,17 @@
  * `npm run prove` runs the long proofs, one after the other. Each is a file in this folder that exports `prove` and
  * throws if a promise is broken. The samples need only npm. Proofs in `servers/` need other programs.
  *
- *   npm run prove                      everything in full (500 kills each; about an hour)
+ *   npm run prove                      everything in full (500 kills each; many hours)
  *   npm run prove -- --sample          a few of each, for CI
  *   npm run prove -- store-crash       only the proofs whose names begin like this
  *   npm run prove -- --except cluster  all others; can be repeated
  *   npm run prove -- --count 50 --seed 7
+ *
+ * It ends with a table. The exit status is 1 if a proof failed, or else 69 if one can't run on this machine.
  */
-import { globSync } from "node:fs";
-import { basename } from "node:path";
 import { parseArgs } from "node:util";
+import { isUnmetNeed } from "./needs.ts";
+import { proofFiles } from "./test-files/proof-files.ts";
 
 /** The options of every proof. */
 export interface ProofOptions {
@@ -22,10 +24,11 @@ export interface ProofOptions {
 }
 
 interface Proof {
-  /** False for a proof that has no short form: `--sample` leaves it out unless it is named. */
-  readonly hasSample?: boolean;
   prove(options: ProofOptions): Promise<void>;
 }
+
+/** EX_UNAVAILABLE in sysexits.h. */
+const cannotRunStatus = 69;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -38,30 +41,44 @@ const { values, positionals } = parseArgs({
 });
 const count = Number(values.count ?? (values.sample ? 8 : 500));
 const seed = Number(values.seed ?? Date.now() % 1_000_000);
-const named = globSync(["*.ts", "reads/*.ts", "servers/*.ts"], { cwd: import.meta.dirname })
-  .filter((file) => file !== "run.ts" && !file.endsWith(".test.ts"))
-  .sort()
-  .map((file) => ({ file, name: basename(file, ".ts") }))
-  .filter(({ name }) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)));
-const proofs = named.filter(({ name }) => !values.except.some((prefix) => name.startsWith(prefix)));
+const unknown = positionals.filter((prefix) => !proofFiles.some(({ name }) => name.startsWith(prefix)));
+if (unknown.length > 0) {
+  console.error(
+    `There is no proof named ${unknown}. Choose from: ${proofFiles.map(({ name }) => name).join(", ")}`,
+  );
+  process.exit(64);
+}
+const proofs = proofFiles
+  .filter(({ name, hasSample }) =>
+    positionals.length > 0
+      ? positionals.some((prefix) => name.startsWith(prefix))
+      : hasSample || !values.sample,
+  )
+  .filter(({ name }) => !values.except.some((prefix) => name.startsWith(prefix)));
 
-let failed = 0;
-let held = 0;
-for (const { file, name } of proofs) {
-  const proof = (await import(`./${file}`)) as Partial<Proof>;
-  if (proof.prove === undefined) continue;
-  if (values.sample && positionals.length === 0 && proof.hasSample === false) continue;
-  const start = performance.now();
-  console.log(`\n## ${name} (count ${count}, seed ${seed})`);
+type Outcome = "passed" | "failed" | "can't run";
+
+async function outcomeOf(file: string): Promise<Outcome> {
   try {
+    const proof: Proof = await import(`./${file}`);
     await proof.prove({ count, seed, print: (line) => console.log(`  ${line}`) });
-    held++;
-    console.log(`  held, ${((performance.now() - start) / 1000).toFixed(1)} s`);
+    return "passed";
   } catch (error) {
-    failed++;
-    console.error(`  BROKEN: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+    console.error(isUnmetNeed(error) ? `  ${error.message}` : error);
+    return isUnmetNeed(error) ? "can't run" : "failed";
   }
 }
-console.log(`\n${held} proofs held, ${failed} broken`);
-// A name that matches nothing is a mistake. But CI excludes all proofs if a change affects none.
-process.exitCode = failed > 0 || (held === 0 && proofs.length === named.length) ? 1 : 0;
+
+const results: { name: string; outcome: Outcome; seconds: number }[] = [];
+for (const { file, name } of proofs) {
+  const start = performance.now();
+  console.log(`\n## ${name} (count ${count}, seed ${seed})`);
+  const outcome = await outcomeOf(file);
+  results.push({ name, outcome, seconds: Math.round((performance.now() - start) / 1000) });
+  console.log(`  ${outcome}`);
+}
+console.log("\n| Proof | Result | Seconds |\n|---|---|--:|");
+for (const { name, outcome, seconds } of results) console.log(`| ${name} | ${outcome} | ${seconds} |`);
+const outcomes = new Set(results.map(({ outcome }) => outcome));
+if (outcomes.has("failed")) process.exitCode = 1;
+else if (outcomes.has("can't run")) process.exitCode = cannotRunStatus;

@@ -10,12 +10,14 @@ import { once } from "node:events";
 import fs from "node:fs";
 import os from "node:os";
 import { join } from "node:path";
+import { requireMounts } from "./needs.ts";
 import type { ProofOptions } from "./run.ts";
 
 /** The size of the small disk. The store's own files need about a tenth of it. */
 const diskBytes = 24 << 20;
 
 export async function prove(options: ProofOptions): Promise<void> {
+  requireMounts();
   const parent = fs.mkdtempSync(join(os.tmpdir(), "lyceum-prove-full-"));
   try {
     const script = 'mount -t tmpfs -o size="$1" none "$2" && shift 2 && exec "$@"';
@@ -47,11 +49,7 @@ export async function prove(options: ProofOptions): Promise<void> {
       complaints += text;
     });
     const [code] = (await once(child, "close")) as [number | null];
-    assert.equal(
-      code,
-      0,
-      `the proof needs Linux with user namespaces (unshare --user --mount), and to hold: ${complaints}${output}`,
-    );
+    assert.equal(code, 0, complaints + output);
     for (const line of output.trim().split("\n")) options.print(line);
   } finally {
     fs.rmSync(parent, { recursive: true, force: true });

@@ -1,9 +1,8 @@
 /**
- * What the commands of a page must print, in `expected/`. `REWRITE=1` writes them again, and so does the first run of a page. Review the
- * diff.
+ * What the commands of a page must print, in `expected/`. `REWRITE=1` writes them again. Review the diff.
  */
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { version } from "#app/version.ts";
 
@@ -58,7 +57,7 @@ export class Transcript {
   /** Returns the differences, line by line. */
   close(): string[] {
     const printed = `${this.#steps.join("\n\n")}\n`;
-    if (process.env.REWRITE === "1" || !existsSync(this.#file)) {
+    if (process.env.REWRITE === "1") {
       writeFileSync(this.#file, printed);
       return [];
     }

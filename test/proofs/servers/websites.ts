@@ -19,6 +19,7 @@ import { plainText } from "#shared/text/plain-text.ts";
 import { serveSite, type TestSite } from "#slices/websites/fixtures.ts";
 import type { WebPageSummary, Website } from "#slices/websites/schema.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";
+import { CannotRun } from "../needs.ts";
 import type { ProofOptions } from "../run.ts";
 import { eventually } from "./school.ts";
 import { askInBrowser, askTutor, createCourse, indexed, screenshotsIn } from "./sources/course.ts";
@@ -40,7 +41,8 @@ const pathOf = (file: string) => `/book/${file.replace(/\.md$/, ".html")}`;
 
 export async function prove({ print }: ProofOptions): Promise<void> {
   const folder = process.env.BOOK ?? resolve(root, "../shared/data/openstax-python");
-  assert(existsSync(folder), "Set BOOK to a folder with the book's sections as Markdown files.");
+  if (!existsSync(folder))
+    throw new CannotRun("Set BOOK to a folder with the book's sections as Markdown files.");
   const files = readdirSync(folder).filter((file) => /^\d.*\.md$/.test(file));
   const book: Book = new Map(files.sort().map((file) => [file, readFileSync(join(folder, file), "utf8")]));
   await using site = await serveSite({

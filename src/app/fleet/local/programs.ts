@@ -31,11 +31,21 @@ const sources = {
   kubectl: "conda install -c conda-forge kubernetes-client, or brew install kubectl",
   "kubernetes-validate": "pip install kubernetes-validate",
   tofu: "conda install -c conda-forge opentofu, or brew install opentofu",
+  nginx: "apt install nginx",
+  curl: "apt install curl",
+  mvn: "apt install maven, or brew install maven",
+  xmllint: "apt install libxml2-utils",
+  soffice: "apt install libreoffice-impress, or brew install libreoffice",
+  pdftotext: "apt install poppler-utils, or brew install poppler",
+  pdftoppm: "apt install poppler-utils, or brew install poppler",
 } as const;
 
 export type ProgramName = keyof typeof sources;
 
-/** The path of each program. Throws a `ConfigError` that lists all missing ones. */
+/** Its message lists them, and says how to install each. */
+export class MissingPrograms extends ConfigError {}
+
+/** The path of each program. Throws `MissingPrograms`. */
 export function findPrograms<Name extends ProgramName>(
   names: readonly Name[],
   folders: readonly string[] = programFolders(),
@@ -46,7 +56,7 @@ export function findPrograms<Name extends ProgramName>(
   }));
   const missing = found.filter(({ path }) => path === undefined);
   if (missing.length > 0)
-    throw new ConfigError(
+    throw new MissingPrograms(
       [
         "Install these programs, or add their folders to PATH:",
         ...missing.map(({ name }) => `  ${name.padEnd(14)} ${sources[name]}`),
