@@ -67,7 +67,7 @@ export function productionLibraries(packages: Readonly<Record<string, LockEntry>
       if (path === null || used === undefined || found.has(path)) continue;
       if (used.link === true || otherProcessors.includes(name)) continue;
       // A fallback for systems without native code, which npm never installs.
-      if (used.cpu?.includes("wasm32")) continue;
+      if (used.cpu?.includes("wasm32") || name.endsWith("-wasm32")) continue;
       const { version = "", license = undeclaredLicenses[name] ?? "no license" } = used;
       found.set(path, { path, name, version, license, isNative: used.os !== undefined });
       visit(path, used);
