@@ -19,13 +19,14 @@ const [pathLengthMax, depthMax] = [500, 30];
 /** In the upper half of an entry's attributes (APPNOTE 4.4.15). */
 const [typeBits, regularFile] = [0o170000, 0o100000];
 
-/** The files in a ZIP archive. Throws `UnusableFiles`. */
-export async function unzip(archive: Buffer, bytesMax: number): Promise<NamedFile[]> {
+/** The files in a ZIP archive. `filesBefore` came with it, and count toward the limit. Throws `UnusableFiles`. */
+export async function unzip(archive: Buffer, bytesMax: number, filesBefore = 0): Promise<NamedFile[]> {
   const files: NamedFile[] = [];
   let bytes = 0;
   try {
     const zip = await yauzl.fromBufferPromise(archive, { lazyEntries: true });
-    if (zip.entryCount > filesMax) throw new UnusableFiles(`The archive has more than ${filesMax} files.`);
+    if (filesBefore + zip.entryCount > filesMax)
+      throw new UnusableFiles(`The archive has more than ${filesMax} files.`);
     for await (const entry of namedEntries(zip)) {
       const path = entry.fileName.slice(0, pathLengthMax + 1);
       if (path.endsWith("/") || path.startsWith("__MACOSX/")) continue;

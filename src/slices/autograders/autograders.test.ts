@@ -18,7 +18,7 @@ import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fix
 import { coursesSlice } from "#slices/courses/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { sendFile } from "#slices/materials/fixtures.ts";
-import { autograderZip, scriptedRunner, zipOf } from "./fixtures.ts";
+import { autograderZip, hostileArchives, scriptedRunner, zipOf } from "./fixtures.ts";
 import { findProgram } from "./runs/submitted-files.ts";
 import { autogradersSlice } from "./slice.ts";
 
@@ -189,11 +189,7 @@ test("an autograder's visibility is followed, and results that can't be read are
 });
 
 test("an archive with a link or a path that leads outside is refused", async () => {
-  const outside = Buffer.from(
-    (await zipOf({ "xx/main.py": "1" })).toString("latin1").replaceAll("xx/", "../"),
-    "latin1",
-  );
-  for (const archive of [outside, await zipOf({ "main.py": "/etc/passwd" }, 0o120777)])
+  for (const archive of Object.values(await hostileArchives()))
     await assert.rejects(unzip(archive, 1_000), UnusableFiles);
   await assert.rejects(unzip(await zipOf({ "main.py": "0".repeat(1_001) }), 1_000), UnusableFiles);
 });

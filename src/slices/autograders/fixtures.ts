@@ -12,6 +12,18 @@ export function zipOf(files: Readonly<Record<string, string>>, mode = 0o100644):
   return buffer(zip.outputStream);
 }
 
+/** By what each contains. */
+export async function hostileArchives(): Promise<Record<string, Buffer>> {
+  // The library refuses to write such paths.
+  const harmless = (await zipOf({ "xx/main.py": "print(3)" })).toString("latin1");
+  const inFolder = (folder: string) => Buffer.from(harmless.replaceAll("xx/", folder), "latin1");
+  return {
+    "a link": await zipOf({ "main.py": "/etc/passwd" }, 0o120777),
+    "a path through ..": inFolder("../"),
+    "an absolute path": inFolder("/x/"),
+  };
+}
+
 export const autograderZip = (script = "true") =>
   zipOf({ "setup.sh": "true", run_autograder: `#!/bin/sh\n${script}` });
 

@@ -1,9 +1,7 @@
 /** Reads results.json. The format is at https://gradescope-autograders.readthedocs.io/en/latest/specs/. */
 
-import { stripVTControlCharacters } from "node:util";
 import { z } from "zod";
 import type { AutograderOutcome } from "#engines/sandbox/port.ts";
-import type { TestOutput } from "../stored-values.ts";
 import {
   noResults,
   type Results,
@@ -12,6 +10,7 @@ import {
   TestVisibility,
   textLengthFor,
 } from "../stored-values.ts";
+import { outputReader, withoutColors } from "./gradescope-output.ts";
 
 const pointsLimit = 1e6;
 
@@ -59,21 +58,6 @@ const ResultsFile = z.object({
     .nullish(),
 });
 
-/** Students' code can write this HTML, so it's never shown as such. */
-async function outputOf(whole: string, format: string, lengthMax: number): Promise<TestOutput> {
-  const text = shortened(stripVTControlCharacters(whole), lengthMax);
-  if (!["html", "simple_format"].includes(format)) return { text, isMarkdown: format === "md" };
-  const { htmlToMarkdown } = await import("#engines/crawler/markdown.ts");
-  try {
-    const markdown = htmlToMarkdown(format === "html" ? text : text.replaceAll("\n", "<br>"));
-    return { text: shortened(markdown, 2 * lengthMax), isMarkdown: true };
-  } catch (error) {
-    // It's nested too deeply.
-    if (!(error instanceof RangeError)) throw error;
-    return { text, isMarkdown: false };
-  }
-}
-
 function parse(text: string): z.output<typeof ResultsFile> | string {
   try {
     const { data, error } = ResultsFile.safeParse(JSON.parse(text));
@@ -88,7 +72,7 @@ function parse(text: string): z.output<typeof ResultsFile> | string {
 
 /** Without a valid results.json there is a failure and no score, because we can't tell whose fault that is. */
 export async function readOutcome({ build, execution, results }: AutograderOutcome): Promise<Results> {
-  const logOf = (text: string) => shortened(stripVTControlCharacters(text), 30_000);
+  const logOf = (text: string) => shortened(withoutColors(text), 30_000);
   if (execution === null)
     return { ...noResults, failure: build.isBuilt ? null : "build", log: logOf(build.log) };
   const log = logOf(execution.stdout + execution.stderr);
@@ -103,6 +87,7 @@ export async function readOutcome({ build, execution, results }: AutograderOutco
   const inOrder = (file.tests ?? []).toSorted((a, b) =>
     a.number.localeCompare(b.number, "en", { numeric: true }),
   );
+  const outputOf = outputReader();
   const tests: TestResult[] = [];
   for (const { score: points = null, max_score: pointsMax = null, status, ...test } of inOrder) {
     const byPoints = points === null || pointsMax === null ? null : points >= pointsMax;

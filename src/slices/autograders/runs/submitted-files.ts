@@ -32,7 +32,11 @@ export async function readFiles(
     if (bytes > room)
       throw new UnusableFiles(translatable("The files are too large to test. The limit is 100 MB."));
     const content = await buffer(await blobs.open(sha256));
-    files.push(...(/\.zip$/i.test(fileName) ? await unzip(content, room) : [{ path: fileName, content }]));
+    files.push(
+      ...(/\.zip$/i.test(fileName)
+        ? await unzip(content, room, files.length)
+        : [{ path: fileName, content }]),
+    );
   }
   return files;
 }
