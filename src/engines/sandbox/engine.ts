@@ -10,9 +10,14 @@ export interface ContainerSpec {
    */
   readonly purpose: "program" | "autograder" | "setup";
   readonly mebibytes: number;
+  /** Memory that the language reserves without using it. */
+  readonly reservedMebibytes?: number;
   /** It ends after this long, even if the runner has died. */
   readonly seconds: number;
 }
+
+/** Without cgroups, each process has this limit instead, which also counts memory that is only reserved. */
+export const processMebibytes = (spec: ContainerSpec) => spec.mebibytes + (spec.reservedMebibytes ?? 0);
 
 /** Disposing of it removes it, with all its processes. */
 export interface Container extends AsyncDisposable {

@@ -10,6 +10,8 @@ interface Language {
   readonly entry?: string;
   readonly compile?: string;
   readonly start: string;
+  /** See `ContainerSpec`. */
+  readonly reservedMebibytes?: number;
 }
 
 const each = (pattern: string) => `find . -type f \\( ${pattern} \\) -print0 | xargs -0`;
@@ -20,6 +22,8 @@ export const languages: Readonly<Record<ProgrammingLanguage, Language>> = {
     image: "docker.io/library/node:24-slim",
     endings: [".js", ".mjs", ".cjs"],
     start: 'node "./$1"',
+    // For compiled code. Node 24 doesn't start without it.
+    reservedMebibytes: 512,
   },
   c: {
     image: "docker.io/library/gcc:15",

@@ -2,7 +2,7 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { hasSucceeded, requireSuccess, runCommand } from "./command.ts";
-import type { Container, ContainerEngine, ContainerSpec } from "./engine.ts";
+import { type Container, type ContainerEngine, type ContainerSpec, processMebibytes } from "./engine.ts";
 import { diskMebibytes, processesMax, type SandboxLimit } from "./port.ts";
 import { forwarder, openSetupProxy, proxyFolder, proxyUrl } from "./setup-proxy.ts";
 
@@ -57,7 +57,7 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
     can.hasGvisor && purpose !== "setup" ? ["--runtime=runsc"] : [],
     can.hasMemory
       ? [`--memory=${mebibytes}m`, `--memory-swap=${mebibytes}m`]
-      : [`--ulimit=data=${mebibytes * 1024 ** 2}`],
+      : [`--ulimit=data=${processMebibytes(spec) * 1024 ** 2}`],
     can.hasProcesses
       ? [`--pids-limit=${processesMax}`, `--ulimit=nproc=${(isProgram ? 1 : 16) * processesMax}`]
       : [`--ulimit=nproc=${processesMax}`],

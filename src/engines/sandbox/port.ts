@@ -64,7 +64,7 @@ export const Execution = z.object({
 });
 export type Execution = z.output<typeof Execution>;
 
-/** There are no `executions` if it didn't compile. */
+/** There are no `executions` if it didn't compile, and none after it has stopped its timer. */
 export const ProgramOutcome = z.object({ compilation: Execution.nullable(), executions: z.array(Execution) });
 export type ProgramOutcome = z.output<typeof ProgramOutcome>;
 

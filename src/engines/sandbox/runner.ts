@@ -33,6 +33,8 @@ const compileSeconds = 60;
 const setup = { seconds: 1_800, mebibytes: 4_096 };
 /** For the engine to start a command, and for the steps between them. */
 const slackSeconds = 15;
+/** A status that no program can exit with. */
+const timerStopped = -1;
 
 /** Runs a script for at most `seconds`, measured inside the container. */
 async function timed(
@@ -48,8 +50,13 @@ async function timed(
     args: [String(seconds), script, ...args],
     seconds: seconds + slackSeconds,
   });
-  // An engine can be blocked for this long, as Podman is while it saves an image. That must not fail a test.
-  if (execution.ending === "time") throw new Unavailable("The container engine didn't answer in time.");
+  if (execution.ending === "time") {
+    // The code runs as the same user as its timer, so it can stop that.
+    if (hasSucceeded(await container.run("grep -qs '(timeout) [Tt]' /proc/[0-9]*/stat")))
+      return { ...execution, status: timerStopped };
+    // An engine can be blocked for this long, as Podman is while it saves an image. That must not fail a test.
+    throw new Unavailable("The container engine didn't answer in time.");
+  }
   if (execution.ending !== "exited" || execution.status !== 137) return execution;
   // The kernel ends a process that has too much memory with the same signal.
   return { ...execution, ending: performance.now() - began >= 1_000 * seconds ? "time" : "memory" };
@@ -132,10 +139,16 @@ export function createRunner({
     { language, main, inputs, files, seconds, mebibytes }: ProgramOrder,
     signal: AbortSignal,
   ): Promise<ProgramOutcome> {
-    const { image, compile, start } = languages[language];
+    const { image, compile, start, reservedMebibytes = 0 } = languages[language];
     const lifetime = compileSeconds + (inputs.length + 2) * (seconds + slackSeconds);
     await using container = await (await engine()).start(
-      { image: images[language] ?? image, purpose: "program", mebibytes, seconds: lifetime },
+      {
+        image: images[language] ?? image,
+        purpose: "program",
+        mebibytes,
+        reservedMebibytes,
+        seconds: lifetime,
+      },
       signal,
     );
     requireSuccess(await container.run("mkdir /tmp/work && tar -xC /tmp/work", { stdin: files }));
@@ -147,6 +160,8 @@ export function createRunner({
     for (const stdin of compilation === null || hasSucceeded(compilation) ? inputs : []) {
       const execution = await timed(container, inFolder(`exec ${start}`), { stdin, seconds, args: [main] });
       executions.push(execution);
+      // With each further input, it could keep other students waiting beyond its limit again.
+      if (execution.status === timerStopped) break;
       // What it has left running would slow the next input down. This spares the container's first process.
       if (!hasSucceeded(execution)) await container.run("kill -KILL -1");
     }

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "../../errors.ts";
 import { requireSuccess } from "../command.ts";
-import type { Container, ContainerEngine, ContainerSpec } from "../engine.ts";
+import { type Container, type ContainerEngine, type ContainerSpec, processMebibytes } from "../engine.ts";
 import { diskMebibytes, type Execution, outputBytesMax, processesMax, SandboxLimit } from "../port.ts";
 import type { Exec, KubernetesApi } from "./api.ts";
 import { type Job, startJob } from "./job.ts";
@@ -171,7 +171,7 @@ export async function openKubernetesEngine(options: KubernetesEngineOptions): Pr
       );
     const limits = [
       `ulimit -c 0; ulimit -f ${disk * 2_048};`,
-      holds.memory ? "" : `ulimit -d ${spec.mebibytes * 1_024};`,
+      holds.memory ? "" : `ulimit -d ${processMebibytes(spec) * 1_024};`,
       // Shells have different letters for this. It doesn't apply to root.
       `ulimit -u ${processesMax} 2> /dev/null || ulimit -p ${processesMax};`,
     ];
