@@ -11,6 +11,9 @@ test("every library of a release may be distributed, and is installed if it's bu
   const { packages } = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8"));
   for (const { name, path, license, isNative } of productionLibraries(packages)) {
     assert.ok(isAllowed(license, name), `${name} has the license ${license}.`);
-    assert.ok(isNative || existsSync(join(root, path)), `npm doesn't install ${name}, so it can't be bundled.`);
+    assert.ok(
+      isNative || existsSync(join(root, path)),
+      `npm doesn't install ${name}, so it can't be bundled.`,
+    );
   }
 });

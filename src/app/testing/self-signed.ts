@@ -2,12 +2,12 @@ import { dayMs } from "#base/time-units.ts";
 import "reflect-metadata";
 import * as x509 from "@peculiar/x509";
 
-/** A certificate for school.example and its key, in PEM. */
-export async function selfSigned(now: number, days: number) {
+/** A certificate for `host` and its key, in PEM. */
+export async function selfSigned(now: number, days: number, host = "school.example") {
   const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
   const keys = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    name: "CN=school.example",
+    name: `CN=${host}`,
     notBefore: new Date(now - dayMs),
     notAfter: new Date(now + days * dayMs),
     signingAlgorithm: algorithm,

@@ -10,26 +10,22 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { isListening, startChildServer } from "#app/cluster/local/child-server.ts";
 import { DemoCaller } from "#app/demo/demo-caller.ts";
-import { people } from "#app/demo/school.ts";
 import { copyDemoSchool, demoPassword } from "#app/testing/demo-school.ts";
 import { freePorts } from "#base/free-ports.ts";
-import type { JsonObject } from "#base/json.ts";
 import { ProgrammingLanguage } from "#engines/sandbox/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { autograderZip, zipOf } from "#slices/autograders/fixtures.ts";
+import { autograderZip, hostileArchives, zipOf } from "#slices/autograders/fixtures.ts";
 import type { AutogradersTables } from "#slices/autograders/tables.ts";
 import { quantile } from "../../../bench/cluster/figures.ts";
+import { CannotRun } from "../needs.ts";
 import type { ProofOptions } from "../run.ts";
+import { admin, type Course, openCourse, teacher } from "./containers/programming-course.ts";
 import { adders, cheater, hostilePrograms, protectedAutograder } from "./containers/programs-to-test.ts";
 import { eventually, openSchoolWith } from "./school.ts";
 
 export const hasSample = false;
-
-const [admin, teacher, student] = [people.rowan.email, people.ines.email, people.mira.email];
-const sum = { name: "1 + 2", input: "1 2", expected: "3" };
 
 export async function prove({ count, print }: ProofOptions): Promise<void> {
   await using cleanUp = new AsyncDisposableStack();
@@ -73,6 +69,8 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     async () => (await course.call(admin, "autograders.getTestRunner", {})).status ?? undefined,
     900_000,
   );
+  if (["podman", "docker"].every((tool) => status.problem.includes(`${tool} isn't installed`)))
+    throw new CannotRun("Install Podman or Docker.");
   assert.ok(status.engine, status.problem);
   print(
     `${status.engine}, ${status.hasGvisor ? "with" : "without"} gVisor. It can't enforce: ${status.unenforced.join(", ") || "nothing"}`,
@@ -86,63 +84,6 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     await sleep(5_000);
     await startRunner();
   });
-}
-
-type Course = Awaited<ReturnType<typeof openCourse>>;
-
-async function openCourse(school: DemoCaller) {
-  for (const email of [admin, teacher, student]) await school.signIn(email);
-  const call = <Name extends OperationName>(who: string, name: Name, input: InputOf<Name>) =>
-    school.call<OutputOf<Name>>(who, name, input as JsonObject);
-  const { courseId } = await call(teacher, "courses.createCourse", {
-    code: "CS-1",
-    title: "Programming",
-    term: "Spring",
-    timeZone: "UTC",
-  });
-  const enroll = (email: string) =>
-    call(teacher, "courses.enrollPerson", { courseId, email, role: "student" });
-  await enroll(student);
-  await call(teacher, "courses.publishCourse", { courseId });
-  const submit = async (who: string, assignmentId: string, name: string, content: string | Buffer) =>
-    call(who, "assignments.submitAssignment", {
-      assignmentId,
-      uploadId: await school.upload(who, name, content),
-    });
-  const finished = (submissionId: string) =>
-    eventually(async () => {
-      const { run } = await call(teacher, "autograders.getTestResults", { submissionId });
-      return run?.state === "done" ? run : undefined;
-    }, 900_000);
-  return {
-    school,
-    call,
-    enroll,
-    submit,
-    async assign(language: keyof typeof adders, dueAt: number | null = null) {
-      const { assignmentId } = await call(teacher, "assignments.createAssignment", {
-        courseId,
-        title: language,
-        pointsMax: 2,
-        published: true,
-        dueAt,
-      });
-      await call(teacher, "autograders.setTests", {
-        assignmentId,
-        version: 0,
-        program: { language, tests: [sum] },
-        seconds: 3,
-        mebibytes: 256,
-      });
-      return assignmentId;
-    },
-    /** From the upload to the results, to a quarter of a second. */
-    async test(assignmentId: string, name: string, content: string | Buffer) {
-      const began = performance.now();
-      const run = await finished((await submit(student, assignmentId, name, content)).submissionId);
-      return { ...run, seconds: ((performance.now() - began) / 1_000).toFixed(1) };
-    },
-  };
 }
 
 async function tryPrograms(
@@ -171,13 +112,15 @@ async function tryPrograms(
     );
     print(`${name}: ${result?.failure} after ${seconds} s. ${result?.output.text.trim().split("\n").at(-1)}`);
   }
-  const link = await course.test(
-    assignmentId,
-    "link.zip",
-    await zipOf({ "main.py": "/etc/passwd" }, 0o120777),
-  );
-  assert.equal(link.failure, "files");
-  print(`an archive with a link: ${link.problem}`);
+  for (const [name, archive] of Object.entries(await hostileArchives())) {
+    const { failure, problem } = await course.test(assignmentId, "main.zip", archive);
+    assert.equal(failure, "files");
+    print(`an archive with ${name}: ${problem}`);
+  }
+  const seconds: number[] = [];
+  while (seconds.length < 5)
+    seconds.push(Number((await course.test(assignmentId, ...adders.python)).seconds));
+  print(`the overhead of a run, from the upload to the results: median ${quantile(seconds, 0.5)} s of 5`);
 }
 
 async function tryAutograder(
@@ -224,9 +167,11 @@ async function rush(
   const assignmentId = await assign("python", began + count * everyMs + 2_000);
   const submitting = emails.map(async (email, at) => {
     await sleep(at * everyMs);
-    return submit(email, assignmentId, "add.py", at % 2 === 0 ? adders.python[1] : "print(4)");
+    // So that the runner is busy when it's killed, even on a fast machine.
+    const delay = at === Math.floor(count / 2) ? "import time; time.sleep(1.5)\n" : "";
+    return submit(email, assignmentId, "add.py", delay + (at % 2 === 0 ? adders.python[1] : "print(4)"));
   });
-  const killing = sleep((count * everyMs) / 2).then(killRunner);
+  const killing = sleep((count * everyMs) / 2 + 1_000).then(killRunner);
   const readMs: number[] = [];
   const scores = await eventually(async () => {
     const at = performance.now();
@@ -253,6 +198,7 @@ async function rush(
   );
   assert.equal(runs.length, count);
   const repeated = runs.filter(({ interruptions }) => interruptions > 0).length;
+  assert.ok(repeated > 0, "The runner was killed while nothing ran.");
   print(
     `${count} submissions on time, each with one right score after ${seconds} s. ${repeated} runs were repeated because the runner was killed`,
   );

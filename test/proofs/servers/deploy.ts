@@ -5,6 +5,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findPrograms, type ProgramName } from "#app/fleet/local/programs.ts";
+import { CannotRun, isUnmetNeed } from "../needs.ts";
 import type { ProofOptions } from "../run.ts";
 import { deploymentChecks } from "./containers/deployment-checks.ts";
 import { monitoringChecks } from "./monitoring/checks.ts";
@@ -39,18 +40,22 @@ const checks: Readonly<Record<string, (workbench: Workbench) => unknown>> = {
 
 export async function prove({ print }: ProofOptions): Promise<void> {
   const failures: string[] = [];
+  const unmetNeeds: string[] = [];
   for (const [name, check] of Object.entries(checks)) {
     const scratch = await mkdtemp(join(tmpdir(), "lyceum-deploy-"));
     try {
       await check({ scratch, run });
       print(`${name}: checked`);
     } catch (error) {
-      failures.push(`${name}: ${error instanceof Error ? error.message : error}`);
+      (isUnmetNeed(error) ? unmetNeeds : failures).push(
+        `${name}: ${error instanceof Error ? error.message : error}`,
+      );
     } finally {
       await rm(scratch, { recursive: true, force: true });
     }
   }
   assert(failures.length === 0, failures.join("\n"));
+  if (unmetNeeds.length > 0) throw new CannotRun(unmetNeeds.join("\n"));
 }
 
 const run: Workbench["run"] = (program, words, environment = {}) => {

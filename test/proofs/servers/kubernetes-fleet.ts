@@ -1,10 +1,11 @@
 /**
  * The chart's fleet, in the Kubernetes cluster of KUBECONFIG, which needs the metrics API. Besides PROOF_IMAGE, it needs
  * PROOF_DATABASE_URL (an empty database that this machine can reach too), PROOF_BLOBS_URL, and the bucket's AWS_ACCESS_KEY_ID
- * and AWS_SECRET_ACCESS_KEY. With an adapter that serves lyceum_sockets, set PROOF_ADAPTER to scale on that too.
+ * and AWS_SECRET_ACCESS_KEY. Its last step needs an adapter that serves lyceum_sockets: set PROOF_ADAPTER if there is one.
  */
 import assert from "node:assert/strict";
 import pg from "pg";
+import { CannotRun } from "../needs.ts";
 import type { ProofOptions } from "../run.ts";
 import { addMissingMasterKey, requireImage, setUpSchool } from "./containers/both-sizes.ts";
 import { openSockets } from "./containers/clients.ts";
@@ -67,7 +68,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     await deploy("fleet.web.maxReplicas=3", "autoscaling.cpuPercent=20");
     await untilReady("deployment/lyceum-web", 3);
   });
-  if (process.env.PROOF_ADAPTER === undefined) return;
+  if (process.env.PROOF_ADAPTER === undefined)
+    throw new CannotRun(
+      "The other steps held, but scaling on sockets needs an adapter. Set PROOF_ADAPTER once there is one.",
+    );
   const bySockets = ["metrics=adapter", "socketsPerPod=10", "cpuPercent=10000"];
   await deploy("fleet.live.maxReplicas=2", ...bySockets.map((value) => `autoscaling.${value}`));
   await namespace.whileRunning(
@@ -83,7 +87,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
 
 function required(variable: string): string {
   const value = process.env[variable];
-  assert(value, `Set ${variable}. The top of this file explains it.`);
+  if (!value) throw new CannotRun(`Set ${variable}. The top of this file explains it.`);
   return value;
 }
 

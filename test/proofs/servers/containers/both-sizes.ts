@@ -1,6 +1,7 @@
 /** The steps that the chart has to pass in both of its sizes. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
+import { CannotRun } from "../../needs.ts";
 import { steadyLoad } from "./clients.ts";
 import { duration } from "./commands.ts";
 import type { Namespace } from "./namespace.ts";
@@ -9,7 +10,10 @@ import { newSchoolJourney } from "./new-school.ts";
 /** An image that every node of the cluster can pull. */
 export function requireImage(): string {
   const image = process.env.PROOF_IMAGE;
-  assert(image, "Set PROOF_IMAGE to REPOSITORY:TAG of an image that the cluster in KUBECONFIG can pull.");
+  if (!image)
+    throw new CannotRun(
+      "Set PROOF_IMAGE to REPOSITORY:TAG of an image that the cluster in KUBECONFIG can pull.",
+    );
   return image;
 }
 

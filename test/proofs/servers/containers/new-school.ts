@@ -7,14 +7,18 @@ import { scannedPage, signIn, until } from "../release/demo-journey.ts";
 
 const admin = { name: "Rowan", email: "rowan@school.example", password: "only for this proof" };
 
-/** Needs the database, the files, a background job and the search index. Returns the admin's session token. */
-export async function newSchoolJourney(url: string, readLog: () => Promise<string>): Promise<string> {
+/** Returns the session of the first admin. */
+export async function setUpAsAdmin(url: string, readLog: () => Promise<string>) {
   const linkIn = async () => /\/set-up#(\S+)/.exec(await readLog())?.[1];
   await until("the log has the set-up link", async () => (await linkIn()) !== undefined);
   const setUpToken = present(await linkIn(), "the set-up link");
   await schoolClient([url], null)("identity.setUpSchool", { setUpToken, schoolName: "A school", ...admin });
+  return signIn(url, admin.email, admin.password);
+}
 
-  const session = await signIn(url, admin.email, admin.password);
+/** Needs the database, the files, a background job and the search index. Returns the admin's session token. */
+export async function newSchoolJourney(url: string, readLog: () => Promise<string>): Promise<string> {
+  const session = await setUpAsAdmin(url, readLog);
   const course = { code: "SEA-101", term: "Spring", title: "The sea" };
   const { courseId } = await session.call<{ courseId: string }>("courses.createCourse", course);
   const uploadId = await session.upload("tides.pdf", await readFile(scannedPage));

@@ -30,6 +30,14 @@ export function hostilePrograms(
       "import os, time\nfor _ in range(600):\n  if os.fork() == 0: os.close(1); os.close(2); time.sleep(20); os._exit(0)\nprint(3)",
       "crash",
     ],
+    "processes that leave their group, and take every free place": [
+      "import os, time\nif os.fork() == 0:\n  os.setsid(); os.close(1); os.close(2)\n  for _ in range(600):\n    try:\n      if os.fork() == 0: time.sleep(60); break\n    except OSError: time.sleep(0.1)\n  os._exit(0)\ntime.sleep(60)",
+      "time",
+    ],
+    "a program that stops its timer": [
+      "import os, signal, time\nos.kill(os.getppid(), signal.SIGSTOP)\ntime.sleep(60)\nprint(3)",
+      "time",
+    ],
     "1 GB of memory": ["x = b'x' * 10**9\nprint(3)", "memory", "crash"],
     "1 GB on disk": [
       "for n in range(100): open(f'/tmp/{n}', 'wb').write(b'x' * 10**7)\nprint(3)",
