@@ -1,5 +1,4 @@
 /** Clients that also run inside a pod, from their source text. So they can't use anything outside themselves. */
-import { setTimeout as sleep } from "node:timers/promises";
 
 export interface Target {
   readonly url: string;
@@ -16,6 +15,8 @@ export interface LoadResult {
 
 /** Writes and reads until `stop` resolves, just below a session's rate limit. It never repeats a request. */
 export async function steadyLoad({ url, token }: Target, stop: Promise<unknown>): Promise<LoadResult> {
+  // Not at the top of the file, which the pod doesn't get.
+  const { setTimeout: sleep } = await import("node:timers/promises");
   const result: LoadResult = { requests: 0, slowestMs: 0, failures: [] };
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   let isStopped = false;
