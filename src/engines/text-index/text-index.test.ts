@@ -305,25 +305,31 @@ test("a file that is deleted under a running node is missed at once, and can be 
   await build();
 });
 
-test("a question that takes too long is ended, and the next one is answered", async (t) => {
-  const index = openTextIndex({ folder: await folderFor(t), questionMsMax: 0 });
+test("a search's time only begins once its thread has started", async (t) => {
+  const events: string[] = [];
+  const after: Clock["after"] = (ms, work) => {
+    events.push("timer");
+    return systemClock.after(ms, work);
+  };
+  const index = openTextIndex({ folder: await folderFor(t), clock: { ...systemClock, after } });
   t.after(() => index.close());
   await index.startOver(1);
-  await assert.rejects(index.search(ask("moon")), Unavailable);
-  assert.equal((await index.status()).entries, 0);
+  process.once("worker", (worker) => worker.once("online", () => events.push("thread")));
+  await index.search(ask("moon"));
+  assert.deepEqual(events, ["thread", "timer"]);
 });
 
-test("a question that takes too long doesn't end those that wait", async (t) => {
+test("a question that takes too long is ended, but not those that wait", async (t) => {
   let isFirst = true;
   const clock: Clock = {
     ...systemClock,
-    after(ms, work) {
-      const cancel = systemClock.after(isFirst ? 0 : ms, work);
+    after(_ms, work) {
+      if (isFirst) queueMicrotask(work);
       isFirst = false;
-      return cancel;
+      return () => {};
     },
   };
-  const index = openTextIndex({ folder: await folderFor(t), questionMsMax: 60_000, clock });
+  const index = openTextIndex({ folder: await folderFor(t), clock });
   t.after(() => index.close());
   await index.startOver(1);
   const outcomes = await Promise.allSettled(["moon", "sun", "star"].map((word) => index.search(ask(word))));
