@@ -48,7 +48,7 @@ async function rows(): Promise<Row[]> {
     const makeInput = school.inputs[operation.name];
     assert(
       makeInput,
-      `${operation.name} has no input for the matrix: add one to test/all-slices/matrix-school.ts`,
+      `${operation.name} has no input for the matrix: add a valid one under "${operation.name.split(".")[0]}" to \`owned\` in test/all-slices/matrix-school.ts. Then run this file and who-reads-what.test.ts with REWRITE=1, and review the new rows.`,
     );
     await addRow(operation.name, operation, makeInput());
     for (const row of school.furtherRows)

@@ -42,7 +42,11 @@ function requireExcuses(names: readonly string[], excuses: Excuses): void {
     withoutExcuse: [...found.difference(listed)],
     needlesslyExcused: [...listed.difference(found)],
   };
-  assert.deepEqual(wrong, { withoutExcuse: [], needlesslyExcused: [] });
+  assert.deepEqual(
+    wrong,
+    { withoutExcuse: [], needlesslyExcused: [] },
+    `${JSON.stringify(wrong)}: add a secret in test/noninterference/secrets that covers them, or change excuses.ts.`,
+  );
 }
 
 for (const [who, pair] of Object.entries(pairs))

@@ -20,7 +20,7 @@ export const hasSample = false;
 const apart = ["--mount", "--pid", "--fork", "--kill-child", "--mount-proc"];
 const reader = join(import.meta.dirname, "documents/read-all.ts");
 
-export async function prove({ count, print }: ProofOptions): Promise<void> {
+export async function prove({ count }: ProofOptions): Promise<void> {
   const isSample = count < 100;
   const missing = missingHere();
   if (missing !== null) throw new CannotRun(missing);

@@ -3,6 +3,8 @@
  * `npm run test:all`, the pages take turns in the two looks. `npm run prove -- pages` checks each in both.
  */
 import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { isAppPage } from "../src/app/service-worker/app-pages.ts";
@@ -41,6 +43,18 @@ test("every page can be read by everyone: wide and light, narrow and dark", { co
       }
     }),
   );
+});
+
+test("every feature has a page among those that are checked", () => {
+  const features = join(import.meta.dirname, "../src/features");
+  const checked = allPages.map(({ path }) => new URL(path, demo.url).pathname);
+  // SCORM's only page needs an imported package.
+  const missing = globSync("**/routes.ts", { cwd: features, exclude: ["scorm"] }).flatMap((file) => {
+    const routes = readFileSync(join(features, file), "utf8").match(/(?<=path: ")[^"]+/g) ?? [];
+    const pattern = new RegExp(`/(${routes.join("|").replaceAll(/\$\w+/g, "[^/]+")})$`);
+    return checked.some((path) => pattern.test(path)) ? [] : routes;
+  });
+  assert.deepEqual(missing, [], "Add a { name, who, path } for each to pagesOf in web/test/all-pages.ts.");
 });
 
 test("the service worker opens every page of people who are signed in", async () => {

@@ -44,7 +44,7 @@ export {
   splitByTime,
 } from "./assign/save-assign-to.ts";
 export { AssignTo, assignedDatesField } from "./assign/schema.ts";
-export { loadCalendarDates, loadStaffDates } from "./assign/shown-dates.ts";
+export { loadStaffDates } from "./assign/shown-dates.ts";
 export { plannedIds } from "./copies/copy-plan.ts";
 export { copyStepOf } from "./copies/make-copy.ts";
 export { coursesArchivedBefore, trashExpiredCourse } from "./course/expired-courses.ts";
@@ -128,7 +128,6 @@ export {
   studentIdsOf,
   studentsByName,
   studentsQuery,
-  studentsSince,
   studiesAtPresent,
 } from "./members/students.ts";
 export {

@@ -19,7 +19,6 @@ import type { IdentityTables } from "./tables.ts";
 export { personErasureBegun, personExported, personMerged } from "./events.ts";
 export {
   addExternalPerson,
-  type ExternalIdentity,
   followExternalRoles,
   linkExternal,
   linkRefusals,

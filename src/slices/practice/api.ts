@@ -1,4 +1,4 @@
 /** What other slices may use from practice. Everything else in this folder is private. */
 
 export { interestsOf } from "./path/profile.ts";
-export { type PracticeRules, pinSkill, practiceRulesOf } from "./rules/rules.ts";
+export { pinSkill, practiceRulesOf } from "./rules/rules.ts";

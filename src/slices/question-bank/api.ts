@@ -2,7 +2,7 @@
 
 export { imageIdsIn } from "#shared/questions/image-ids.ts";
 export { imagesByIds, imagesFor } from "./bank/images.ts";
-export { type ItemText, itemTexts } from "./bank/item-texts.ts";
+export { itemTexts } from "./bank/item-texts.ts";
 export {
   type Confirmation,
   isConfirmed,

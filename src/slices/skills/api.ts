@@ -1,12 +1,11 @@
 /** What other slices may use from skills. Everything else in this folder is private. */
 
-export { masteryUpdated, skillsDerived } from "./events.ts";
-export { questionsBySkill, skillByQuestion, skillByTask } from "./map/matches.ts";
+export { skillsDerived } from "./events.ts";
+export { skillByQuestion, skillByTask } from "./map/matches.ts";
 export { organizationalMaterials } from "./map/material-roles.ts";
 export { loadTopicFinder, objectivesBySkill, skillOfPassage } from "./map/sections.ts";
-export { courseSkills, moduleTitles, type Skill, skillsByMaterial, skillsOfStudent } from "./map/skills.ts";
+export { courseSkills, moduleTitles, type Skill, skillsOfStudent } from "./map/skills.ts";
 export {
-  type SkillEvidence,
   type SourcedEvidence,
   shownEvidence,
   shownEvidenceByCourse,
@@ -27,5 +26,4 @@ export {
   type StudentMastery,
 } from "./mastery/student-mastery.ts";
 export { isPersonalized, loadPersonalized } from "./personalization/opt-outs.ts";
-export type { DayOfActivity, SkillSource } from "./stored-values.ts";
 export { updateSkillsNow } from "./updates/update-now.ts";

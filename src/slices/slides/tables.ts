@@ -101,7 +101,6 @@ export type SlidesTables = RowsOf<typeof slidesTables>;
 export type DeckRow = SlidesTables["slide_decks"];
 export type SlideRow = SlidesTables["slides"];
 export type ImageRow = SlidesTables["slide_images"];
-export type ExportRow = SlidesTables["slide_exports"];
 
 export const operation = operationFor<SlidesTables>();
 export const job = jobFor<SlidesTables>();

@@ -15,6 +15,7 @@ import { freePorts } from "#base/free-ports.ts";
 import { distributionOf } from "#kernel/tables.ts";
 import { launchBrowser } from "../../../web/test/browser.ts";
 import { travel } from "../../../web/test/journey.ts";
+import { CannotRun } from "../needs.ts";
 import { openSchoolNode } from "../postgres/school-node.ts";
 import { acceptsQueries, openServers, rowsOf, type Servers, urlOf } from "../postgres/servers.ts";
 import type { ProofOptions } from "../run.ts";
@@ -97,8 +98,9 @@ async function startCitus(servers: Servers): Promise<string> {
         isReady: () => acceptsQueries(urlOf(port)),
       })
       .catch((cause: unknown) => {
-        throw new Error(
-          "PostgreSQL didn't start with Citus. To install it, see https://www.citusdata.com/download/",
+        if (!String(cause).includes('could not access file "citus"')) throw cause;
+        throw new CannotRun(
+          "This PostgreSQL has no Citus. To install it, see https://www.citusdata.com/download/",
           { cause },
         );
       });

@@ -1,20 +1,19 @@
 /** Checks files with other people's programs: xmllint with the published schemas, LibreOffice and Poppler. */
+
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import JSZip from "jszip";
+import { findPrograms } from "#app/fleet/local/programs.ts";
 
 const poi = { name: "poi-ooxml-full", version: "5.5.1" };
 const run = (program: string, ...flags: string[]) =>
   execFileSync(program, flags, { encoding: "utf8", maxBuffer: 1 << 28, stdio: "pipe" });
 
 export function requirePrograms(): void {
-  const missing = ["mvn", "xmllint", "soffice", "pdftotext", "pdftoppm"].filter(
-    (name) => spawnSync(name, ["--version"]).error,
-  );
-  assert(missing.length === 0, `Install ${missing.join(", ")}, or use --sample.`);
+  findPrograms(["mvn", "xmllint", "soffice", "pdftotext", "pdftoppm"]);
 }
 
 /** The schemas of ECMA-376 from Apache POI, by namespace. */

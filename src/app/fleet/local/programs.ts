@@ -32,6 +32,7 @@ const sources = {
   "kubernetes-validate": "pip install kubernetes-validate",
   tofu: "conda install -c conda-forge opentofu, or brew install opentofu",
   nginx: "apt install nginx",
+  faketime: "apt install faketime",
   curl: "apt install curl",
   mvn: "apt install maven, or brew install maven",
   xmllint: "apt install libxml2-utils",

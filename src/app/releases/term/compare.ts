@@ -18,6 +18,11 @@ export async function differencesAfterUpdate(
     .then(() => readTerm(school, kept))
     .finally(school.close);
   assert.deepEqual(school.errors, []);
+  return differencesIn(answers);
+}
+
+/** How the answers from `readTerm` differ from those of 0.3. */
+export function differencesIn(answers: Record<Part, string>): Record<Part, string[]> {
   const of = (part: Part) => differences(readFileSync(termFile(`${part}.txt`), "utf8"), answers[part]);
   // A graded live game now has its empty column before it's played, so that it can be given a category.
   // The list of quizzes now shows a grade from the gradebook, which already counted.

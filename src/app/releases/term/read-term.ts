@@ -12,7 +12,10 @@ import { type Row, tableText } from "./tables.ts";
 type Course = KeptTerm["courses"][number];
 type Value = JsonValue | undefined;
 
-export async function readTerm(school: OpenSchool, kept: KeptTerm): Promise<Record<Part, string>> {
+export async function readTerm(
+  school: Pick<OpenSchool, "call">,
+  kept: KeptTerm,
+): Promise<Record<Part, string>> {
   const answers = new Map<string, JsonValue>();
   /** Null if it is refused. */
   async function read(who: string, operation: string, input: JsonObject): Promise<JsonValue> {

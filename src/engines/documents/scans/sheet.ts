@@ -77,8 +77,6 @@ export interface PageCode {
   readonly corner: number;
 }
 
-export const copiesMax = 9_999;
-
 /** 13 characters fit into the smallest QR code, with a quarter of it damaged. */
 export const codeText = ({ exam, copy, page, corner }: PageCode) =>
   `${exam}${String(copy).padStart(4, "0")}${String(page).padStart(2, "0")}${corner}`;

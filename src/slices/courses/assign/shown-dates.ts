@@ -1,9 +1,7 @@
 /** The dates that lists and calendars show. People who teach have none of their own, so they see their students'. */
 
 import type { Dates } from "#contributions/assigned.ts";
-import type { CalendarQuestion } from "#contributions/calendar.ts";
 import type { Database } from "#engines/store/port.ts";
-import { changedBy } from "#kernel/declare/actor.ts";
 import { teaches } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
 import { loadAssigned } from "./assigned.ts";
@@ -26,21 +24,5 @@ export async function loadStaffDates(database: Database, courses: readonly InCou
     const all = assigned.all(id, taught.get(course_id)).map((own) => decideDates(activity, [own]));
     const distinct = new Map(all.map((dates) => [JSON.stringify(dates), dates]));
     return [...distinct.keys()].sort().flatMap((key) => distinct.get(key) ?? []);
-  };
-}
-
-/** Returns a function that gives the assigned dates for each time that an activity is on the actor's calendar. */
-export async function loadCalendarDates({
-  database,
-  actor,
-  courses,
-}: Pick<CalendarQuestion, "database" | "actor" | "courses">) {
-  const personId = changedBy(actor);
-  const untaught = courses.flatMap(({ courseId, access }) => (teaches(access) ? [] : courseId));
-  const assigned = await loadAssigned(database, untaught, [personId]);
-  const staffDatesOf = await loadStaffDates(database, courses);
-  return (row: ActivityRow, activity: Partial<Dates>): (readonly Dates[])[] => {
-    const all = staffDatesOf(row, activity);
-    return all.length === 0 ? [assigned.of(row.id, personId)] : all.map((dates) => [dates]);
   };
 }

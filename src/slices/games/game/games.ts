@@ -90,11 +90,6 @@ export async function withLastDates<Game extends GameHead>(
   });
 }
 
-/** The games among `ids`. */
-export async function gamesByIds(database: Database, ids: readonly string[]): Promise<GameHead[]> {
-  return ids.length === 0 ? [] : gamesOf(database, selectGames(database).where("id", "in", ids));
-}
-
 /** The whole row of a game, if it exists. */
 export async function gameById(database: Database, id: string): Promise<GamesTable | undefined> {
   return (await gameRows.byIds(database, [id]))[0];

@@ -7,7 +7,7 @@ export { imageIdOf, imageIdsIn } from "#shared/questions/image-ids.ts";
 export { fingerprintOf } from "../item/part-ids.ts";
 export { categoryDepthMax, categoryLengthMax, imageBytesMax, NewItem } from "../schema.ts";
 export { sizeOfImage } from "./image-size.ts";
-export { fromHtml, fromPlain, looksLikeHtml, plainFromHtml } from "./markup/from-html.ts";
+export { fromHtml, looksLikeHtml, plainFromHtml } from "./markup/from-html.ts";
 export { isToolLaunch, sourceOf, webAddressOf } from "./markup/players.ts";
 export { htmlWriter } from "./markup/to-html.ts";
 export { readMoodleXml } from "./moodle/read-xml.ts";

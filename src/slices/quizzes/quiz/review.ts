@@ -132,11 +132,6 @@ export function reviewWaitsFor(
   return held === Infinity || times.some((time) => needsRelease(time, quiz, rules)) ? "release" : "close";
 }
 
-/** Whether grades stay hidden until an instructor releases them. */
-export function gradeAwaitsRelease(quiz: ReviewedQuiz, rules: ClassRules): boolean {
-  return quiz.released_at === null && needsRelease(quiz.grade_release, quiz, rules);
-}
-
 function needsRelease(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): boolean {
   return time === "on_release" || (time === "after_close" && rules.closingDates(quiz).includes(Infinity));
 }

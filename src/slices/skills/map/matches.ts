@@ -29,9 +29,3 @@ export async function skillByTask(
 export function skillByQuestion(database: Database, courseId: string): Promise<Map<string, string>> {
   return skillByTask(database, courseId, "question");
 }
-
-/** The reverse: the ids of each skill's questions, oldest first. */
-export async function questionsBySkill(database: Database, courseId: string): Promise<Map<string, string[]>> {
-  const matches = Map.groupBy(await skillByQuestion(database, courseId), ([, skillId]) => skillId);
-  return new Map([...matches].map(([skillId, pairs]) => [skillId, pairs.map(([itemId]) => itemId)]));
-}
