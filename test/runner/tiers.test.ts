@@ -34,12 +34,16 @@ test("the fast tier has the store and the kernel on PostgreSQL, a failover and a
 });
 
 test("the tests of slices are all fast, and run on PostgreSQL in its own tier", () => {
-  for (const file of testFiles(["{src/slices,test/all-slices}/**/*.test.ts"]))
+  for (const file of testFiles(["src/slices/**/*.test.ts", "test/all-slices/authorization-matrix.test.ts"]))
     assert.match(runsOf(file)[0] ?? "", /^fast/, file);
   assert.deepEqual(runsOf("src/slices/courses/outline/outline.test.ts"), [
     "fast without postgres",
     "postgres only postgres",
   ]);
+});
+
+test("sweeps over all slices are system tests, on both databases", () => {
+  assert.deepEqual(runsOf("test/all-slices/person-erasure.test.ts"), ["system with postgres"]);
 });
 
 test("the list of system tests names files that exist", () => {

@@ -11,7 +11,7 @@ export type Tier = (typeof tiers)[number];
  * What the fast tier may cost on a slow two-core server, with every process that it starts. If it's over, make the most
  * expensive files cheaper before you think of raising this.
  */
-export const fastBudgetCpuSeconds = 1_200;
+export const fastBudgetCpuSeconds = 711;
 
 /** The only browser test in the fast tier. */
 const journey = "web/test/journey.test.ts";
@@ -30,14 +30,16 @@ export const systemTests = [
   "src/app/move/move.test.ts",
   "src/app/open-embedder.test.ts",
   "src/app/processes/processes.test.ts",
-  "src/app/releases/term/interrupted.test.ts",
+  "src/app/releases/term/{interrupted,term}.test.ts",
   "src/app/telemetry/tracing.test.ts",
   "src/engines/blobs/local/crash.test.ts",
-
   "test/noninterference/noninterference.test.ts",
   "test/noninterference/mirror.test.ts",
   "test/runner/run.test.ts",
 ];
+
+/** These build a school with every slice, so they get slower with each. Only the two that most changes affect stay fast. */
+const sweeps = "test/all-slices/**/!(authorization-matrix|contributions).test.ts";
 
 /** Elsewhere, the fast tier leaves the PostgreSQL half of `eachEngine` to the tier `postgres`. */
 const fastOnBothEngines = "src/{engines/store,kernel}/**";
@@ -64,7 +66,7 @@ export function selectionsByTier(files: readonly string[]): Record<Tier, readonl
     onBoth = [],
     others = [],
   } = Object.groupBy(files, (file) => {
-    if (systemTests.some((pattern) => posix.matchesGlob(file, pattern))) return "system";
+    if ([...systemTests, sweeps].some((pattern) => posix.matchesGlob(file, pattern))) return "system";
     if (usesBrowser(file) && file !== journey) return "browser";
     if (usesDemo(file)) return "onDemo";
     return posix.matchesGlob(file, fastOnBothEngines) ? "onBoth" : "others";
