@@ -9,6 +9,7 @@ import { connect } from "#api/grpc/test-client.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { protoFolder } from "#app/write.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
+import { setMissingDemoCourses } from "#slices/identity/api.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
@@ -26,6 +27,23 @@ before(async () => {
 });
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
+
+test("the demo's banner doesn't push the question field behind a phone's menu", async (t) => {
+  const setMissing = (titles: string[]) =>
+    demo.kernel.store.write(({ database }) =>
+      setMissingDemoCourses(
+        database,
+        titles.map((title) => ({ title, hasFailed: false })),
+      ),
+    );
+  await setMissing(["Forces and Motion", "Programming with Python"]);
+  t.after(() => setMissing([]));
+  const page = await demo.openAs("mira", `/courses/${courseId}/tutor`, { width: 390, height: 844 });
+  await page.locator(".demo-banner").waitFor();
+  const field = await page.getByRole("textbox").boundingBox();
+  const menu = await page.getByRole("link", { name: say("place.grades"), exact: true }).boundingBox();
+  assert(field !== null && menu !== null && field.y + field.height <= menu.y);
+});
 
 test("the tutor quotes the course, the citation opens, and an off-topic question goes to the instructor", async () => {
   const page = await demo.openAs("mira", `/courses/${courseId}`);

@@ -57,22 +57,24 @@ export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
     <div className="stack" {...(isLarge && { "data-large": "" })}>
       <div className="row">
         <p className="grow paper-total number">{pointsOfText(paper)}</p>
-        <Segments
-          label={text("paper.view")}
-          options={(["questions", "pages"] as const).map((value) => ({
-            value,
-            label: text(`paper.view.${value}`),
-          }))}
-          value={view}
-          onChange={setView}
-        />
-        <span className="paper-zoom">
-          <IconButton
-            icon={isLarge ? "zoomOut" : "zoomIn"}
-            label={text(isLarge ? "paper.zoomOut" : "paper.zoomIn")}
-            onPress={() => setLarge(!isLarge)}
+        <div className="row">
+          <Segments
+            label={text("paper.view")}
+            options={(["questions", "pages"] as const).map((value) => ({
+              value,
+              label: text(`paper.view.${value}`),
+            }))}
+            value={view}
+            onChange={setView}
           />
-        </span>
+          <span className="paper-zoom">
+            <IconButton
+              icon={isLarge ? "zoomOut" : "zoomIn"}
+              label={text(isLarge ? "paper.zoomOut" : "paper.zoomIn")}
+              onPress={() => setLarge(!isLarge)}
+            />
+          </span>
+        </div>
       </div>
       {view === "pages" ? (
         <div className="paper-scroll" tabIndex={isLarge ? 0 : undefined}>
