@@ -3,10 +3,13 @@ import { courseIdByCode } from "#slices/courses/api.ts";
 import type { OutputOf } from "../client-types.ts";
 import type { DemoCaller } from "./demo-caller.ts";
 import { people } from "./school.ts";
+import { termsAround } from "./terms.ts";
 
 const admin = people.rowan.email;
 
-type NewCourse = Readonly<Record<"code" | "term" | "title" | "summary", string>> & {
+type NewCourse = Readonly<Record<"code" | "title" | "summary", string>> & {
+  /** Default: the school's current term, which an earlier start may have named. */
+  readonly term?: string;
   readonly published?: boolean;
 };
 
@@ -14,13 +17,19 @@ type NewCourse = Readonly<Record<"code" | "term" | "title" | "summary", string>>
 export async function createCourse(
   caller: DemoCaller,
   instructor: string,
-  course: NewCourse,
+  given: NewCourse,
 ): Promise<string> {
+  const course = { ...given, term: given.term ?? (await currentTerm(caller)) };
   const earlier = await caller.kernel.store.read((database) =>
     courseIdByCode(database, course.code, course.term),
   );
   if (earlier.value !== null) await setAside(caller, earlier.value);
   return (await caller.call<{ courseId: string }>(instructor, "courses.createCourse", course)).courseId;
+}
+
+async function currentTerm(caller: DemoCaller): Promise<string> {
+  const { items } = await caller.call<OutputOf<"courses.listTerms">>(admin, "courses.listTerms", {});
+  return (items.find(({ isCurrent }) => isCurrent) ?? termsAround(Date.now()).current).name;
 }
 
 /** Frees the code of an unfinished course. It goes to the trash, unless someone has already worked in it. */

@@ -7,11 +7,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, type TestContext, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { OutputOf } from "../client-types.ts";
+import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
+import type { InputOf, OperationName, OutputOf } from "../client-types.ts";
 import { schoolClient } from "../cluster/school-client.ts";
 import { bareEnvironment } from "../testing/environment.ts";
 import { untilDemoReady } from "../testing/until-demo-ready.ts";
-import { people } from "./school.ts";
+import { type PersonKey, people } from "./school.ts";
+import { termsAround } from "./terms.ts";
 
 const password = "seven quiet otters";
 const limit = { timeout: 400_000 };
@@ -21,6 +24,13 @@ beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), "lyceum-first-start-"));
 });
 afterEach(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
+
+async function signIn(url: string, who: PersonKey) {
+  const session = await schoolClient([url], null)("identity.signIn", { email: people[who].email, password });
+  const ask = schoolClient([url], (session as { token: string }).token);
+  return async <Name extends OperationName>(name: Name, input: InputOf<Name>) =>
+    (await ask(name, input as JsonObject)) as OutputOf<Name>;
+}
 
 /** Resolves once the port is open and the admin has signed in. */
 async function launch(t: TestContext, command: "start" | "serve", size: "small" | "full") {
@@ -50,10 +60,8 @@ async function launch(t: TestContext, command: "start" | "serve", size: "small" 
     }
   }
   const url = await until(async () => /"publicUrl":"([^"]+)"/.exec(output)?.[1]);
-  const session = await schoolClient([url], null)("identity.signIn", { email: people.rowan.email, password });
-  const ask = schoolClient([url], (session as { token: string }).token);
-  const courses = async () =>
-    ((await ask("courses.listCourses", { view: "all" })) as OutputOf<"courses.listCourses">).items;
+  const ask = await signIn(url, "rowan");
+  const courses = async () => (await ask("courses.listCourses", { view: "all" })).items;
   return {
     url,
     ask,
@@ -68,7 +76,48 @@ async function launch(t: TestContext, command: "start" | "serve", size: "small" 
   };
 }
 
+/** Does what docs/start.md suggests in the course in slides. */
+async function visitLectures(url: string, courseId: string): Promise<void> {
+  const [ines, mira] = [await signIn(url, "ines"), await signIn(url, "mira")];
+  assert.match(JSON.stringify(await mira("search.search", { courseId, text: "orbit" })), /Newton’s laws/);
+  const { topics } = await mira("practice.getStudy", { courseId });
+  assert.equal(new Set(topics.flatMap(({ problems }) => problems.map(({ label }) => label))).size, 4);
+  const { sheetId } = present((await ines("problems.listSheets", { courseId })).sheets[0], "a sheet");
+  const { marks } = await ines("problems.getSheet", { sheetId });
+  const solved = marks.filter(
+    ({ markId, answer }) => answer !== "" && marks.some(({ solves }) => solves === markId),
+  );
+  assert.deepEqual(
+    solved.map(({ label }) => label),
+    ["a", "b", "2", "a", "b", "4"],
+  );
+
+  const { total, columns } = await mira("grades.getStudentGrades", { courseId });
+  // 30% of 19/20 without her worst homework, 20% of 18/20 in the lab, and 50% of 17/20 in the exam.
+  assert.equal(total?.percent, 89);
+  const examId = present(
+    columns.find(({ title }) => title === "Midterm"),
+    "an exam",
+  ).columnId;
+  const { questions } = await ines("paper-exams.getPaperExamLayout", { examId });
+  const answersTo = async (at: number) =>
+    (await ines("paper-exams.listPaperAnswers", { examId, questionId: questions[at]?.questionId ?? "" }))
+      .answers;
+  assert.deepEqual(
+    (await answersTo(0)).map(({ points }) => points),
+    [4, 0, 4, 4, 4, 4, 0, 4],
+    "the boxes were read from the scans",
+  );
+  for (const { answerId } of (await answersTo(2)).filter(({ points }) => points === null)) {
+    const { version, pictures } = await ines("paper-exams.getPaperAnswer", { answerId });
+    assert.equal(pictures.length, 1);
+    await ines("paper-exams.gradePaperAnswer", { answerId, version });
+  }
+  assert.deepEqual(await ines("paper-exams.returnPapers", { examId }), { returned: 5, left: 0 });
+}
+
 test("the school opens before it's complete, and stopping it halfway loses nothing", limit, async (t) => {
+  const began = Date.now();
   const first = await launch(t, "start", "full");
   assert.match(first.url, /^http:\/\/localhost:/, "passkeys need a name");
   assert.equal((await fetch(`${first.url}/readyz`)).status, 200);
@@ -94,6 +143,9 @@ test("the school opens before it's complete, and stopping it halfway loses nothi
       "Measuring the Sky (unfinished)",
     ],
   );
+  const terms = [began, Date.now()].flatMap((day) => Object.values(termsAround(day)).map(({ name }) => name));
+  for (const { term } of courses) assert(terms.includes(term), term);
+  await visitLectures(third.url, (await third.untilCourse("PHY-120")).courseId);
   assert.equal(await third.stop("SIGTERM"), 0);
 });
 

@@ -71,7 +71,7 @@ export async function resumeDemo(start: DemoStart): Promise<UnfinishedDemo | nul
   if (!school.isDemo) {
     // The first start ended before its first step, so someone may have set up their own school here.
     if (school.name !== schoolName) return null;
-    await seedPeople(caller, config.demoSize);
+    await seedPeople(caller, config.demoSize, Date.now());
   }
   await forgetFailures(caller);
   return {

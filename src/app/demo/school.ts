@@ -117,7 +117,8 @@ interface DemoReading {
 export interface DemoCourse {
   readonly code: string;
   readonly title: string;
-  readonly term: string;
+  /** On Mondays, in UTC. */
+  readonly lectureHour: number;
   readonly summary: string;
   readonly instructor: PersonKey;
   readonly assistant?: PersonKey;
@@ -174,7 +175,7 @@ export const courses: readonly DemoCourse[] = [
   {
     code: "SKY-101",
     title: "Measuring the Sky",
-    term: "Autumn 2026",
+    lectureHour: 9,
     summary:
       "How far away is a star, and how can anyone know? Six weeks of measuring with sticks, shadows and light, from the size of the Earth to the speed of a star.",
     instructor: "ines",
@@ -376,7 +377,7 @@ export const courses: readonly DemoCourse[] = [
   {
     code: "DATA-110",
     title: "Reading Data Honestly",
-    term: "Autumn 2026",
+    lectureHour: 12,
     summary:
       "Averages, samples and surprises: how numbers become claims, and how to tell a sound claim from a good story. No formulas beyond the square root.",
     instructor: "tomas",

@@ -1,4 +1,4 @@
-/** Creates one of the courses in `school.ts`, with its people and their work. */
+/** Creates a course from its data, with its people and their work. */
 
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -6,7 +6,7 @@ import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { backdateEnrollments } from "./backdate.ts";
 import { createCourse } from "./create-course.ts";
 import type { DemoCaller } from "./demo-caller.ts";
-import { courses, type DemoCourse, type PersonKey, people } from "./school.ts";
+import { type DemoCourse, type PersonKey, people } from "./school.ts";
 import { seedChat } from "./seed-chat.ts";
 import { seedClasses } from "./seed-classes.ts";
 import { seedDecks } from "./seed-decks.ts";
@@ -19,18 +19,19 @@ import { seedAssignment } from "./seed-work.ts";
 
 const contentFolder = join(import.meta.dirname, "content");
 /** Before the first due date. */
-const joinedDaysAgo = 4;
+export const joinedDaysAgo = 4;
 
-export async function seedCourse(caller: DemoCaller, course: DemoCourse): Promise<void> {
+/** Returns the id of the course. */
+export async function seedCourse(caller: DemoCaller, course: DemoCourse): Promise<string> {
   for (const { email } of Object.values(people)) await caller.signIn(email);
   const calls = callsOf(caller);
-  const { code, title, term, summary, instructor: teacher } = course;
-  const courseId = await createCourse(caller, people[teacher].email, { code, title, term, summary });
+  const { code, title, summary, instructor: teacher } = course;
+  const courseId = await createCourse(caller, people[teacher].email, { code, title, summary });
   const enroll = (who: PersonKey, role: string) =>
     calls.call(teacher, "courses.enrollPerson", { courseId, email: people[who].email, role });
   if (course.assistant !== undefined) await enroll(course.assistant, "teaching_assistant");
   for (const student of course.students) await enroll(student, "student");
-  await addTimetable(calls, teacher, courseId, 9 + 3 * courses.indexOf(course));
+  await addTimetable(calls, teacher, courseId, course.lectureHour);
   const moduleIds = await addModules(calls, course, courseId);
   const materialIds: string[] = [];
   for (const material of course.materials)
@@ -60,9 +61,10 @@ export async function seedCourse(caller: DemoCaller, course: DemoCourse): Promis
   for (const seed of [seedQuiz, seedGames, seedChat, seedClasses]) await seed(calls, code, courseId);
   await seedTutor(calls, course, { courseId, materialIds });
   await backdateEnrollments(calls.kernel, courseId, calls.now - joinedDaysAgo * dayMs);
+  return courseId;
 }
 
-function callsOf(caller: DemoCaller): DemoCalls {
+export function callsOf(caller: DemoCaller): DemoCalls {
   return {
     kernel: caller.kernel,
     now: Date.now(),

@@ -2,6 +2,8 @@
  * Creates the demo school with the same operations that people use, so that it's always realistic: first the school with
  * its people, then one course after another. Each of these steps can run again if it was interrupted.
  */
+
+import { present } from "#base/assert.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { markAsDemo, setMissingDemoCourses, setUpToken } from "#slices/identity/api.ts";
 import type { OutputOf } from "../client-types.ts";
@@ -10,17 +12,34 @@ import { createCourse } from "./create-course.ts";
 import { DemoCaller } from "./demo-caller.ts";
 import { historyCourse } from "./history/class.ts";
 import { seedHistory } from "./history/seed-history.ts";
+import { lectureCourse } from "./lectures/course.ts";
+import { seedLectures } from "./lectures/seed-lectures.ts";
 import { courses, people, schoolName, shownAccounts } from "./school.ts";
 import { seedCourse } from "./seed-course.ts";
-import { draftCourse, terms } from "./talk.ts";
+import { draftCourse } from "./talk.ts";
+import { termsAround } from "./terms.ts";
 
 const admin = people.rowan.email;
 
-/** Creates the small demo school in one go, with one password for all accounts. */
+const small = courses.map((course) => ({
+  title: course.title,
+  seed: (caller: DemoCaller) => seedCourse(caller, course),
+}));
+/** The courses of each size, in the order in which they're added. */
+const plans = {
+  small,
+  full: [
+    ...small,
+    { title: lectureCourse.title, seed: seedLectures },
+    { title: historyCourse.title, seed: seedHistory },
+  ],
+};
+
+/** Creates the small demo school for tests, with one password for all accounts. Its term is always Autumn 2026. */
 export async function seedDemoSchool(kernel: Kernel, password: string): Promise<void> {
   const caller = new DemoCaller(kernel, password);
   await setUpSchool(caller);
-  await seedPeople(caller, "small");
+  await seedPeople(caller, "small", Date.parse("2026-11-01"));
   await seedCourses(caller);
 }
 
@@ -36,18 +55,17 @@ export async function setUpSchool(caller: DemoCaller): Promise<void> {
 }
 
 /** Adds the people and their terms, and then marks the school as a demo whose courses are still missing. */
-export async function seedPeople(caller: DemoCaller, size: Config["demoSize"]): Promise<void> {
+export async function seedPeople(caller: DemoCaller, size: Config["demoSize"], today: number): Promise<void> {
   await caller.signIn(admin);
   for (const person of Object.values(people)) await caller.addPerson(admin, person);
-  await seedTerms(caller);
+  await seedTerms(caller, today);
   // Mira's father observes her.
   const { code } = await caller.call<{ code: string }>(people.mira.email, "observers.createPairingCode", {});
   await caller.call(people.kofi.email, "observers.redeemPairingCode", { code });
   const shownIds = shownAccounts.map((key) => caller.idOf(people[key].email));
-  const planned = size === "full" ? [...courses, historyCourse] : courses;
   await caller.kernel.store.write(async ({ database }) => {
     await markAsDemo(database, shownIds);
-    await setMissingDemoCourses(database, asPending(planned));
+    await setMissingDemoCourses(database, asPending(plans[size]));
   });
 }
 
@@ -62,14 +80,15 @@ const asPending = (some: readonly { readonly title: string }[]) =>
   some.map(({ title }) => ({ title, hasFailed: false }));
 
 /** The next term has a course that is still a draft. */
-async function seedTerms(caller: DemoCaller): Promise<void> {
+async function seedTerms(caller: DemoCaller, today: number): Promise<void> {
   const { items } = await caller.call<OutputOf<"courses.listTerms">>(admin, "courses.listTerms", {});
-  for (const term of terms)
+  const { current, next } = termsAround(today);
+  for (const term of [current, next])
     if (!items.some(({ name }) => name === term.name))
-      await caller.call(admin, "courses.createTerm", { ...term });
+      await caller.call(admin, "courses.createTerm", { ...term, isCurrent: term === current });
   const { by, modules, welcome, ...course } = draftCourse;
   const { email } = people[by];
-  const courseId = await createCourse(caller, email, { ...course, published: false });
+  const courseId = await createCourse(caller, email, { ...course, term: next.name, published: false });
   for (const title of modules) await caller.call(email, "courses.createModule", { courseId, title });
   await caller.call(email, "courses.postAnnouncement", { courseId, ...welcome });
 }
@@ -91,8 +110,8 @@ export async function seedCourses(caller: DemoCaller, reports?: SeedingReports):
     reports?.onStart(title);
     missing = missing.filter((each) => each.title !== title);
     try {
-      const course = courses.find((each) => each.title === title);
-      await (course === undefined ? seedHistory(caller) : seedCourse(caller, course));
+      const planned = plans.full.find((each) => each.title === title);
+      await present(planned, "the demo has this course").seed(caller);
     } catch (error) {
       if (reports === undefined || signal?.aborted) throw error;
       reports.onFailure(title, error);

@@ -94,17 +94,11 @@ export const classThreads: Readonly<Record<string, readonly DemoTalk[]>> = {
   ],
 };
 
-export const terms = [
-  { name: "Autumn 2026", firstDay: "2026-09-01", lastDay: "2027-01-31", isCurrent: true },
-  { name: "Spring 2027", firstDay: "2027-02-15", lastDay: "2027-07-16", isCurrent: false },
-] as const;
-
 /** A draft course, which only the people who teach it can see. */
 export const draftCourse = {
   by: "ines",
   code: "SKY-201",
   title: "Light From Far Away",
-  term: "Spring 2027",
   summary: "What a spectrum tells us, from a desk lamp to a galaxy. Continues Measuring the Sky.",
   modules: ["A lamp and a grating", "Lines in starlight", "Lines that move"],
   welcome: {

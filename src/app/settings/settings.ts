@@ -40,7 +40,8 @@ export const settings = {
   }),
   demoSize: setting<"full" | "small">({
     name: "demo-size",
-    summary: "A small demo school is created faster. It leaves out the class with five weeks of history.",
+    summary:
+      "A small demo school is created faster. It leaves out the course in slides and the class with five weeks of history.",
     takes: "full or small",
     fallback: "full",
     parse: (text) => (text === "full" || text === "small" ? text : null),

@@ -4,7 +4,6 @@ import { people } from "../school.ts";
 export const historyCourse = {
   code: "PY-101",
   title: "Programming with Python",
-  term: "Autumn 2026",
   summary: "Your first programs, from variables and loops to functions, recursion and dictionaries.",
 };
 

@@ -7,7 +7,7 @@ import type { ProgressTables } from "#slices/progress/tables.ts";
 import { countItemUseNow } from "#slices/recommendations/api.ts";
 import { createCourse } from "../create-course.ts";
 import { people } from "../school.ts";
-import { historyCourse, newStudents, weeks } from "./class.ts";
+import { newStudents, weeks } from "./class.ts";
 import { instructor } from "./seed-course.ts";
 import type { DemoHistory } from "./seed-history.ts";
 
@@ -71,7 +71,7 @@ async function seedCatalog({ caller, courseId: pythonId, now }: DemoHistory): Pr
   await caller.signIn(teacher);
   await caller.call(instructor, "recommendations.setCatalogListing", { courseId: pythonId, listing: "open" });
   for (const { listing, students, ...course } of catalog) {
-    const courseId = await createCourse(caller, teacher, { ...course, term: historyCourse.term });
+    const courseId = await createCourse(caller, teacher, course);
     const text = `${course.summary}\n\nThe first session is next week. You don't need to prepare anything.`;
     await caller.call(teacher, "materials.createPage", { courseId, title: "Welcome", text, published: true });
     await caller.call(teacher, "recommendations.setCatalogListing", { courseId, listing });
