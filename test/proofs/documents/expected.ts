@@ -20,6 +20,8 @@ const differs: readonly RegExp[] = [
   /\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d)?(\.\d+)?( UTC|Z)?/g,
   /\b1[789]\d{11}\b/g,
   /\b\d{4}-\d\d-\d\d(?=\.zip)/g,
+  // The demo's terms.
+  /\b(Spring|Summer|Autumn|Winter) \d{4}(\/\d\d)?/g,
   // Tokens, hashes and join codes.
   /(?<![\w/])[\w.~+=-]{40,}/g,
   /\b[A-Z\d]{4}-[A-Z\d]{4}\b/g,
