@@ -16,7 +16,7 @@ import {
 import { type CourseItem, itemsOfStudent, type StudentInCourse } from "./course-items.ts";
 import { signalsOfOthers } from "./item-use.ts";
 import { recommend } from "./ranking/recommend.ts";
-import { contentSignals, nextSignal, type Signal, weights } from "./ranking/signals.ts";
+import { contentSignals, nextSignal, type Signal, skillSignal } from "./ranking/signals.ts";
 import { isPersonalizedField, limitField, Recommendation } from "./schema.ts";
 import { operation, type RecommendationsTables } from "./tables.ts";
 
@@ -113,9 +113,7 @@ async function skillSignals(db: Db, { actor, courseId, slices, now }: StudentInC
   const bySkill = wanted.flatMap((skill): Signal[] => {
     const isPinned = rules.pinned.has(skill.skillId) && !isOnTrack(skill);
     if (!isPinned && skill.level !== "needs_practice") return [];
-    const kind = isPinned ? "pinned" : "weak_skill";
-    const scores = new Map(materialsOf(skill).map((id) => [id, 1]));
-    return [{ reason: { kind, about: skill.title }, weight: weights[kind], scores }];
+    return [skillSignal(isPinned ? "pinned" : "weak_skill", skill.title, materialsOf(skill))];
   });
   return { bySkill, excluded: unwanted.union(rules.excluded) };
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CoUseCounter, peopleMin } from "./co-use.ts";
 import { recommend } from "./recommend.ts";
-import { behaviorSignals, nextSignal, popularSignal, type Signal } from "./signals.ts";
+import { behaviorSignals, nextSignal, popularSignal, type Signal, skillSignal } from "./signals.ts";
 
 function useOf(...groups: readonly (readonly [people: number, history: string])[]) {
   const counter = new CoUseCounter();
@@ -77,4 +77,13 @@ test("what the student opened last counts most", () => {
   const recent = [..."ba"].map((id) => ({ id, title: id }));
   const [first] = recommend([..."xy"], behaviorSignals(recent, useOf([5, "ax"], [5, "by"])), 1);
   assert.deepEqual(first, { id: "y", reason: { kind: "used_together", about: "b" } });
+});
+
+test("a weak skill comes right after pins, however much speaks for other items, and doesn't fill the list", () => {
+  const interests = ["stars", "moons", "tides"].map(
+    (about): Signal => ({ reason: { kind: "interest", about }, weight: 1, scores: new Map([["x", 1]]) }),
+  );
+  const skills = [skillSignal("weak_skill", "Loops", ["a", "b"]), skillSignal("pinned", "Lists", ["p"])];
+  const ids = recommend([..."xabp"], [...interests, ...skills], 4).map(({ id }) => id);
+  assert.deepEqual(ids, [..."paxb"]);
 });

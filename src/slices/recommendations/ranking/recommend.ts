@@ -16,7 +16,11 @@ export function recommend(
   signals: readonly Signal[],
   limit: number,
 ): Ranked[] {
-  const current = signals.map((signal) => ({ ...signal }));
+  const current = signals.map((signal) => ({
+    ...signal,
+    weight: signal.firstWeight ?? signal.weight,
+    usualWeight: signal.weight,
+  }));
   const rest = new Set(candidates.filter((id) => signals.some(({ scores }) => scores.has(id))));
   const ranked: Ranked[] = [];
   while (ranked.length < limit) {
@@ -26,7 +30,7 @@ export function recommend(
     if (id === undefined || strongest === undefined) break;
     ranked.push({ id, reason: strongest.reason });
     rest.delete(id);
-    strongest.weight *= repeatShare;
+    strongest.weight = repeatShare * Math.min(strongest.weight, strongest.usualWeight);
   }
   return ranked;
 }

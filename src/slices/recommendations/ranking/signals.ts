@@ -7,12 +7,14 @@ import type { ItemUse } from "./co-use.ts";
 export interface Signal {
   readonly reason: RecommendationReason;
   readonly weight: number;
+  /** Counts instead of `weight` until the signal has been a reason once. */
+  readonly firstWeight?: number;
   readonly scores: ReadonlyMap<string, number>;
 }
 
 /** How much each kind of signal counts. See docs/results.md. */
 export const weights = {
-  pinned: 10,
+  pinned: 100,
   weak_skill: 1.2,
   used_together: 1,
   interest: 1,
@@ -20,6 +22,19 @@ export const weights = {
   next: 0.25,
   popular: 0.05,
 } as const satisfies Partial<Record<RecommendationReason["kind"], number>>;
+
+/** More than all weaker signals together, so that each weak skill gets one item ahead of theirs. */
+const weakSkillFirstWeight = 7;
+
+/** The materials that teach a skill. */
+export function skillSignal(kind: "pinned" | "weak_skill", title: string, ids: readonly string[]): Signal {
+  return {
+    reason: { kind, about: title },
+    weight: weights[kind],
+    ...(kind === "weak_skill" && { firstWeight: weakSkillFirstWeight }),
+    scores: new Map(ids.map((id) => [id, 1])),
+  };
+}
 
 /** Each older item counts this much of the one after it. */
 const decay = 0.6;
