@@ -9,6 +9,8 @@ import type { Example, TrainableModel } from "../trainable-model.ts";
 import { forecastAll } from "./quality.ts";
 
 const recentMs = 30 * dayMs;
+/** Features grow as a term goes on, so a new school's first weeks differ from all that follow. */
+const termMs = 120 * dayMs;
 const psiMax = 0.25;
 /** Even a perfect model misses by about 1.25 / √n in ten groups, so small schools get more room. */
 const calibrationErrorMax = (count: number) => 0.05 + 1.5 / Math.sqrt(count);
@@ -35,7 +37,7 @@ export async function featureDistributions(
 
 /**
  * Compares the last 30 days of `unseen` with the version's training data. The shipped parameters have none here, so
- * the school's earlier examples take its place. Null if there is too little on either side.
+ * the school's earlier examples take its place, once they cover a term. Null if there is too little on either side.
  */
 export async function measureDrift(
   model: TrainableModel,
@@ -46,7 +48,9 @@ export async function measureDrift(
   const recent = unseen.filter(({ at }) => at > now - recentMs);
   const earlier = unseen.filter(({ at }) => at <= now - recentMs);
   if (recent.length < measuredExamplesMin) return null;
-  if (version.distributions === null && earlier.length < measuredExamplesMin) return null;
+  const hasHistory =
+    earlier.length >= measuredExamplesMin && earlier.some(({ at }) => at <= now - recentMs - termMs);
+  if (version.distributions === null && !hasHistory) return null;
   const references = version.distributions ?? (await featureDistributions(model, earlier));
   let largest = { psi: 0, feature: "" };
   for (const [feature, reference] of references.entries()) {
