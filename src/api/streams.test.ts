@@ -206,7 +206,7 @@ test("a refusal before the start has its status, and a later error ends the stre
   const broken = await (await post("broken")).text();
   assert.match(broken, /"code":"bug"/);
   assert.doesNotMatch(broken, /secret/);
-  assert.deepEqual(logged, ["a stream failed because of a bug"]);
+  assert.deepEqual(logged, [...Array(5).fill("a request was refused"), "a request failed because of a bug"]);
   for (let count = 0; count < streamsPerCallerMax; count++) await begin("HTTP", "stuck");
   assert.equal((await post("quick")).status, 429);
 });

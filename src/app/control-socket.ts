@@ -64,7 +64,7 @@ export async function openControlSocket(dependencies: {
     }
     response.writeHead(200, { "content-type": "application/x-tar" });
     pipeline(Readable.from(dependencies.backUp(), { objectMode: false }), response).catch((error: Error) => {
-      dependencies.log("error", "a backup was interrupted", { error: error.message });
+      dependencies.log("error", "a backup was interrupted", { err: error.message });
       response.destroy();
     });
   });

@@ -1,13 +1,15 @@
 /** Errors in gRPC: the status, and standard details for clients. */
+
 import type { Registry as ProtoRegistry } from "@bufbuild/protobuf";
 import { ConnectError } from "@connectrpc/connect";
 import { present } from "#base/assert.ts";
 import { failureTable, toFailure } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
+import { logFailure } from "../failure-log.ts";
 
 const domain = "lyceum";
 
-/** Converts any error for the client. Logs bugs with their cause. */
+/** Converts any error for the client, and logs it. */
 export function connectErrorOf(
   error: unknown,
   context: {
@@ -21,7 +23,7 @@ export function connectErrorOf(
   if (error instanceof ConnectError) return error;
   const { files, requestId, method, log } = context;
   const failure = toFailure(error);
-  if (failure.kind === "bug") log("error", "a gRPC call failed", { requestId, method, error });
+  logFailure(log, { requestId, path: method }, error);
   const detail = (name: string, value: Record<string, unknown>) => ({
     desc: present(files.getMessage(`google.rpc.${name}`), `google.rpc.${name}`),
     value,

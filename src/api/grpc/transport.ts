@@ -76,7 +76,7 @@ export function createGrpcTransport(options: GrpcTransportOptions): GrpcTranspor
           if (!stream.closed && !stream.destroyed) answer(stream, headers, rawHeaders);
         })
         .catch((error: unknown) => {
-          log("error", "couldn't answer a gRPC call", { error: String(error) });
+          log("error", "couldn't answer a gRPC call", { err: String(error) });
           stream.close(constants.NGHTTP2_INTERNAL_ERROR);
         });
     },
@@ -91,9 +91,7 @@ export function createGrpcTransport(options: GrpcTransportOptions): GrpcTranspor
     // The connection was just being opened when the transport closed.
     if (!server.listening) session.close();
   });
-  server.on("sessionError", (error: Error) =>
-    log("warn", "a gRPC connection broke", { error: error.message }),
-  );
+  server.on("sessionError", (error: Error) => log("warn", "a gRPC connection broke", { err: error.message }));
 
   function address() {
     const bound = server.address() as AddressInfo | null;

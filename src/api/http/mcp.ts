@@ -19,7 +19,7 @@ interface McpDependencies {
   readonly cookies: SessionCookies;
   readonly version: string;
   readonly publicUrl: () => string;
-  readonly onBug: (request: FastifyRequest, cause: unknown) => void;
+  readonly onFailure: (request: FastifyRequest, cause: unknown) => void;
 }
 
 /** Adds the endpoint. Cookies don't count here, so no other site can use it through someone's browser. */
@@ -66,7 +66,7 @@ export function addMcp(app: FastifyInstance, dependencies: McpDependencies): voi
 }
 
 function runner(
-  { kernel, onBug }: McpDependencies,
+  { kernel, onFailure }: McpDependencies,
   { request, token, left }: { request: FastifyRequest; token: string | null; left: AbortSignal },
 ): ToolServerDependencies["run"] {
   return async (operation, input, signal) => {
@@ -85,7 +85,7 @@ function runner(
       return await Array.fromAsync((await kernel.stream(call)).chunks);
     } catch (cause) {
       const { kind, code, message } = toFailure(cause);
-      if (kind === "bug") onBug(request, cause);
+      onFailure(request, cause);
       throw new Error(`${message} (${kind === "bug" ? request.id : code})`);
     }
   };

@@ -44,14 +44,14 @@ export class HttpRefusal extends Refusal {
   }
 }
 
-/** Sends any error as the response. Logs bugs with their cause. The client only gets the request id. */
+/** Sends any error as the response. For a bug, the client only gets the request id. */
 export function sendProblem(
   request: FastifyRequest,
   reply: FastifyReply,
   error: unknown,
-  onBug: (error: unknown) => void,
+  onFailure: (error: unknown) => void,
 ): FastifyReply {
-  const problem = problemFor(request, error, onBug);
+  const problem = problemFor(request, error, onFailure);
   if (error instanceof HttpRefusal) reply.headers(error.headers);
   if (problem.status === 401) reply.header("www-authenticate", 'Bearer realm="lyceum"');
   if (problem.retryAfterMs !== undefined)
@@ -67,11 +67,11 @@ export function sendProblem(
 export function problemFor(
   request: FastifyRequest,
   error: unknown,
-  onBug: (error: unknown) => void,
+  onFailure: (error: unknown) => void,
 ): ProblemDocument {
   const known = fromServer(error, request);
   const failure = toFailure(known);
-  if (failure.kind === "bug") onBug(error);
+  onFailure(known);
   const { http, title } = failureTable[failure.kind];
   const status = known instanceof HttpRefusal ? known.status : http;
   return problemDocument(failure, { status, title, requestId: request.id }, acceptedLanguage(request));

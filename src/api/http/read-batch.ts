@@ -24,7 +24,7 @@ import { type Body, bodyOf, sendTagged } from "./send-tagged.ts";
 interface BatchDependencies extends RouteDependencies {
   /** Counts one more request toward the sender's rate limits. Throws if one is reached. */
   readonly countAgain: (request: FastifyRequest) => void;
-  readonly onBug: (request: FastifyRequest, cause: unknown) => void;
+  readonly onFailure: (request: FastifyRequest, cause: unknown) => void;
 }
 
 /** What the read's own response would have had. */
@@ -54,7 +54,7 @@ export function addReadBatch(app: FastifyInstance, dependencies: BatchDependenci
       const result = await runRead(using, read.operation, reply, query);
       answered = { status: 200, digest: result.digest, body: await jsonOf(using, request, result) };
     } catch (error) {
-      const problem = problemFor(request, error, (cause) => dependencies.onBug(request, cause));
+      const problem = problemFor(request, error, (cause) => dependencies.onFailure(request, cause));
       answered = { status: problem.status, digest: null, body: bodyOf(JSON.stringify(problem)) };
     }
     if (read !== undefined) measureRequest(read.operation, answered.status, reply.elapsedTime);

@@ -11,6 +11,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { positionText } from "#kernel/run/position.ts";
 import type { StreamAnswer } from "#kernel/streams/run-stream.ts";
 import { eventText, heartbeat, heartbeatMs, type StreamEvent } from "#shared/stream-events.ts";
+import { logFailure } from "../failure-log.ts";
 import { acceptedLanguage, translatedFor } from "./language.ts";
 import { problemDocument } from "./problem.ts";
 
@@ -55,8 +56,9 @@ export async function sendStream(
   } catch (err) {
     const { id: requestId, routeOptions } = reply.request;
     const failure = toFailure(err);
-    if (failure.kind === "bug")
-      log("error", "a stream failed because of a bug", { requestId, path: routeOptions.url, err });
+    // A client that has left gets no id to ask about.
+    if (failure.kind === "bug" || !reply.raw.destroyed)
+      logFailure(log, { requestId, path: routeOptions.url }, err);
     const { http: status, title } = failureTable[failure.kind];
     send({
       event: "error",

@@ -120,7 +120,13 @@ describe("the HTTP transport", () => {
     assert.equal(body.status, 500);
     assert.doesNotMatch(JSON.stringify(body), /secret reason/);
     const line = transport.logged.find(({ facts }) => facts.requestId === body.requestId);
-    assert.match(String(line?.facts.error), /the secret reason/);
+    assert.match(JSON.stringify(line?.facts.err), /"message":"[^"]*the secret reason/);
+  });
+
+  test("a refused request is in the log with its id, and without what was sent", async () => {
+    const { requestId } = problemOf(await transport.get("/api/v1/notes/echo?count=three"));
+    const line = transport.logged.find(({ facts }) => facts.requestId === requestId);
+    assert.deepEqual(line?.facts, { requestId, path: "/api/v1/notes/echo", code: "invalid_input" });
   });
 
   test("a fault in serving a file does not put its signed address into the log", async () => {
@@ -317,7 +323,7 @@ describe("the HTTP transport", () => {
         );
       }
     }
-    assert.equal(transport.logged.length, before);
+    for (const { message } of transport.logged.slice(before)) assert.equal(message, "a request was refused");
   });
 });
 

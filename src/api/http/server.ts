@@ -19,6 +19,7 @@ import type { Log } from "#kernel/declare/log.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { largestInput, requireModest } from "#kernel/run/input-limits.ts";
 import { smallBodyBytesMax } from "#kernel/run/screening.ts";
+import { logFailure } from "../failure-log.ts";
 import { silenceMsMax, silentConnections } from "../silent-connections.ts";
 import { addEndpoints } from "./endpoints.ts";
 import { addArchives } from "./files/archives.ts";
@@ -170,7 +171,7 @@ export async function createHttpTransport(options: HttpTransportOptions): Promis
   });
   keepHostsApart(app, settings.contentUrl ?? null);
   app.setErrorHandler((error, request, reply) => {
-    sendProblem(request, reply, error, (cause) => logBug(log, request, cause));
+    sendProblem(request, reply, error, (cause) => logFailed(log, request, cause));
     return reply;
   });
   await addSisterNodes(app, sisters);
@@ -283,7 +284,7 @@ async function addApiAndPages(
     ...routeDependencies,
     countAgain: (request) =>
       countCall(limits, requests, { token: cookies.credentialsOf(request).token, origin: senderOf(request) }),
-    onBug: (request, cause) => logBug(log, request, cause),
+    onFailure: (request, cause) => logFailed(log, request, cause),
   });
   await addEndpoints(app, { kernel, cookies, positions, clock, publicUrl });
   addMcp(app, {
@@ -291,7 +292,7 @@ async function addApiAndPages(
     cookies,
     version: options.version,
     publicUrl,
-    onBug: (request, cause) => logBug(log, request, cause),
+    onFailure: (request, cause) => logFailed(log, request, cause),
   });
   addArchives(app, kernel);
   const { blobs, tokens } = kernel.services;
@@ -333,7 +334,7 @@ function openFastify({ settings, clock, random, log }: HttpTransportOptions, dat
   const app = Fastify({
     bodyLimit: largestInput.bytesMax,
     genReqId: requestIds(clock, random),
-    // Requests are counted and bugs are logged. A log line for every request would cost more than the request.
+    // Requests are counted and failures are logged. A log line for every request would cost more than the request.
     logger: false,
     trustProxy: settings.trustedProxies.length === 0 ? false : [...settings.trustedProxies],
     connectionTimeout: idleMsMax,
@@ -344,7 +345,7 @@ function openFastify({ settings, clock, random, log }: HttpTransportOptions, dat
     // Hooks don't run for an invalid path, so the headers are added here.
     frameworkErrors(error, request, reply) {
       reply.headers(data).header("x-request-id", request.id);
-      sendProblem(request, reply, error, (cause) => logBug(log, request, cause));
+      sendProblem(request, reply, error, (cause) => logFailed(log, request, cause));
     },
     http: { headersTimeout: headersTimeoutMs },
     ...(settings.tls === null ? {} : { https: { ...settings.tls, headersTimeout: headersTimeoutMs } }),
@@ -390,12 +391,8 @@ function parseJson(body: string): unknown {
   }
 }
 
-function logBug(log: Log, request: FastifyRequest, cause: unknown): void {
-  const { id, method } = request;
-  // Logs the route, not the address, because the address of a file gives access to it.
-  const path = request.routeOptions.url ?? request.url.split("?")[0];
-  const error = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
-  log("error", "a request failed because of a bug", { requestId: id, method, path, error });
+function logFailed(log: Log, { id, routeOptions }: FastifyRequest, cause: unknown): void {
+  logFailure(log, { requestId: id, path: routeOptions.url }, cause);
 }
 
 function wrongMethod(request: FastifyRequest, path: string, allow: string): HttpRefusal {

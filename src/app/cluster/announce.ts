@@ -59,7 +59,7 @@ export function createAnnouncer({ cluster, peers, clock, log }: AnnounceDependen
       if (leaderId !== null && known !== undefined) await tellLeader(leaderId, about);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
-      log("info", "the other nodes don't know this node's addresses yet", { error: message });
+      log("info", "the other nodes don't know this node's addresses yet", { err: message });
     } finally {
       isTelling = false;
       // Repeats until the cluster has the new addresses.

@@ -60,7 +60,7 @@ export async function handOver(cluster: Cluster, clock: Clock, log: Log): Promis
   } catch (error) {
     // The others will elect one anyway.
     log("info", "couldn't make another node the leader", {
-      error: error instanceof Error ? error.message : String(error),
+      err: error instanceof Error ? error.message : String(error),
     });
   } finally {
     cancel();

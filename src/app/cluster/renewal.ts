@@ -41,7 +41,7 @@ export function keepCertificateFresh(dependencies: RenewalDependencies): () => v
     } catch (error) {
       nextMs = retryMs;
       log("error", "couldn't renew this node's certificate", {
-        error: error instanceof Error ? error.message : String(error),
+        err: error instanceof Error ? error.message : String(error),
       });
     }
     cancel = clock.after(nextMs, () => void look());

@@ -46,7 +46,7 @@ export async function copyIndex(sources: readonly string[], options: IndexCopyOp
       });
       return true;
     } catch (error) {
-      log("warn", "couldn't copy the search index from another node", { error: String(error) });
+      log("warn", "couldn't copy the search index from another node", { err: String(error) });
     }
   }
   return false;

@@ -51,7 +51,7 @@ export function untilStopped(
         },
         (error: unknown) => {
           log("error", "stopping failed", {
-            error: error instanceof Error ? (error.stack ?? error.message) : String(error),
+            err: error instanceof Error ? (error.stack ?? error.message) : String(error),
           });
           resolve(1);
         },
@@ -68,7 +68,7 @@ export function untilStopped(
     process.on("SIGHUP", () => (process.stdout.isTTY ? stop("SIGHUP") : void node.reload()));
     node.left?.then(stop, (error: unknown) => {
       log("error", "this node was removed from its cluster, but couldn't save that", {
-        error: String(error),
+        err: String(error),
       });
       stop("this node was removed from its cluster");
     });

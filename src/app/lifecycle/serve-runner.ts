@@ -14,7 +14,7 @@ export async function serveRunner(config: Config): Promise<number> {
   const runner = openRunner({ ...config, runnerUrl: null });
   if (runner === null) throw new ConfigError("A runner needs an engine. Leave out LYCEUM_RUNNER_ENGINE=off.");
   return serveAlone(config, "http", (tls, log) => {
-    const onBug = (error: unknown) => log("error", "a run failed", { error: inspect(error) });
+    const onBug = (error: unknown) => log("error", "a run failed", { err: inspect(error) });
     return startRunnerServer(runner, { host, port, token, tls, onBug });
   });
 }

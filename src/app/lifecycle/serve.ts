@@ -44,7 +44,7 @@ export async function serve(config: Config): Promise<number> {
   });
   offerSetUp(node).catch((error: unknown) =>
     log("error", "couldn't show how to set up the school", {
-      error: error instanceof Error ? error.message : String(error),
+      err: error instanceof Error ? error.message : String(error),
     }),
   );
   finishDemo(node, config, log).catch((err: unknown) =>

@@ -37,7 +37,7 @@ export function dispatchOnLeader(
       if (err instanceof Unavailable) throw err;
       log("warn", "a job from another node couldn't be saved", { from, err });
       return {
-        error: err instanceof Error ? err.message : String(err),
+        err: err instanceof Error ? err.message : String(err),
         isFinal: err instanceof FinalFailure,
       };
     }

@@ -3,13 +3,16 @@
  * and to the leader that stores the answer. The trace's id finds their log lines in a real OpenSearch. This file takes
  * the place of Filebeat and Logstash, with Filebeat's filter.
  */
+
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { ProblemDocument } from "#api/http/problem.ts";
 import { isListening, startChildServer } from "#app/cluster/local/child-server.ts";
 import { findPrograms } from "#app/fleet/local/programs.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
+import { adminEmail, password } from "#app/testing/test-node.ts";
 import { pathTo, type ReceivedSpan, startTraceCollector } from "#app/testing/trace-collector.ts";
 import { eventually } from "#app/testing/two-processes.ts";
 import { freePorts } from "#base/free-ports.ts";
@@ -66,10 +69,20 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   for (const line of treeOf(trace(), root)) print(line);
   assert.doesNotMatch(JSON.stringify(spans), /gnomon|sundial|rowan/i);
 
+  // Without a majority, the last node refuses commands.
+  await Promise.all([nodes[0].stop(), nodes[2].stop()]);
+  const refusal = await fetch(`${nodes[1].url}/api/v1/identity/sign-in`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ email: adminEmail, password }),
+  });
+  assert.equal(refusal.status, 503);
+  const problem = (await refusal.json()) as ProblemDocument;
+
   const names = ["tutor", ...nodes.map(({ name }) => name)];
   const documents = (await Promise.all(names.map((name) => shippedLines(folder, name)))).flat();
   assert.doesNotMatch(JSON.stringify(documents), /set-up#|gnomon|rowan/i);
-  await Promise.all(nodes.map((node) => node.stop()));
+  await nodes[1].stop();
   const logs = await startOpenSearch(cleanUp, folder);
   await logs.add(documents);
   const [ofRequest] = await logs.search<LogLine>(`requestId:"${requestId}"`);
@@ -79,6 +92,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   for (const { host, msg, name, durationMs } of found)
     print(`  ${host.name}: ${msg}: ${name}, ${durationMs} ms`);
   assert.deepEqual(new Set(found.map(({ host }) => host.name)), new Set(["node-1", "node-2", "tutor"]));
+  const byText = await logs.search(`requestId:"${problem.requestId}" AND err.message:"${problem.detail}"`);
+  assert.equal(byText.length, 1);
+  print(`it found a refused request by its id and the text of its error: "${problem.detail}"`);
 }
 
 /** Returns the settings for the nodes that use it. Its model is scripted. */

@@ -1,9 +1,11 @@
 /** Only the routes for files, with a real socket and kernel. */
+
 import type { AddressInfo } from "node:net";
 import Fastify, { type FastifyInstance } from "fastify";
 import { uuidv7 } from "#base/ids.ts";
 import { systemRandom } from "#base/random.ts";
 import type { BlobStore } from "#engines/blobs/port.ts";
+import { toFailure } from "#kernel/declare/errors.ts";
 import { personToken, type TestKernel } from "#kernel/testing.ts";
 import { sendProblem } from "../problem.ts";
 import { addFiles, signedAddressMax } from "./files.ts";
@@ -27,7 +29,11 @@ export async function openTestFilesTransport(
     routerOptions: { maxParamLength: signedAddressMax },
     genReqId: () => uuidv7(0, systemRandom),
   });
-  app.setErrorHandler((error, request, reply) => sendProblem(request, reply, error, (bug) => bugs.push(bug)));
+  app.setErrorHandler((error, request, reply) =>
+    sendProblem(request, reply, error, (cause) => {
+      if (toFailure(cause).kind === "bug") bugs.push(cause);
+    }),
+  );
   addFiles(app, {
     blobs,
     tokens: test.tokens,
