@@ -18,11 +18,12 @@ import { createTokenSealer } from "#kernel/access/tokens.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { type Kernel, openKernel } from "#kernel/kernel.ts";
+import { runnerMetrics } from "#slices/autograders/api.ts";
 import { sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { predictionMetrics } from "#slices/predictions/api.ts";
 import { backUp } from "./backup/back-up.ts";
-import { lastBackupAt } from "./backup/last-backup.ts";
+import { backupFigures, notedAt } from "./backup/last-backup.ts";
 import { aboutAlone } from "./cluster/about.ts";
 import { admitRequests } from "./cluster/admit-request.ts";
 import { createAnnouncer } from "./cluster/announce.ts";
@@ -243,7 +244,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       group,
       diskSpace,
       certificateExpiresAt: () => certificate?.expiresAt() ?? null,
-      lastBackupAt: () => lastBackupAt(paths),
+      lastBackupAt: () => notedAt(store, paths, "lastBackup"),
       logArchive: config.logArchive === null ? null : { keepMs: logArchiveKeepMs(config) },
     });
     opened.push(() => kernel.close());
@@ -336,6 +337,8 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
               ...(await jobFigures(store, clock.now())),
               ...(await fleet?.figures()),
               ...predictions?.value,
+              ...(await unlessUnavailable(runnerMetrics(store, kernel.services.slices))),
+              ...(await unlessUnavailable(backupFigures(store, paths))),
               ...helpers?.figures(),
               ...(cluster === null ? {} : await clusterFigures(kernel, await diskSpace())),
               ...(certificate === null

@@ -1,7 +1,7 @@
 /** How busy a node and its school are: what an autoscaler goes by. */
 import { clientsMax } from "#api/http/live/clients.ts";
 import type { Store } from "#engines/store/port.ts";
-import { countDueJobs, countOpenJobs } from "#kernel/jobs/job-admin.ts";
+import { countDueJobs, countOpenJobs, oldestDueJobs } from "#kernel/jobs/job-admin.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { unlessUnavailable } from "./cluster/figures.ts";
 import type { Helpers } from "./processes/supervisor.ts";
@@ -29,7 +29,16 @@ export async function jobFigures(store: Store, now: number): Promise<Readonly<Re
   const reading = store.read(async (database) => {
     const { waiting, running, parked } = await countOpenJobs(database);
     const due = await countDueJobs(database, now);
-    return { jobs_due: due, jobs_waiting: waiting, jobs_running: running, jobs_parked: parked };
+    const waits = (await oldestDueJobs(database, now)).map(
+      ({ name, dueAt }) => [`job_wait_seconds{name="${name}"}`, (now - dueAt) / 1_000] as const,
+    );
+    return {
+      jobs_due: due,
+      jobs_waiting: waiting,
+      jobs_running: running,
+      jobs_parked: parked,
+      ...Object.fromEntries(waits),
+    };
   });
   return (await unlessUnavailable(reading))?.value ?? {};
 }

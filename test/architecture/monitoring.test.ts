@@ -19,7 +19,7 @@ const code = filesUnder("src")
   .join("\n");
 
 test("rules and dashboards only use metrics that the code has", () => {
-  const words = new Set(code.match(/\b[a-z_]+(?=[":])/g));
+  const words = new Set(code.match(/\b[a-z_]+(?=[":{])/g));
   const names = [...queries.matchAll(/\blyceum_(\w+?)(?:_bucket|_count|_sum)?\b/g)].map(
     ([, name = ""]) => name,
   );
@@ -61,7 +61,10 @@ test("each alert has a runbook, and each runbook an alert", () => {
   const headings = read("docs/operate/alerts.md").match(/(?<=^### )\w+$/gm);
   assert.deepEqual(headings?.sort(), alerts.map(({ alert }) => alert).sort());
   for (const { alert, annotations } of alerts)
-    assert.equal(annotations?.runbook, `docs/operate/alerts.md#${alert?.toLowerCase()}`);
+    assert.equal(
+      annotations?.runbook_url,
+      `{{ $externalLabels.lyceum_docs }}/operate/alerts.md#${alert?.toLowerCase()}`,
+    );
 });
 
 test("the JSON of the dashboards is up to date", () => {

@@ -16,6 +16,12 @@ const byNode = (expression: string) => ({ "{{instance}}": expression });
 /** Every node reports the figures of the whole school, so they must not be added up. */
 const ofSchool = (name: string) => `max(${metric(name)})`;
 const byModel = (name: string) => ({ "{{model}}": `max by (model) (${metric(name)})` });
+const longestWait = (slice: string) => ({
+  "{{name}}": `max by (name) (${metric("job_wait_seconds", `name=~"${slice}.+"`)})`,
+});
+const providerCalls = (service: string) => ({
+  "{{outcome}}": sumBy("outcome", rate("provider_calls_total", `service="${service}"`)),
+});
 
 const recorded = (name: string, objective: string) => `journey:${name}{${school},objective="${objective}"}`;
 const byJourney = (name: string, objective: string) => ({ "{{journey}}": recorded(name, objective) });
@@ -63,6 +69,35 @@ const overview = dashboard("overview", {
     chart("Seconds of work per second", "short", {
       "{{name}}": `topk(8, ${sumBy("name", rate("job_duration_seconds_sum"))})`,
     }),
+  ],
+  Backups: [
+    tiles(
+      "Since the last good backup",
+      "s",
+      { Age: `time() - (${ofSchool("backup_success_timestamp_seconds")} > 0)` },
+      { below: 36 * 3_600 },
+    ),
+    tiles(
+      "The last backup failed",
+      "short",
+      {
+        Failed: `${ofSchool("backup_failure_timestamp_seconds")} > bool ${ofSchool("backup_success_timestamp_seconds")}`,
+      },
+      { below: 1 },
+    ),
+  ],
+  "Test runner": [
+    chart("Runs", "ops", { "{{outcome}}": sumBy("outcome", rate("test_runs_total")) }),
+    chart("Runs that wait for a runner or a build", "short", { Runs: ofSchool("test_runs_stalled") }),
+    chart("Longest wait for tests", "s", longestWait("autograders")),
+  ],
+  Scans: [
+    chart("Pages read", "ops", { "{{finding}}": sumBy("finding", rate("scan_pages_total")) }),
+    chart("Failures", "ops", {
+      "Unreadable files": `sum(${rate("scan_files_unreadable_total")})`,
+      "{{name}}": sumBy("name", rate("job_duration_seconds_count", 'name=~"paper-exams.+",outcome="failed"')),
+    }),
+    chart("Longest wait for scans", "s", longestWait("paper-exams")),
   ],
 });
 
@@ -117,6 +152,11 @@ const models = dashboard("models", {
     chart("Calls", "ops", { "{{outcome}}": sumBy("outcome", rate("model_call_duration_seconds_count")) }),
     chart("Duration", "s", percentiles("model_call_duration_seconds")),
     chart("Tokens per second", "short", { "{{type}}": sumBy("type", rate("model_tokens_total")) }),
+  ],
+  "Other providers": [
+    chart("Embedding server", "ops", providerCalls("embeddings")),
+    chart("Transcription", "ops", providerCalls("transcription")),
+    chart("Web search", "ops", providerCalls("web_search")),
   ],
   "Prediction models": [
     chart("AUC", "short", byModel("prediction_auc"), "How well a model ranks cases. 0.5 is guessing."),

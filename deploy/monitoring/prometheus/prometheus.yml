@@ -2,6 +2,10 @@
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
+  external_labels:
+    # Alerts link to their runbook in this folder. Name one that opens in a browser, such as
+    # https://github.com/OWNER/lyceum/blob/main/docs.
+    lyceum_docs: file:///opt/lyceum/docs
 
 rule_files:
   - rules/*.yml

@@ -25,14 +25,14 @@ tests:
           - exp_labels: { namespace: a, journey: quiz, objective: availability, severity: critical }
             exp_annotations:
               summary: Requests of the journey "quiz" are failing
-              runbook: docs/operate/alerts.md#lyceumjourneyfailing
+              runbook_url: /operate/alerts.md#lyceumjourneyfailing
       - alertname: LyceumErrorBudgetBurning
         eval_time: 30m
         exp_alerts:
           - exp_labels: { namespace: a, journey: quiz, objective: availability, severity: warning }
             exp_annotations:
               summary: At this rate, the journey "quiz" will miss its availability objective
-              runbook: docs/operate/alerts.md#lyceumerrorbudgetburning
+              runbook_url: /operate/alerts.md#lyceumerrorbudgetburning
 
   - name: Two failures in a quiet night wake no one.
     interval: 1m
@@ -84,7 +84,7 @@ tests:
           - exp_labels: { journey: quiz, objective: latency, severity: critical }
             exp_annotations:
               summary: The journey "quiz" is slow
-              runbook: docs/operate/alerts.md#lyceumjourneyslow
+              runbook_url: /operate/alerts.md#lyceumjourneyslow
 
   - name: Jobs are stuck in a school without a worker, but not in one whose worker is busy.
     interval: 1m
@@ -102,7 +102,7 @@ tests:
           - exp_labels: { namespace: a, severity: warning }
             exp_annotations:
               summary: 7 jobs are due, but none has finished for a long time
-              runbook: docs/operate/alerts.md#lyceumjobsstuck
+              runbook_url: /operate/alerts.md#lyceumjobsstuck
 
   - name: Half of the calls to the chat model fail, and two nodes report the drift of one model.
     interval: 1m
@@ -122,14 +122,14 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: 50% of the calls to the chat model fail
-              runbook: docs/operate/alerts.md#lyceumchatmodelfailing
+              runbook_url: /operate/alerts.md#lyceumchatmodelfailing
       - alertname: LyceumModelDrifting
         eval_time: 65m
         exp_alerts:
           - exp_labels: { model: passing, severity: info }
             exp_annotations:
               summary: The last 30 days differ from what the model "passing" was trained on
-              runbook: docs/operate/alerts.md#lyceummodeldrifting
+              runbook_url: /operate/alerts.md#lyceummodeldrifting
 
   - name: A pod that stays pending is no target. A node that is one only gets LyceumNodeDown.
     interval: 1m
@@ -149,4 +149,73 @@ tests:
           - exp_labels: { namespace: pending, severity: warning }
             exp_annotations:
               summary: A member of the cluster can't be reached by the others
-              runbook: docs/operate/alerts.md#lyceumnodemissing
+              runbook_url: /operate/alerts.md#lyceumnodemissing
+
+  - name: A new school has 36 hours for its first backup. One node's backup counts for all, even after that node is gone.
+    interval: 5m
+    input_series:
+      - series: lyceum_backup_expected_since_timestamp_seconds{namespace="never"}
+        values: 1x450
+      - series: lyceum_backup_success_timestamp_seconds{namespace="never"}
+        values: 0x450
+      - series: lyceum_backup_success_timestamp_seconds{namespace="demo"}
+        values: 0x450
+      - series: lyceum_backup_expected_since_timestamp_seconds{namespace="cluster"}
+        values: 1x450
+      - series: lyceum_backup_failure_timestamp_seconds{namespace="cluster",instance="one"}
+        values: 60x450
+      - series: lyceum_backup_success_timestamp_seconds{namespace="cluster",instance="one"}
+        values: 0x450
+      - series: lyceum_backup_success_timestamp_seconds{namespace="cluster",instance="two"}
+        values: 0x100 30000x10
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing",severity="warning"})
+        eval_time: 1h
+        exp_samples:
+          - { labels: '{alertname="LyceumBackupFailed",namespace="cluster"}', value: 1 }
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing",severity="warning"})
+        eval_time: 37h
+        exp_samples:
+          - { labels: '{alertname="LyceumBackupTooOld",namespace="never"}', value: 1 }
+
+  - name: The runner, scans and providers fail in one school. Others have no runner, a slow build, or a few damaged files.
+    interval: 1m
+    input_series:
+      - series: lyceum_runner_ready{namespace="bad"}
+        values: 0x40
+      - series: lyceum_test_runs_stalled{namespace="bad"}
+        values: 4x40
+      - series: lyceum_test_runs_total{namespace="bad",outcome="lost"}
+        values: 0+1x40
+      - series: lyceum_job_wait_seconds{namespace="bad",name="autograders.runTests"}
+        values: 1800+60x40
+      - series: lyceum_job_wait_seconds{namespace="bad",name="paper-exams.readStack"}
+        values: 3600+60x40
+      - series: lyceum_scan_files_unreadable_total{namespace="bad"}
+        values: 0+1x40
+      - series: lyceum_provider_calls_total{namespace="bad",service="embeddings",outcome="failed"}
+        values: 0+1x40
+      - series: lyceum_runner_ready{namespace="new"}
+        values: 0x40
+      - series: lyceum_test_runs_stalled{namespace="new"}
+        values: 0x40
+      - series: lyceum_runner_ready{namespace="busy"}
+        values: 1x40
+      - series: lyceum_test_runs_stalled{namespace="busy"}
+        values: 9x40
+      - series: lyceum_scan_files_unreadable_total{namespace="busy"}
+        values: 0+1x40
+      - series: lyceum_scan_pages_total{namespace="busy",finding="homework"}
+        values: 0+90x40
+      - series: lyceum_provider_calls_total{namespace="busy",service="web_search",outcome="failed"}
+        values: 1x5 2x35
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing",severity="warning"})
+        eval_time: 35m
+        exp_samples:
+          - { labels: '{alertname="LyceumRunnerUnavailable",namespace="bad"}', value: 1 }
+          - { labels: '{alertname="LyceumRunnerFailing",namespace="bad"}', value: 1 }
+          - { labels: '{alertname="LyceumRunnerBehind",namespace="bad"}', value: 1 }
+          - { labels: '{alertname="LyceumScansFailing",namespace="bad"}', value: 1 }
+          - { labels: '{alertname="LyceumScansBehind",namespace="bad"}', value: 1 }
+          - { labels: '{alertname="LyceumProviderFailing",namespace="bad"}', value: 1 }

@@ -28,6 +28,13 @@ const helpTexts: Readonly<Record<string, string>> = {
   jobs_waiting: "Jobs of the whole school that wait, including those for a later time.",
   jobs_running: "Jobs of the whole school that are running.",
   jobs_parked: "Jobs that have failed and wait for an admin.",
+  job_wait_seconds: "How long the oldest due job of a kind has been waiting for a worker.",
+  runner_ready: "1 if the runner could run tests when it was last checked.",
+  test_runs_stalled: "Runs of tests that wait until the runner is ready, or their autograder is built.",
+  backup_success_timestamp_seconds: "When the last good backup began. 0 if this node knows of none.",
+  backup_failure_timestamp_seconds: "When a backup last failed. 0 if this node knows of none.",
+  backup_expected_since_timestamp_seconds:
+    "When the school was set up. Missing in a demo, and on PostgreSQL until lyceum backup has run.",
   bus_connected: "1 while messages to other nodes get through.",
   store_writers_open: "Open connections to PostgreSQL for commands.",
   store_readers_open: "Open connections to PostgreSQL's primary for reads.",

@@ -1,14 +1,46 @@
-/** Remembers when this data folder was last backed up, for the admin's home page. */
+/**
+ * Remembers when `lyceum backup` last succeeded and failed, for the admin's home page and the alerts. The notes are files
+ * in the data folder. On PostgreSQL they are rows, because the command may run where no node sees its folder.
+ */
 import { readFile, writeFile } from "node:fs/promises";
+import type { Figures } from "#api/http/metrics.ts";
+import type { Store } from "#engines/store/port.ts";
+import { setSubscriberPosition, subscriberPosition } from "#kernel/events/event-log-ends.ts";
+import { schoolSettings } from "#slices/identity/api.ts";
 import type { DataPaths } from "../settings/data-paths.ts";
 
-/** The backup is good even if this fails, for example on a full disk. The page then shows the one before. */
-export async function noteBackup(paths: DataPaths, at: number): Promise<void> {
-  await writeFile(paths.lastBackup, new Date(at).toISOString()).catch(() => undefined);
+export type BackupNote = "lastBackup" | "lastBackupFailure";
+
+/** Like `trimmedMark`, these rows are among the subscribers. So a backup before an update needs no new table. */
+const marks = { lastBackup: "(backup)", lastBackupFailure: "(backup failure)" } as const;
+
+export function noteInFolder(paths: DataPaths, note: BackupNote, at: number): Promise<void> {
+  return writeFile(paths[note], new Date(at).toISOString());
 }
 
-/** Milliseconds UTC, or null if there was none. */
-export async function lastBackupAt(paths: DataPaths): Promise<number | null> {
-  const at = Date.parse(await readFile(paths.lastBackup, "utf8").catch(() => ""));
+export async function noteInDatabase(store: Store, note: BackupNote, at: number): Promise<void> {
+  await store.write(({ database }) => setSubscriberPosition(database, marks[note], at));
+}
+
+/** Milliseconds UTC, or null if it never happened. */
+export async function notedAt(store: Store, paths: DataPaths, note: BackupNote): Promise<number | null> {
+  if (store.engine === "postgres")
+    return (await store.read((database) => subscriberPosition(database, marks[note]))).value;
+  const at = Date.parse(await readFile(paths[note], "utf8").catch(() => ""));
   return Number.isNaN(at) ? null : at;
+}
+
+/** For the metrics page. */
+export async function backupFigures(store: Store, paths: DataPaths): Promise<Figures> {
+  const succeededAt = await notedAt(store, paths, "lastBackup");
+  const failedAt = await notedAt(store, paths, "lastBackupFailure");
+  const { value: school } = await store.read(schoolSettings);
+  // We can't see the backups that PostgreSQL's own tools make.
+  const mayUseOtherTools = store.engine === "postgres" && succeededAt === null && failedAt === null;
+  const isExpected = school !== null && !school.isDemo && !mayUseOtherTools;
+  return {
+    backup_success_timestamp_seconds: (succeededAt ?? 0) / 1_000,
+    backup_failure_timestamp_seconds: (failedAt ?? 0) / 1_000,
+    ...(isExpected && { backup_expected_since_timestamp_seconds: school.setUpAt / 1_000 }),
+  };
 }

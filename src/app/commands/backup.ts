@@ -12,7 +12,7 @@ import { fixedKeys, type Key } from "#engines/encryption/keys.ts";
 import { currentKey } from "#kernel/encryption/current-key.ts";
 import { backUp } from "../backup/back-up.ts";
 import { encryptBackup } from "../backup/backup-file.ts";
-import { noteBackup } from "../backup/last-backup.ts";
+import { type BackupNote, noteInDatabase, noteInFolder } from "../backup/last-backup.ts";
 import { snapshotInSqlite } from "../backup/other-places.ts";
 import { checkBackup } from "../backup/restore.ts";
 import { backupOfRunningNode } from "../control-socket.ts";
@@ -27,13 +27,32 @@ import { buildVersion } from "../version.ts";
 import { databaseState } from "./database-state.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
-/** Writes the backup, reads it again to check every hash, and only then gives it its name. */
+/** Notes how it ended, but only where there is a school that this release can read. */
 export async function backup(config: Config, file: string, say: (text: string) => void): Promise<number> {
+  await requireSchool(config);
+  const note = (what: BackupNote, at: number) =>
+    saveNote(config, what, at).catch((error: unknown) =>
+      say(`Warning: monitoring won't know about this backup. ${error}\n`),
+    );
+  try {
+    await note("lastBackup", await writeBackup(config, resolve(file), say));
+    return exits.ok;
+  } catch (error) {
+    await note("lastBackupFailure", systemClock.now());
+    throw error;
+  }
+}
+
+async function saveNote(config: Config, note: BackupNote, at: number): Promise<void> {
+  if (config.databaseUrl === null) return noteInFolder(dataPathsOf(config), note, at);
+  await using cleanUp = new AsyncDisposableStack();
+  await noteInDatabase(await openOwnStore(config, cleanUp), note, at);
+}
+
+/** Writes the backup, reads it again to check every hash, and only then gives it its name. Returns its time. */
+async function writeBackup(config: Config, target: string, say: (text: string) => void): Promise<number> {
   const paths = dataPathsOf(config);
-  const target = resolve(file);
   if (existsSync(target)) throw new ConfigError(`${target} already exists. Choose another name.`);
-  if (config.databaseUrl === null && !existsSync(paths.store))
-    throw new ConfigError(`There is no school in ${paths.data}. Choose its folder with --data.`);
   const key = await keyForBackup(config);
   await mkdir(dirname(target), { recursive: true });
   const draft = `${target}.part`;
@@ -52,7 +71,6 @@ export async function backup(config: Config, file: string, say: (text: string) =
       progress.show(`Checking ${sizeText(bytes)}`),
     );
     await rename(draft, target);
-    await noteBackup(paths, manifest.createdAt);
     progress.end();
     const rows = Object.values(manifest.rows).reduce((sum, count) => sum + count, 0);
     say(
@@ -61,7 +79,7 @@ export async function backup(config: Config, file: string, say: (text: string) =
     say(
       `The backup is encrypted, and can't be restored without ${paths.masterKey}. Keep a copy of that file somewhere else.\n`,
     );
-    return exits.ok;
+    return manifest.createdAt;
   } catch (error) {
     progress.end();
     await rm(draft, { force: true });
@@ -69,25 +87,33 @@ export async function backup(config: Config, file: string, say: (text: string) =
   }
 }
 
+async function openToRead(config: Config, cleanUp: AsyncDisposableStack) {
+  const url = config.databaseUrl;
+  const source =
+    url === null
+      ? ({ engine: "sqlite", folder: dataPathsOf(config).store } as const)
+      : ({ engine: "postgres", url } as const);
+  return { ...cleanUp.adopt(await openStoreToRead(source), (store) => store.close()), engine: source.engine };
+}
+
+async function requireSchool(config: Config): Promise<void> {
+  const paths = dataPathsOf(config);
+  if (config.databaseUrl === null && !existsSync(paths.store))
+    throw new ConfigError(`There is no school in ${paths.data}. Choose its folder with --data.`);
+  await using cleanUp = new AsyncDisposableStack();
+  const state = await databaseState(await openToRead(config, cleanUp));
+  if (state.kind === "empty")
+    throw new ConfigError(`There is no school in ${placeOf(config)}. Check the settings.`);
+  if (state.kind === "arriving") throw new ConfigError(`No backup was created. ${state.problem}`);
+}
+
 /** Checks the key file against the school first. A backup under a wrong key would look fine until it's needed. */
 async function keyForBackup(config: Config): Promise<Key> {
-  const { store: folder, masterKey: keyFile } = dataPathsOf(config);
-  const url = config.databaseUrl;
-  const engine = url === null ? "sqlite" : "postgres";
-  const store = await openStoreToRead(
-    url === null ? { engine: "sqlite", folder } : { engine: "postgres", url },
-  );
-  try {
-    const state = await databaseState({ ...store, engine });
-    if (state.kind === "empty")
-      throw new ConfigError(`There is no school in ${placeOf(config)}. Check the settings.`);
-    if (state.kind === "arriving") throw new ConfigError(`No backup was created. ${state.problem}`);
-    const { files } = await schoolKeysAt(keyFile, store);
-    const { value: current } = await store.read((database) => currentKey(database, files));
-    return present(current, "a key file has a key");
-  } finally {
-    await store.close();
-  }
+  await using cleanUp = new AsyncDisposableStack();
+  const store = await openToRead(config, cleanUp);
+  const { files } = await schoolKeysAt(dataPathsOf(config).masterKey, store);
+  const { value: current } = await store.read((database) => currentKey(database, files));
+  return present(current, "a key file has a key");
 }
 
 /** Backs up a stopped node or a school on PostgreSQL, by opening its store. */

@@ -15,6 +15,7 @@ import { temporaryFolder } from "#engines/store/sqlite/test-store.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
 import { type BlobTables, heldBlobs } from "#kernel/files/blob-holds.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
+import { backupFigures } from "../backup/last-backup.ts";
 import { backup } from "../commands/backup.ts";
 import { restore } from "../commands/restore.ts";
 import { type Node, openNode } from "../compose.ts";
@@ -135,7 +136,17 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
     "a backup of PostgreSQL is restored on a single node with shared storage, and starts closed",
     async () => {
       const file = join(folder, "school.backup");
+      // The node doesn't see the command's folder, as with a job in Kubernetes.
+      const figures = () => backupFigures(second.kernel.store, dataPathsOf(configOf("elsewhere")));
+      await assert.rejects(
+        backup({ ...large, masterKey: join(folder, "no.key") }, file, quiet),
+        /is missing/,
+      );
+      const { backup_failure_timestamp_seconds: failedAt, ...others } = await figures();
+      assert(failedAt);
+      assert.equal(others.backup_success_timestamp_seconds, 0);
       await backup(large, file, quiet);
+      assert(Number((await figures()).backup_success_timestamp_seconds) > failedAt);
       const copy = configOf("c", { "blobs-url": storage });
       await restore(copy, { file, keyFrom: dataPathsOf(large).masterKey }, quiet);
       const node = await run(copy);

@@ -30,6 +30,7 @@ export function dataPathsOf(config: Config) {
     clusterNote: join(cluster, "node.json"),
     /** Has the time of the last backup that was written and checked. */
     lastBackup: join(data, "last-backup"),
+    lastBackupFailure: join(data, "last-backup-failure"),
     demoPassword: join(data, "demo-password"),
     demoUnfinished: join(data, "demo-unfinished"),
   };

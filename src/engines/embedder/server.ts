@@ -1,6 +1,8 @@
 /** Asks a server that speaks OpenAI's embeddings API (platform.openai.com/docs/api-reference/embeddings). */
+
 import { z } from "zod";
 import { boundedFetch } from "../language-models/http.ts";
+import { countProviderCall } from "../language-models/observed.ts";
 import { ModelFailure } from "../language-models/port.ts";
 import { normalized } from "./port.ts";
 import type { ModelServer } from "./source.ts";
@@ -21,8 +23,14 @@ export function connectToServer(server: ModelServer): RunningModel {
   const closing = new AbortController();
   return {
     processId: null,
-    // A server doesn't show its vocabulary.
-    call: async (call) => ("words" in call ? { known: [] } : embed(server, call.text, closing.signal)),
+    async call(call) {
+      // A server doesn't show its vocabulary.
+      if ("words" in call) return { known: [] };
+      const answer = await embed(server, call.text, closing.signal);
+      if (!closing.signal.aborted)
+        countProviderCall({ service: "embeddings", outcome: "problem" in answer ? "failed" : "ok" });
+      return answer;
+    },
     end: async () => closing.abort(),
   };
 }

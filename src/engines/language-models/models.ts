@@ -8,7 +8,7 @@ import { Breaker } from "./breaker.ts";
 import { guarded } from "./guard.ts";
 import type { ChatTarget, ModelHost } from "./host.ts";
 import { listChatModels } from "./model-list.ts";
-import { observed } from "./observed.ts";
+import { counted, observed } from "./observed.ts";
 import type { Complete } from "./port.ts";
 
 export interface Models extends Pick<ModelHost, "find"> {
@@ -69,7 +69,7 @@ export function createModels(
       const breaker = breakerOf(server);
       const leave = breaker.enter();
       try {
-        const results = await searchAdapter(server)(query, signal);
+        const results = await counted("web_search", signal, searchAdapter(server)(query, signal));
         breaker.succeeded();
         leave(null);
         return results;

@@ -1,4 +1,4 @@
-/** The span and the metrics of a call to a chat model. Neither has the prompt or the answer. */
+/** The span and the metrics of a call to a model. Neither has the prompt or the answer. */
 import type { Clock } from "#base/clock.ts";
 import { bucketsFor, counter, histogram } from "../telemetry/measurements.ts";
 import { startSpan, stepsIn } from "../telemetry/spans.ts";
@@ -15,6 +15,27 @@ const recordFirstToken = histogram(
   bucketsFor.longWork,
 );
 const countTokens = counter<"type">("model_tokens_total", "Tokens that the chat model has read and written.");
+
+export const countProviderCall = counter<"service" | "outcome">(
+  "provider_calls_total",
+  "Calls to the servers for embeddings, transcription and web search. The outcome is ok or failed.",
+);
+
+/** Counts how `call` ends, unless it was canceled. */
+export async function counted<Answer>(
+  service: "transcription" | "web_search",
+  signal: AbortSignal,
+  call: Promise<Answer>,
+): Promise<Answer> {
+  try {
+    const answer = await call;
+    countProviderCall({ service, outcome: "ok" });
+    return answer;
+  } catch (error) {
+    if (!signal.aborted) countProviderCall({ service, outcome: "failed" });
+    throw error;
+  }
+}
 
 /** Attributes have the names of OpenTelemetry's conventions for generative AI. */
 export function observed(complete: Complete, clock: Clock, modelName: string): Complete {

@@ -64,6 +64,17 @@ export async function countDueJobs(database: Database, now: number): Promise<num
   return Number(due);
 }
 
+/** For each kind of job that waits for a worker, when the oldest one became due. */
+export function oldestDueJobs(database: Database, now: number): Promise<{ name: string; dueAt: number }[]> {
+  return tablesOf<EventLogTables>(database)
+    .selectFrom("jobs")
+    .select(({ fn }) => ["name", fn.min("due_at").as("dueAt")])
+    .where("state", "=", "waiting")
+    .where("due_at", "<=", now)
+    .groupBy("name")
+    .execute();
+}
+
 /** The number of jobs with outside effects that wait until the school is opened. */
 export async function countHeldJobs(database: Database, slices: readonly Slice[]): Promise<number> {
   const jobs = slices.flatMap((slice) => slice.jobs ?? []).filter(({ discard }) => discard !== undefined);

@@ -19,6 +19,7 @@ import { coursesSlice } from "#slices/courses/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { sendFile } from "#slices/materials/fixtures.ts";
 import { autograderZip, scriptedRunner, zipOf } from "./fixtures.ts";
+import { runnerMetrics } from "./runner.ts";
 import { findProgram } from "./runs/submitted-files.ts";
 import { autogradersSlice } from "./slice.ts";
 
@@ -118,8 +119,11 @@ test("nothing runs until an admin accepts a missing limit, and then students tak
   await settle();
   await submit("classmate", "classmate");
   assert.deepEqual([(await runOf("student", work)).state, orders], ["paused", []]);
+  const metrics = () => runnerMetrics(built.test.kernel.store, [autogradersSlice]);
+  assert.deepEqual(await metrics(), { runner_ready: 0, test_runs_stalled: 2 });
   await send("admin", "acceptUnenforcedLimits", { limits: ["disk"] });
   await settle();
+  assert.deepEqual(await metrics(), { runner_ready: 1, test_runs_stalled: 0 });
   assert.deepEqual(orders.map(({ files }) => /<<<(\w+)/.exec(files)?.[1]).slice(2), ["third", "second"]);
 });
 

@@ -2,6 +2,8 @@
 
 import { z } from "zod";
 import { RunnerStatus, SandboxLimit } from "#engines/sandbox/port.ts";
+import { type Store, tablesOf } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { hasRole, notByToken } from "#kernel/declare/policy.ts";
 import { isReady, runnerState, setRunnerState } from "./rows.ts";
 import { planCheck } from "./runs/queue.ts";
@@ -16,6 +18,21 @@ export function readinessOf(state: AutogradersTables["runner_state"]): z.output<
   if (isReady(state)) return "ready";
   if (state.status === null) return "unchecked";
   return state.status.engine === null ? "missing" : "needs_admin";
+}
+
+/** For a node's `/metrics`. During a rolling update, this slice isn't in `slices` until its tables exist. */
+export async function runnerMetrics(store: Store, slices: Contributors): Promise<Record<string, number>> {
+  if (!slices.some(({ name }) => name === "autograders")) return {};
+  const { value } = await store.read(async (database) => {
+    const db = tablesOf<AutogradersTables>(database);
+    const { count } = await db
+      .selectFrom("test_runs")
+      .select(({ fn }) => fn.countAll().as("count"))
+      .where("state", "=", "stalled")
+      .executeTakeFirstOrThrow();
+    return { runner_ready: Number(isReady(await runnerState(db))), test_runs_stalled: Number(count) };
+  });
+  return value;
 }
 
 export const getRunner = operation({

@@ -146,6 +146,8 @@ export interface SchoolSettings {
   /** Whether instructors can create courses too, not only admins. */
   readonly instructorsCreateCourses: boolean;
   readonly isDemo: boolean;
+  /** Milliseconds UTC. */
+  readonly setUpAt: number;
   /** The default time zone of courses, with its IANA name. */
   readonly timeZone: string;
   /** The default for people and for new courses. */
@@ -160,6 +162,7 @@ export async function schoolSettings(database: Database): Promise<SchoolSettings
     name: school.name,
     instructorsCreateCourses: school.instructors_create_courses,
     isDemo: school.demo,
+    setUpAt: school.set_up_at,
     timeZone: school.time_zone,
     language: school.language ?? "en",
   };

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { operation } from "./schema.ts";
 
-/** Only knows about `lyceum backup` on the node that answers, not about a database's own tools. */
+/** Only knows about `lyceum backup` (in a cluster, on the node that answers), not about a database's own tools. */
 export const getBackup = operation({
   name: "system.getBackup",
   summary: "Returns when the node that answers was last backed up.",

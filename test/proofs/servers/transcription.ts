@@ -5,6 +5,7 @@
  *
  * `sources/lecture.webm` is `sources/lecture.txt`, read by Piper with the public-domain voice LJSpeech.
  */
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,6 +16,7 @@ import { wordsOf } from "#engines/text-analysis/wording.ts";
 import { silence } from "#engines/transcription/silence.ts";
 import type { Transcript } from "#slices/materials/transcripts/schema.ts";
 import { type Demo, openDemo } from "../../../web/test/demo.ts";
+import { CannotRun } from "../needs.ts";
 import type { ProofOptions } from "../run.ts";
 import { eventually } from "./school.ts";
 import { askInBrowser, askTutor, createCourse, indexed, screenshotsIn, slowMsMax } from "./sources/course.ts";
@@ -39,10 +41,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     TRANSCRIPTION_MODEL: name = "whisper-1",
     TRANSCRIPTION_KEY: apiKey = "",
   } = process.env;
-  assert(
-    url,
-    "Set TRANSCRIPTION_URL to a server, such as http://127.0.0.1:8000/v1. See docs/operate/transcription.md.",
-  );
+  if (!url)
+    throw new CannotRun(
+      "Set TRANSCRIPTION_URL to a server, such as http://127.0.0.1:8000/v1. See docs/operate/transcription.md.",
+    );
   const demo = await openDemo({});
   await using _closing = { [Symbol.asyncDispose]: demo.close };
   const { look, problems } = screenshotsIn("transcription");

@@ -115,14 +115,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Requests of the journey "{{ $labels.journey }}" are failing'
-          runbook: docs/operate/alerts.md#lyceumjourneyfailing
+          runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumjourneyfailing"
       - alert: LyceumJourneySlow
         expr: journey:burning_fast:5m{objective="latency"}
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: 'The journey "{{ $labels.journey }}" is slow'
-          runbook: docs/operate/alerts.md#lyceumjourneyslow
+          runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumjourneyslow"
       # 5% of the budget in 6 hours.
       - alert: LyceumErrorBudgetBurning
         expr: |
@@ -132,4 +132,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'At this rate, the journey "{{ $labels.journey }}" will miss its {{ $labels.objective }} objective'
-          runbook: docs/operate/alerts.md#lyceumerrorbudgetburning
+          runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumerrorbudgetburning"

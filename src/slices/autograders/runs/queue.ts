@@ -7,6 +7,7 @@ import { z } from "zod";
 import { hourMs, minuteMs } from "#base/time-units.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { RunnerStatus } from "#engines/sandbox/port.ts";
+import { counter } from "#engines/telemetry/measurements.ts";
 import type { AnyNodeJobSpec } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
@@ -34,6 +35,11 @@ const interruptionsMax = 3;
 /** Older attempts keep only their score. */
 const attemptsWithResults = 20;
 const resumedPerStep = 100;
+
+const countRun = counter<"outcome">(
+  "test_runs_total",
+  "Runs of an assignment's tests. The outcome is finished, whatever the score, or lost if the runner failed.",
+);
 
 type Queued = RunKey & Pick<RunRow, "course_id" | "assignment_id" | "is_rerun">;
 
@@ -159,9 +165,12 @@ const running: Omit<
     if (order.waitsForBuild) return { results: null, error: "" };
     await save({ edition: order.autograder.edition });
     try {
-      return { results: await runTests({ services, runner, signal }, order), error: "" };
+      const results = await runTests({ services, runner, signal }, order);
+      countRun({ outcome: "finished" });
+      return { results, error: "" };
     } catch (error) {
       if (!(error instanceof Unavailable)) throw error;
+      countRun({ outcome: "lost" });
       return { results: null, error: shortened(error.message, 1_000) };
     }
   },

@@ -1,5 +1,7 @@
 /** The only way to the transcription server, with the same consent, budgets and record as for the chat model. */
+
 import { hourMs } from "#base/time-units.ts";
+import { counted } from "#engines/language-models/observed.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Transcribe } from "#engines/transcription/port.ts";
 import { transcribe } from "#engines/transcription/transcribe.ts";
@@ -69,6 +71,6 @@ export async function transcriberForJob(
       removed: countPlaceholders(hidden),
       cost: Math.ceil((server.inputPrice * million * durationMs) / hourMs),
     });
-    return transcribe(server, { ...request, terms }, signal);
+    return counted("transcription", signal, transcribe(server, { ...request, terms }, signal));
   };
 }

@@ -5,6 +5,7 @@ import { present } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
 import type { Finding, StackChunk } from "#engines/documents/scans/scans.ts";
 import { readStack } from "#engines/documents/scans/scans.ts";
+import { counter } from "#engines/telemetry/measurements.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { translatable } from "#shared/languages.ts";
@@ -41,6 +42,15 @@ type ReadPage = { position: number; finding: Finding; file: StoredFile };
 type Chunk = { count: number; pages: ReadPage[] };
 
 const pagesPerChunk = 8;
+
+const countPage = counter<"finding">(
+  "scan_pages_total",
+  "Scanned pages that were read, by what they turned out to be.",
+);
+const countUnreadable = counter(
+  "scan_files_unreadable_total",
+  "Files of scans that were damaged, or too much for the reader's time or memory.",
+);
 
 function stackById(db: Db, id: string): Promise<StackRow | undefined> {
   return db.selectFrom("paper_stacks").selectAll().where("id", "=", id).executeTakeFirst();
@@ -132,6 +142,7 @@ export const readStackJob = job<Order, { failure: string }, Chunk>({
           chunk.jpeg,
         );
         pages.push({ position: done++, finding: chunk.finding, file: stored });
+        countPage({ finding: isHomework(exam) ? "homework" : chunk.finding.kind });
         progress(done / total, `${done} of ${total} pages`);
         if (pages.length === pagesPerChunk || done === total)
           await save({ count: total, pages: pages.splice(0) });
@@ -141,6 +152,8 @@ export const readStackJob = job<Order, { failure: string }, Chunk>({
       const order = { mediaType: file.media_type, from: done, pagesMax, blank };
       const failed = await readStack(await sourceOf(run, file), order, onChunk).catch(failureOf);
       if (pages.length > 0) await save({ count: total, pages: pages.splice(0) });
+      // Adding 0 starts the series, so that Prometheus sees the first failure as an increase.
+      countUnreadable({}, failed ? 1 : 0);
       if (failed) return failed;
       if (total > pagesMax)
         return { failure: `This file has ${total} pages, and there is only room for ${pagesMax}.` };

@@ -14,14 +14,10 @@ export const monitoringChecks: Readonly<Record<string, (workbench: Workbench) =>
   "Alertmanager's routes"({ run }) {
     const file = join(monitoringFolder, "alertmanager/alertmanager.yml");
     run("amtool", ["check-config", file]);
-    const receiver = run("amtool", [
-      "config",
-      "routes",
-      "test",
-      `--config.file=${file}`,
-      "severity=critical",
-    ]);
-    assert.equal(receiver.trim(), "pagerduty");
+    const receiverOf = (label: string) =>
+      run("amtool", ["config", "routes", "test", `--config.file=${file}`, label]).trim();
+    assert.equal(receiverOf("severity=critical"), "pagerduty");
+    assert.equal(receiverOf("alertname=Watchdog"), "heartbeat");
   },
   "the queries of the dashboards"({ run, scratch }) {
     // promtool only parses queries that are in a rule.
