@@ -39,9 +39,9 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   cleanUp.defer(() => rm(folder, { recursive: true }));
   const demo = startChildNode(await namedNodeFolder(folder, "demo", {}), withoutModel, "start");
   cleanUp.defer(async () => void (await demo.stop()));
-  await demo.ready();
   const school = await startThreeNodes(cleanUp, folder);
   const [first, second, third] = school.nodes;
+  await demo.ready();
   const urls = school.nodes.map(({ url }) => url);
   const monitoring = await startMonitoring(cleanUp, folder, { cluster: urls, demo: [demo.url] });
   cleanUp.defer(keepSigningIn(first));
