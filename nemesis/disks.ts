@@ -10,6 +10,7 @@ import { promisify } from "node:util";
 /** Space for two large files, in addition to what a node keeps free. */
 const smallDiskBytes = 1_536 * 1024 ** 2;
 const ballastName = "ballast";
+const fillFailuresMax = 20;
 const markName = "LYCEUM_NEMESIS_MOUNTS";
 
 /** Whether this process has its own mounts, because `commandWithMounts` started it. */
@@ -45,10 +46,18 @@ export function unmount(folder: string): void {
 /** Takes all space of the disk except `bytesLeft`. The returned function frees it. */
 export async function fillDisk(disk: string, bytesLeft: number): Promise<() => void> {
   const file = join(disk, ballastName);
-  const { bavail, bsize } = fs.statfsSync(disk);
-  const bytes = Math.max(1, bavail * bsize - bytesLeft);
-  // A separate program does this, because this process must keep forwarding the nodes' bytes. If a node was faster, the
-  // program fails, but the disk is full anyway.
-  await promisify(execFile)("fallocate", ["--length", String(bytes), file]).catch(() => {});
-  return () => fs.rmSync(file, { force: true });
+  // If a node writes in the meantime, the ballast doesn't fit, and tmpfs gives all of it back. Then it grows in halves.
+  for (let filled = 0, failures = 0; ; ) {
+    const { bavail, bsize } = fs.statfsSync(disk);
+    const missing = bavail * bsize - bytesLeft;
+    if (missing <= 0) return () => fs.rmSync(file, { force: true });
+    const bytes = Math.ceil(missing / (failures === 0 ? 1 : 2) / bsize) * bsize;
+    try {
+      // A separate program does this, because this process must keep forwarding the nodes' bytes.
+      await promisify(execFile)("fallocate", ["--length", String(filled + bytes), file]);
+      filled += bytes;
+    } catch (error) {
+      if (++failures === fillFailuresMax) throw error;
+    }
+  }
 }
