@@ -19,7 +19,6 @@ import type { IdentityTables } from "./tables.ts";
 export { personErasureBegun, personExported, personMerged } from "./events.ts";
 export {
   addExternalPerson,
-  type ExternalIdentity,
   followExternalRoles,
   linkExternal,
   linkRefusals,
@@ -146,6 +145,8 @@ export interface SchoolSettings {
   /** Whether instructors can create courses too, not only admins. */
   readonly instructorsCreateCourses: boolean;
   readonly isDemo: boolean;
+  /** Milliseconds UTC. */
+  readonly setUpAt: number;
   /** The default time zone of courses, with its IANA name. */
   readonly timeZone: string;
   /** The default for people and for new courses. */
@@ -160,6 +161,7 @@ export async function schoolSettings(database: Database): Promise<SchoolSettings
     name: school.name,
     instructorsCreateCourses: school.instructors_create_courses,
     isDemo: school.demo,
+    setUpAt: school.set_up_at,
     timeZone: school.time_zone,
     language: school.language ?? "en",
   };
