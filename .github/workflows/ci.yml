@@ -30,6 +30,7 @@ jobs:
           # The oldest that the README promises. Lyceum brings its own.
           node-version: 20
           cache: npm
+      - run: .github/prepare-proofs.sh
       - run: .ci/run ${{ matrix.part }}
         env:
           # Only pull requests skip samples. On main, the commit before may have failed them.

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, globSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { reachableFrom, root } from "../architecture/imports.ts";
+import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { changedSince } from "./changes.ts";
 import { coveredBy, unaffectedBy } from "./samples.ts";
 
@@ -21,6 +22,21 @@ test("a change in a slice runs the sweeps over all operations, but no simulator 
     "parity",
     "read-cache",
   ]);
+});
+
+test("every proof has a sample in CI, or runs every night", () => {
+  const workflow = readFileSync(join(root, ".github/workflows/nightly.yml"), "utf8");
+  const nightly = workflow.match(/(?<=- proofs: ).+/g)?.flatMap((line) => line.split(" ")) ?? [];
+  assert.deepEqual(
+    proofFiles.filter(({ name, hasSample }) => !hasSample && !nightly.includes(name)).map(({ name }) => name),
+    [],
+    "Add them to the matrix in .github/workflows/nightly.yml.",
+  );
+  assert.deepEqual(
+    nightly.filter((name) => !proofFiles.some((proof) => proof.name === name)),
+    [],
+    "These proofs don't exist.",
+  );
 });
 
 test("a change in a guide or a test runs no sample", () => {

@@ -25,7 +25,7 @@ import { schemaKnown } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
-import { Refusal, failureTable } from "#kernel/declare/errors.ts";
+import { failureTable, Refusal } from "#kernel/declare/errors.ts";
 import { fixturePassword } from "#slices/identity/fixtures.ts";
 import { root } from "../../architecture/imports.ts";
 import { CannotRun } from "../needs.ts";
