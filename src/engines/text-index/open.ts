@@ -20,10 +20,10 @@ import type { IndexError, IndexFunctions, ThreadTask } from "./thread.ts";
 export interface TextIndexOptions {
   readonly folder: string;
   readonly clock?: Clock;
+  /** How long one search may take. */
+  readonly questionMsMax?: number;
 }
 
-/** How long one search may take. */
-const questionMsMax = 3_000;
 const questionsWaitingMax = 400;
 const loadStepsMax = 150;
 
@@ -35,7 +35,7 @@ type Far<Side extends Calls> = <Name extends keyof Side & string>(
 
 /** Opens the index of a folder at the first call. */
 export function openTextIndex(options: TextIndexOptions): TextIndex {
-  const { folder, clock = systemClock } = options;
+  const { folder, clock = systemClock, questionMsMax = 3_000 } = options;
   const file = join(folder, indexFileName);
   const waiting = new Set<() => void>();
   let knownPosition = -1;
