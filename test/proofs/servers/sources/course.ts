@@ -50,7 +50,7 @@ export async function askInBrowser(demo: Demo, courseId: string, question: strin
   const page = await demo.openAs("mira", `/courses/${courseId}/tutor`);
   await page.getByRole("textbox", { name: "Your question" }).fill(question);
   await page.getByRole("button", { name: "Send question" }).click();
-  return { page, source: page.locator(".chat-sources[data-main]").getByRole("link").first() };
+  return { page, source: page.getByRole("list", { name: "Sources" }).getByRole("link").first() };
 }
 
 /** Saves screenshots in `tmp/<name>`, and collects what is wrong with the pages. */
