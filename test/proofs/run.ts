@@ -11,7 +11,8 @@
  * It ends with a table. The exit status is 1 if a proof failed, or else 69 if one can't run on this machine.
  */
 import { parseArgs } from "node:util";
-import { isUnmetNeed } from "./needs.ts";
+import { MissingPrograms } from "#app/fleet/local/programs.ts";
+import { CannotRun } from "./needs.ts";
 import { proofFiles } from "./test-files/proof-files.ts";
 
 /** The options of every proof. */
@@ -64,8 +65,9 @@ async function outcomeOf(file: string): Promise<Outcome> {
     await proof.prove({ count, seed, print: (line) => console.log(`  ${line}`) });
     return "passed";
   } catch (error) {
-    console.error(isUnmetNeed(error) ? `  ${error.message}` : error);
-    return isUnmetNeed(error) ? "can't run" : "failed";
+    const isUnmetNeed = error instanceof CannotRun || error instanceof MissingPrograms;
+    console.error(isUnmetNeed ? `  ${error.message}` : error);
+    return isUnmetNeed ? "can't run" : "failed";
   }
 }
 

@@ -4,8 +4,8 @@ import { spawnSync } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findPrograms, type ProgramName } from "#app/fleet/local/programs.ts";
-import { CannotRun, isUnmetNeed } from "../needs.ts";
+import { findPrograms, MissingPrograms, type ProgramName } from "#app/fleet/local/programs.ts";
+import { CannotRun } from "../needs.ts";
 import type { ProofOptions } from "../run.ts";
 import { deploymentChecks } from "./containers/deployment-checks.ts";
 import { monitoringChecks } from "./monitoring/checks.ts";
@@ -47,7 +47,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
       await check({ scratch, run });
       print(`${name}: checked`);
     } catch (error) {
-      (isUnmetNeed(error) ? unmetNeeds : failures).push(
+      (error instanceof MissingPrograms ? unmetNeeds : failures).push(
         `${name}: ${error instanceof Error ? error.message : error}`,
       );
     } finally {
