@@ -337,7 +337,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
               ...(await jobFigures(store, clock.now())),
               ...(await fleet?.figures()),
               ...predictions?.value,
-              ...(await unlessUnavailable(runnerMetrics(store, kernel.services.slices))),
+              ...(await unlessUnavailable(runnerMetrics(store))),
               ...(await unlessUnavailable(backupFigures(store, paths))),
               ...helpers?.figures(),
               ...(cluster === null ? {} : await clusterFigures(kernel, await diskSpace())),

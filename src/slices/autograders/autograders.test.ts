@@ -119,12 +119,18 @@ test("nothing runs until an admin accepts a missing limit, and then students tak
   await settle();
   await submit("classmate", "classmate");
   assert.deepEqual([(await runOf("student", work)).state, orders], ["paused", []]);
-  const metrics = () => runnerMetrics(built.test.kernel.store, [autogradersSlice]);
+  const metrics = () => runnerMetrics(built.test.kernel.store);
   assert.deepEqual(await metrics(), { runner_ready: 0, test_runs_stalled: 2 });
   await send("admin", "acceptUnenforcedLimits", { limits: ["disk"] });
   await settle();
   assert.deepEqual(await metrics(), { runner_ready: 1, test_runs_stalled: 0 });
   assert.deepEqual(orders.map(({ files }) => /<<<(\w+)/.exec(files)?.[1]).slice(2), ["third", "second"]);
+});
+
+test("metrics don't fail before the update has created the tables", async (t) => {
+  const school = await openTestKernel({ slices: [] });
+  t.after(school.close);
+  assert.deepEqual(await runnerMetrics(school.kernel.store), {});
 });
 
 test("a run is repeated if the runner dies, and gets no score if it keeps dying", async () => {

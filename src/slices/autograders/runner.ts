@@ -3,8 +3,9 @@
 import { z } from "zod";
 import { RunnerStatus, SandboxLimit } from "#engines/sandbox/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
-import type { Contributors } from "#kernel/contributions/point.ts";
 import { hasRole, notByToken } from "#kernel/declare/policy.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
+import { hasMigration } from "#kernel/schema/has-migration.ts";
 import { isReady, runnerState, setRunnerState } from "./rows.ts";
 import { planCheck } from "./runs/queue.ts";
 import type { AutogradersTables } from "./tables.ts";
@@ -20,10 +21,10 @@ export function readinessOf(state: AutogradersTables["runner_state"]): z.output<
   return state.status.engine === null ? "missing" : "needs_admin";
 }
 
-/** For a node's `/metrics`. During a rolling update, this slice isn't in `slices` until its tables exist. */
-export async function runnerMetrics(store: Store, slices: Contributors): Promise<Record<string, number>> {
-  if (!slices.some(({ name }) => name === "autograders")) return {};
-  const { value } = await store.read(async (database) => {
+/** For a node's `/metrics`, which must also work while the node waits for the others to be updated. */
+export async function runnerMetrics(store: Store): Promise<Record<string, number>> {
+  const { value } = await store.read(async (database): Promise<Record<string, number>> => {
+    if (!(await hasMigration(database, "autograders/0001-first-tables"))) return {};
     const db = tablesOf<AutogradersTables>(database);
     const { count } = await db
       .selectFrom("test_runs")
@@ -42,7 +43,7 @@ export const getRunner = operation({
   input: z.strictObject({}),
   output: z.object({
     readiness: RunnerReadiness,
-    status: RunnerStatus.meta({ id: "TestRunnerStatus" }).nullable(),
+    status: RunnerStatus.extend({ problem: serverText }).meta({ id: "TestRunnerStatus" }).nullable(),
     accepted: z.array(SandboxLimit),
     isChecking: z.boolean(),
   }),

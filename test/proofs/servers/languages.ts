@@ -114,9 +114,10 @@ async function visit(
         if (!isPseudo || found.length > 0) await page.screenshot({ path: join(folder, file) });
       }
     }
-    // A sentence that the server could have translated is in a field that isn't a `serverText`.
+    // A sentence that the server could have translated is in a field that isn't a `serverText`. Generated questions, which
+    // quote the course, are its content and stay as they were stored.
     for (const text of await answered())
-      if (text.endsWith(".") && translator(language)(text) !== text) report(language, `in English: ${text}`);
+      if (text.endsWith(".") && !text.includes("?\n\n> ") && translator(language)(text) !== text) report(language, `in English: ${text}`);
     await profile.close();
     print(`${isPseudo ? "pseudo" : language}: ${ofPerson.length} pages as ${who ?? "a visitor"}`);
   }

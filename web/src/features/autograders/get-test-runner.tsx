@@ -32,7 +32,7 @@ function Runner({ readiness, status, isChecking }: ReadOutput<"autograders.getTe
       {engine === null ? (
         <Notice tone="warm" title={text("runner.notReady")}>
           <p>{text("runner.install")}</p>
-          <p className="soft" dir="ltr">
+          <p className="soft" dir="auto">
             {status.problem}
           </p>
         </Notice>
