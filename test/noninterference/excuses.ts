@@ -75,11 +75,9 @@ export const uncoveredTables: Excuses = {
     "moderation_backlog",
     "thread_answering",
     "skill_updates",
-    "waiting_pushes",
   ],
-  "They record emails, pushes and reminders, which the test compares as they are sent.": [
+  "They record emails and reminders, which the test compares as they are sent.": [
     "notification_mails",
-    "notification_pushes",
     "reminders",
   ],
   "They need LibreOffice or a transcription server, and are read with the policy of their material.": [

@@ -15,7 +15,7 @@ before(async () => {
 after(() => demo?.close());
 
 /**
- * For each page, its budget of JavaScript, and the reads that must wait for the person's role in the course. All others
+ * For each page, its budget of JavaScript, and the reads that must wait for the person's role in the course or its parts. All others
  * start immediately.
  */
 const mainPages = {
@@ -23,7 +23,10 @@ const mainPages = {
   "course-home-student": { kilobytesMax: 960, secondRound: ["get-course-progress"] },
   "contents-student": { kilobytesMax: 910, secondRound: [] },
   "work-student": { kilobytesMax: 910, secondRound: [] },
-  "assignment-to-do": { kilobytesMax: 1_120, secondRound: ["get-my-submission", "get-student-grades"] },
+  "assignment-to-do": {
+    kilobytesMax: 1_120,
+    secondRound: ["get-my-submission", "get-student-grades", "get-test-terms"],
+  },
   "grades-instructor": {
     // Drawing only the cells in view, the menus of columns and the calculation of totals take 40 of these.
     kilobytesMax: 990,

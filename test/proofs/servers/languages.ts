@@ -117,7 +117,8 @@ async function visit(
     // A sentence that the server could have translated is in a field that isn't a `serverText`. Generated questions, which
     // quote the course, are its content and stay as they were stored.
     for (const text of await answered())
-      if (text.endsWith(".") && !text.includes("?\n\n> ") && translator(language)(text) !== text) report(language, `in English: ${text}`);
+      if (text.endsWith(".") && !text.includes("?\n\n> ") && translator(language)(text) !== text)
+        report(language, `in English: ${text}`);
     await profile.close();
     print(`${isPseudo ? "pseudo" : language}: ${ofPerson.length} pages as ${who ?? "a visitor"}`);
   }

@@ -13,6 +13,9 @@ export const headStarts = [
           read("grades.getStudentGrades", { courseId }),
         ]);
     }),
+    read("courses.listFilledParts", { courseId }).then(async ({ parts }) => {
+      if (parts.includes("tests")) await read("autograders.getTestTerms", { assignmentId });
+    }),
     read("activities.getActivity", { activityId: assignmentId }),
     read("assignments.getAssignment", { assignmentId }),
     read("assignments.getRubric", { assignmentId }),

@@ -19,8 +19,8 @@ import type { TestsProps } from "./tests-frame.tsx";
 export function Scores({ assignment }: TestsProps) {
   const found = useRead("autograders.listTestScores", { assignmentId: assignment.assignmentId });
   return (
-    <section className="section" aria-labelledby="scores">
-      <h2 id="scores">{text("scores.title")}</h2>
+    <section className="section">
+      <h2>{text("scores.title")}</h2>
       <Loaded of={found}>
         {({ scores, hasTwoGraders }) =>
           scores.length === 0 ? (
