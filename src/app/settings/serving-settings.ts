@@ -1,6 +1,7 @@
 /** The settings for a node's folder, how people reach the node, and which networks it may call. */
 
 import { isIP } from "node:net";
+import { resolve } from "node:path";
 import { isNetwork } from "#base/net/network.ts";
 import { nonEmpty, port, setting, webOrigin } from "./setting.ts";
 
@@ -108,7 +109,7 @@ export const servingSettings = {
     summary: "The folder of a built web app. Default: the one built during installation.",
     takes: "the path of a folder",
     fallback: null,
-    parse: nonEmpty,
+    parse: (text) => nonEmpty(text) && resolve(text),
   }),
 } as const;
 

@@ -93,7 +93,8 @@ export const badFiles: readonly BadFile[] = [
     read,
     { gnomon: "page=1" },
   ),
-  file("Scan in fax format", "a.pdf", () => sample("tides-fax.pdf"), read, { harbors: "page=1" }),
+  // Its page is wider than it is high, so it counts as a slide.
+  file("Scan in fax format", "a.pdf", () => sample("tides-fax.pdf"), read, { harbors: "page=1&slide" }),
   file("Scan that is sideways", "a.pdf", () => pdfWith(sideways), read, { harbors: "page=1" }),
   file("Scan of an empty sheet", "a.pdf", () => pdfWith(blank), /No text.*sharper scan/),
   file(

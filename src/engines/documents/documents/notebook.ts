@@ -1,7 +1,7 @@
 /** Jupyter notebooks (nbformat 4): text, code, and the beginning of each output. */
-import { stripVTControlCharacters } from "node:util";
 import { Marked } from "marked";
 import { z } from "zod";
+import { withoutColors } from "#base/terminal-codes.ts";
 import { typedFormula } from "#shared/html/formulas.ts";
 import type { Viewer } from "#shared/html/legibility.ts";
 import { escaped, htmlOf } from "#shared/html/tree.ts";
@@ -131,7 +131,7 @@ function outputOf({ text, data, ename, evalue }: z.output<typeof Output>): strin
   const written = joined(data["text/markdown"] ?? data["text/latex"]);
   if (written !== "") return markdown.parse(written.slice(0, outputCharactersMax), { async: false });
   const error = ename === "" ? "" : `${ename}: ${evalue}`;
-  const all = stripVTControlCharacters(joined(text) + joined(data["text/plain"]) + error).trimEnd();
+  const all = withoutColors(joined(text) + joined(data["text/plain"]) + error).trimEnd();
   // A progress bar overwrites its line again and again.
   const lines = all.split("\n", outputLinesMax + 1).map((line) => line.trimEnd().split("\r").at(-1));
   const shown = lines.slice(0, outputLinesMax).join("\n").slice(0, outputCharactersMax).toWellFormed();

@@ -1,12 +1,7 @@
 /** The texts that an autograder writes. Students' code can write them too, and they are read in the server's own process. */
 import { runInNewContext } from "node:vm";
+import { withoutColors } from "#base/terminal-codes.ts";
 import { shortened, type TestOutput } from "../stored-values.ts";
-
-const escapeCharacter = "\u001b";
-/** Node's `stripVTControlCharacters` takes minutes for a text with many unfinished codes. */
-const terminalCode = new RegExp(`${escapeCharacter}(\\[[0-?]*[ -/]*[@-~]|\\(B)?`, "g");
-
-export const withoutColors = (text: string) => text.replace(terminalCode, "");
 
 /** For all HTML of one run. A few kilobytes of nested tags can otherwise block the server. */
 const convertMsMax = 250;

@@ -1,6 +1,7 @@
 /** Reads results.json. The format is at https://gradescope-autograders.readthedocs.io/en/latest/specs/. */
 
 import { z } from "zod";
+import { withoutColors } from "#base/terminal-codes.ts";
 import type { AutograderOutcome } from "#engines/sandbox/port.ts";
 import {
   noResults,
@@ -10,7 +11,7 @@ import {
   TestVisibility,
   textLengthFor,
 } from "../stored-values.ts";
-import { outputReader, withoutColors } from "./gradescope-output.ts";
+import { outputReader } from "./gradescope-output.ts";
 
 const pointsLimit = 1e6;
 
