@@ -22,6 +22,9 @@ jobs:
           - proofs: grading-browser grading-injection grading-load journey-deck journey-quiz pages
           - proofs: mutants properties
           - proofs: thorough
+          # CI only runs samples of these, always with the same seed.
+          - proofs: archive bad-files blobs-crash fuzz store-crash
+          - proofs: cluster-nemesis
           - proofs: documents
             apt: nginx
             root: true

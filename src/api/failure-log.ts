@@ -28,7 +28,7 @@ export function logFailure(
 
 /**
  * An overloaded node can't afford a line for each refusal. After the first few in a second, those that are alike share a
- * line, with a list of ids. Only rate-limited ones are then left out, so that one client can't fill the disk.
+ * line, with a list of ids. Only rate-limited ones are then left out.
  */
 export function groupingRefusals(log: Log, clock: Clock): Log {
   const groups = new Map<string, unknown[]>();

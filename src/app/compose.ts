@@ -18,12 +18,14 @@ import { createTokenSealer } from "#kernel/access/tokens.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { type Kernel, openKernel } from "#kernel/kernel.ts";
+import { pendingMigrations } from "#kernel/run/during-update.ts";
 import { runnerMetrics } from "#slices/autograders/api.ts";
 import { sealedAuthorityIn } from "#slices/cluster/api.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { predictionMetrics } from "#slices/predictions/api.ts";
 import { backUp } from "./backup/back-up.ts";
 import { backupFigures, notedAt } from "./backup/last-backup.ts";
+import { refuseUnfinishedRestore, removeScratchFolders } from "./backup/leftovers.ts";
 import { aboutAlone } from "./cluster/about.ts";
 import { admitRequests } from "./cluster/admit-request.ts";
 import { createAnnouncer } from "./cluster/announce.ts";
@@ -123,6 +125,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
   };
 
   try {
+    refuseUnfinishedRestore(paths.data);
     const isKeyThere = existsSync(paths.masterKey);
     const masterKey = await masterKeyAt({
       file: paths.masterKey,
@@ -155,6 +158,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
     });
     opened.push(() => store.close());
     store.cluster?.setStarting(true);
+    if (store.engine === "sqlite") await removeScratchFolders(paths.data);
     await untilSchoolIsHere(store, membership !== null, log);
     opened.push(watchForDeparture(store, clock, left.resolve));
     const { cluster } = store;
@@ -339,6 +343,9 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
               ...predictions?.value,
               ...(await unlessUnavailable(runnerMetrics(store))),
               ...(await unlessUnavailable(backupFigures(store, paths))),
+              ...(await unlessUnavailable(
+                pendingMigrations(store, slices).then((count) => ({ migrations_pending: count })),
+              )),
               ...helpers?.figures(),
               ...(cluster === null ? {} : await clusterFigures(kernel, await diskSpace())),
               ...(certificate === null

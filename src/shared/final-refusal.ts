@@ -3,6 +3,9 @@
 /** The node doesn't have the whole file of a command. Send both again, with the same key. */
 export const uploadMissing = "upload_missing";
 
+/** Not all nodes have the new version yet. Work that was saved offline must be sent again later. */
+export const schoolUpdating = "school_updating";
+
 /**
  * Whether the school itself has said no, so that the next try needs a new key. After anything else, this try or an earlier one
  * may have been done. `code` is "unknown" for the error page of a proxy or a hotel's network.
@@ -16,5 +19,10 @@ export function isFinalRefusal({
 }): boolean {
   // A proxy's limit on the size of files won't go away.
   if (code === "unknown") return status === 413;
-  return status >= 400 && status < 500 && ![401, 408, 429].includes(status) && code !== uploadMissing;
+  return (
+    status >= 400 &&
+    status < 500 &&
+    ![401, 408, 429].includes(status) &&
+    ![uploadMissing, schoolUpdating].includes(code)
+  );
 }

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { slices as released } from "#app/slices.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { refuseIfUpdating } from "#kernel/run/during-update.ts";
+import { pendingMigrations, refuseIfUpdating } from "#kernel/run/during-update.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildCourse } from "#slices/courses/fixtures.ts";
@@ -34,7 +34,7 @@ test("until the last node is updated, old features work and new ones say so, and
   const now = school.clock.now();
   const talk = { courseId, studentId: people.student.id, title: "Sextants", dueAt: now };
 
-  const refusal = { name: "Refusal", message: /being updated/ };
+  const refusal = { name: "Refusal", code: "school_updating", message: /being updated/ };
   await assert.rejects(school.must(token, "talks.listTalks", { courseId }), refusal);
   await assert.rejects(school.must(token, "talks.addTalk", talk), refusal);
   const fromOldLeader = await school.must(token, "talks.unknown", {}).catch((error: unknown) => error);
@@ -62,8 +62,10 @@ test("until the last node is updated, old features work and new ones say so, and
   await school.kernel.settle();
   assert.equal(run.mock.callCount(), 0);
 
+  assert.notEqual(await pendingMigrations(store, slices), 0);
   migrate.mock.restore();
   await store.migrate(migrationsOf(slices));
+  assert.equal(await pendingMigrations(store, slices), 0);
   await school.must(token, "talks.addTalk", talk);
   await school.kernel.settle();
   assert.notEqual(run.mock.callCount(), 0);

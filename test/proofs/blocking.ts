@@ -171,6 +171,7 @@ async function callEverything(
   print(
     `${calls} calls of ${operations.length} operations, of which ${accepted.size} succeeded at least once`,
   );
+  assert(accepted.size > operations.length / 2, "Most calls were refused, so little was measured.");
 }
 
 /**

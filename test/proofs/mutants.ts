@@ -81,6 +81,9 @@ async function failureOf(copy: string, test: string): Promise<string | null> {
     return null;
   } catch (error) {
     const { stdout = "" } = error as { readonly stdout?: string };
-    return /^\s*not ok \d+ - (.+)$/m.exec(stdout)?.[1] ?? "it does not even run";
+    const name = /^\s*not ok \d+ - (.+)$/m.exec(stdout)?.[1];
+    // Node reports a file that doesn't load under the file's name.
+    assert(name !== undefined && !name.endsWith(test), `${test} loads and runs:\n${stdout}`);
+    return name;
   }
 }

@@ -219,3 +219,30 @@ tests:
           - { labels: '{alertname="LyceumScansFailing",namespace="bad"}', value: 1 }
           - { labels: '{alertname="LyceumScansBehind",namespace="bad"}', value: 1 }
           - { labels: '{alertname="LyceumProviderFailing",namespace="bad"}', value: 1 }
+
+  - name: Failures come in a burst, or rarely at a quiet school. An update is left unfinished, and another takes ten minutes.
+    interval: 1m
+    input_series:
+      - series: lyceum_test_runs_total{namespace="burst",outcome="lost"}
+        values: 0 0 300 600 900x55
+      - series: lyceum_test_runs_total{namespace="quiet",outcome="lost"}
+        values: 3x19 6x19 9x19
+      - series: lyceum_model_call_duration_seconds_count{namespace="quiet",outcome="unauthorized"}
+        values: 3x19 6x19 9x19
+      - series: lyceum_migrations_pending{namespace="unfinished"}
+        values: 33x59
+      - series: lyceum_background_failures_total{namespace="unfinished"}
+        values: 0+1x59
+      - series: lyceum_migrations_pending{namespace="finished"}
+        values: 0x35 33x10 0x12
+      - series: lyceum_background_failures_total{namespace="finished"}
+        values: 0x35 0+1x10 10x12
+    promql_expr_test:
+      - expr: count by (alertname, namespace) (ALERTS{alertstate="firing",severity="warning"})
+        eval_time: 46m
+        exp_samples:
+          - { labels: '{alertname="LyceumRunnerFailing",namespace="burst"}', value: 1 }
+          - { labels: '{alertname="LyceumRunnerFailing",namespace="quiet"}', value: 1 }
+          - { labels: '{alertname="LyceumChatModelFailing",namespace="quiet"}', value: 1 }
+          - { labels: '{alertname="LyceumUpdateUnfinished",namespace="unfinished"}', value: 1 }
+          - { labels: '{alertname="LyceumBackgroundWorkFailing",namespace="unfinished"}', value: 1 }

@@ -35,6 +35,7 @@ const helpTexts: Readonly<Record<string, string>> = {
   backup_failure_timestamp_seconds: "When a backup last failed. 0 if this node knows of none.",
   backup_expected_since_timestamp_seconds:
     "When the school was set up. Missing in a demo, and on PostgreSQL until lyceum backup has run.",
+  migrations_pending: "Changes to the database that wait until every node has this version.",
   bus_connected: "1 while messages to other nodes get through.",
   store_writers_open: "Open connections to PostgreSQL for commands.",
   store_readers_open: "Open connections to PostgreSQL's primary for reads.",

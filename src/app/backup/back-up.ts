@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Blobs } from "#engines/blobs/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
@@ -12,6 +12,7 @@ import { migrationsInFile } from "#engines/store/sqlite/schema/peek.ts";
 import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
 import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import { type ArchiveEntry, writeArchive } from "./archive.ts";
+import { scratchFolderIn } from "./leftovers.ts";
 import {
   backupFormat,
   blobName,
@@ -33,7 +34,7 @@ export interface BackupSource {
 
 /** Yields the backup. The manifest comes last, so an archive without it is incomplete. */
 export async function* backUp(source: BackupSource): AsyncGenerator<Uint8Array> {
-  const scratch = await mkdtemp(join(source.scratchFolder, "backup-"));
+  const scratch = await scratchFolderIn(source.scratchFolder);
   try {
     yield* writeArchive(entriesOf(source, join(scratch, databaseName)), source.now);
   } finally {

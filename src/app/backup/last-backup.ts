@@ -23,7 +23,11 @@ export async function noteInDatabase(store: Store, note: BackupNote, at: number)
 }
 
 /** Milliseconds UTC, or null if it never happened. */
-export async function notedAt(store: Store, paths: DataPaths, note: BackupNote): Promise<number | null> {
+export async function notedAt(
+  store: Pick<Store, "read" | "engine">,
+  paths: DataPaths,
+  note: BackupNote,
+): Promise<number | null> {
   if (store.engine === "postgres")
     return (await store.read((database) => subscriberPosition(database, marks[note]))).value;
   const at = Date.parse(await readFile(paths[note], "utf8").catch(() => ""));

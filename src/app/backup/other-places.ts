@@ -4,8 +4,7 @@
  */
 
 import { randomUUID } from "node:crypto";
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdir, rm } from "node:fs/promises";
 import { sql } from "kysely";
 import { folderBucket } from "#engines/blobs/bucket/folder.ts";
 import { hasClosed, readMove, saveMove } from "#engines/store/move/move-table.ts";
@@ -25,6 +24,7 @@ import { RowCopy, type RowSource, rowSource } from "../move/row-copy.ts";
 import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { slices } from "../slices.ts";
+import { scratchFolderIn } from "./leftovers.ts";
 import type { Manifest } from "./manifest.ts";
 
 type Progress = (text: string) => void;
@@ -33,7 +33,7 @@ type Progress = (text: string) => void;
 export async function scratchSchool(config: Config, cleanUp: AsyncDisposableStack): Promise<Config> {
   const { data: parent, masterKey } = dataPathsOf(config);
   await mkdir(parent, { recursive: true, mode: 0o700 });
-  const data = await mkdtemp(join(parent, "backup-"));
+  const data = await scratchFolderIn(parent);
   cleanUp.defer(() => rm(data, { recursive: true, force: true }));
   return { ...config, data, masterKey, databaseUrl: null, blobsUrl: null, logArchive: null };
 }

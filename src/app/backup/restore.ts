@@ -19,6 +19,7 @@ import {
 import { countRows } from "#engines/store/sqlite/snapshots/snapshot-counts.ts";
 import { type ArchiveEntry, readArchive } from "./archive.ts";
 import { archiveIn, type BackupFile, keyOfBackup } from "./backup-file.ts";
+import { restoreDraftIn } from "./leftovers.ts";
 import { backupFormat, blobName, databaseName, Manifest, manifestName, migrationsName } from "./manifest.ts";
 
 /** The backup can't be restored, or not here. The message says what to do. */
@@ -74,7 +75,7 @@ export async function restoreBackup(
   // The files of a plain backup are converted later, when the school has shown that it has the right key.
   const key = await keyOfBackup(file);
   await mkdir(folders.data, { recursive: true, mode: 0o700 });
-  const draft = join(folders.data, ".restoring");
+  const draft = restoreDraftIn(folders.data);
   try {
     const manifest = await unpack(file, onBytes, async ({ name, content }) => {
       const target = placeOf(draft, name);

@@ -9,6 +9,8 @@ import { present } from "#base/assert.ts";
 import { systemClock } from "#base/clock.ts";
 import { systemRandom } from "#base/random.ts";
 import { fixedKeys, type Key } from "#engines/encryption/keys.ts";
+import { Unavailable } from "#engines/errors.ts";
+import { isStorageFault } from "#engines/store/sqlite/storage-fault.ts";
 import { currentKey } from "#kernel/encryption/current-key.ts";
 import { backUp } from "../backup/back-up.ts";
 import { encryptBackup } from "../backup/backup-file.ts";
@@ -83,8 +85,20 @@ async function writeBackup(config: Config, target: string, say: (text: string) =
   } catch (error) {
     progress.end();
     await rm(draft, { force: true });
-    throw error;
+    throw explained(error, target, paths.data);
   }
+}
+
+function explained(error: unknown, target: string, data: string): unknown {
+  if (isStorageFault(error))
+    return new Unavailable(
+      `No backup was created (${error.message}). Check the free space in ${dirname(target)}, and in ${data}, which needs room for a copy of the database.`,
+    );
+  if (error instanceof Error && "code" in error && error.code === "ECONNRESET")
+    return new Unavailable(
+      "No backup was created, because the node or its storage broke it off. Read the node's log, or run: lyceum doctor",
+    );
+  return error;
 }
 
 async function openToRead(config: Config, cleanUp: AsyncDisposableStack) {

@@ -10,8 +10,10 @@ import { test } from "node:test";
 import { saveMove } from "#engines/store/move/move-table.ts";
 import { createTestDatabase } from "#engines/store/testing/postgres-cluster.ts";
 import { migrationsOf } from "#kernel/tables.ts";
+import { noteInFolder } from "../backup/last-backup.ts";
 import { openOwnStore } from "../move/places.ts";
 import { readConfig } from "../settings/config.ts";
+import { dataPathsOf } from "../settings/data-paths.ts";
 import { withoutModel } from "../testing/environment.ts";
 import { backup } from "./backup.ts";
 import { examine } from "./doctor.ts";
@@ -34,6 +36,20 @@ test("a port in use is only blamed on another program if the node can't be runni
 
   assert.match((await saidWith(null)) ?? "", /used by another program/);
   assert.match((await saidWith(database.url)) ?? "", /fine if this node is running/);
+});
+
+test("doctor warns about an unfinished update, and about a failed backup until one succeeds", async () => {
+  await using cleanUp = new AsyncDisposableStack();
+  const data = await mkdtemp(join(tmpdir(), "lyceum-doctor-"));
+  cleanUp.defer(() => rm(data, { recursive: true }));
+  const { config } = readConfig({ flags: { data }, environment: withoutModel, file: null });
+  await (await openOwnStore(config, cleanUp)).migrate(migrationsOf([]));
+  const said = async () => JSON.stringify(await examine(config));
+
+  await noteInFolder(dataPathsOf(config), "lastBackupFailure", 5_000);
+  assert.match(await said(), /hasn't been updated.*The last backup failed/);
+  await noteInFolder(dataPathsOf(config), "lastBackup", 6_000);
+  assert.doesNotMatch(await said(), /The last backup failed/);
 });
 
 for (const engine of ["sqlite", "postgres"] as const)

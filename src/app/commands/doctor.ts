@@ -4,6 +4,8 @@ import { stat } from "node:fs/promises";
 import { archiveFinding, verifyDataFolder } from "#engines/store/sqlite/verify.ts";
 import { findOpening } from "#kernel/access/restored-copy.ts";
 import { countOpenJobs } from "#kernel/jobs/job-admin.ts";
+import { pendingMigrations } from "#kernel/run/during-update.ts";
+import { notedAt } from "../backup/last-backup.ts";
 import { clusterFindings } from "../cluster/folder-findings.ts";
 import { askRunningNode, isNodeRunning } from "../control-socket.ts";
 import { encryptionFindings } from "../encryption/findings.ts";
@@ -17,6 +19,7 @@ import { embedderFinding } from "../open-embedder.ts";
 import { type Config, ConfigError, describeConfig, type Provenance } from "../settings/config.ts";
 import { contentHostFindings } from "../settings/content-host.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { slices } from "../slices.ts";
 import { type DatabaseState, databaseState } from "./database-state.ts";
 import { fileFindings } from "./file-findings.ts";
 import { certificateFindings, clockFinding, folderFindings, portFinding } from "./machine-findings.ts";
@@ -55,7 +58,7 @@ export async function examine(config: Config): Promise<Finding[]> {
     ...(config.logArchive !== null && config.databaseUrl === null && existsSync(paths.store)
       ? [archiveFinding(paths.store, config.logArchive)]
       : []),
-    ...(isSchool ? [...(await closedFindings(config)), ...(await jobFindings(config))] : []),
+    ...(isSchool ? [...(await closedFindings(config)), ...(await upkeepFindings(config))] : []),
     ...(isSchool ? await fileFindings(config, () => readSchool(config)) : []),
     ...("problem" in state ? [] : [await keyFinding(config, paths.masterKey, isSchool)]),
     ...(isSchool ? await encryptionFindings(config, () => readSchool(config)) : []),
@@ -135,20 +138,32 @@ async function closedSince(config: Config): Promise<number | null> {
   }
 }
 
-/** Failed jobs wait for an admin, who may never open the Jobs page. */
-async function jobFindings(config: Config): Promise<readonly Finding[]> {
-  const parked = await readSchool(config)
-    .then((store) => store.read(countOpenJobs).finally(() => store.close()))
-    .then(({ value }) => value.parked)
+/** What waits for an admin, who may have no monitoring and never open the Jobs page. */
+async function upkeepFindings(config: Config): Promise<readonly Finding[]> {
+  const messages: string[] = [];
+  try {
+    await using cleanUp = new AsyncDisposableStack();
+    const reader = cleanUp.adopt(await readSchool(config), (each) => each.close());
+    const store = { ...reader, engine: config.databaseUrl === null ? "sqlite" : "postgres" } as const;
+    if ((await pendingMigrations(store, slices)) > 0)
+      messages.push(
+        "The database hasn't been updated to this version. To finish the update, start this version on every node.",
+      );
+    const { parked } = (await store.read(countOpenJobs)).value;
+    if (parked > 0)
+      messages.push(
+        `${parked === 1 ? "1 job has" : `${parked} jobs have`} failed. See why under School > Jobs, or with: lyceum system list-jobs --state parked`,
+      );
+    const paths = dataPathsOf(config);
+    const failedAt = (await notedAt(store, paths, "lastBackupFailure")) ?? 0;
+    if (failedAt > ((await notedAt(store, paths, "lastBackup")) ?? 0))
+      messages.push(
+        `The last backup failed on ${new Date(failedAt).toISOString()}. To see why, run lyceum backup again.`,
+      );
+  } catch {
     // Another finding is about stores that can't be read.
-    .catch(() => 0);
-  if (parked === 0) return [];
-  return [
-    {
-      level: "warn",
-      message: `${parked === 1 ? "1 job has" : `${parked} jobs have`} failed. See why under School > Jobs, or with: lyceum system list-jobs --state parked`,
-    },
-  ];
+  }
+  return messages.map((message) => ({ level: "warn", message }));
 }
 
 function readSchool(config: Config) {

@@ -14,10 +14,20 @@ export async function refuseIfUpdating(
   { store, slices }: { readonly store: Pick<Store, "read">; readonly slices: readonly Slice[] },
   error: unknown,
 ): Promise<never> {
-  if (error instanceof Error && (missingSchema.test(error.message) || missingOperation.test(error.message)))
-    await store.read(async (database) => {
-      for (const { name } of migrationsOf(slices))
-        if (!(await hasMigration(database, name))) throw beingUpdated();
-    });
-  throw error;
+  const isMissing =
+    error instanceof Error && (missingSchema.test(error.message) || missingOperation.test(error.message));
+  throw isMissing && (await pendingMigrations(store, slices)) > 0 ? beingUpdated() : error;
+}
+
+/** How many migrations of this version haven't run yet. Always 0 on PostgreSQL. */
+export async function pendingMigrations(
+  store: Pick<Store, "read">,
+  slices: readonly Slice[],
+): Promise<number> {
+  const { value } = await store.read(async (database) => {
+    let count = 0;
+    for (const { name } of migrationsOf(slices)) if (!(await hasMigration(database, name))) count++;
+    return count;
+  });
+  return value;
 }

@@ -6,6 +6,7 @@
 import type { Clock } from "#base/clock.ts";
 import { asCaller, background } from "#engines/caller.ts";
 import { DatabaseDown } from "#engines/errors.ts";
+import { counter } from "#engines/telemetry/measurements.ts";
 import { untraced } from "#engines/telemetry/spans.ts";
 
 export interface WorkLoopOptions {
@@ -26,6 +27,11 @@ export interface WorkLoop {
   /** Stops after the current step. */
   close(): Promise<void>;
 }
+
+const countFailure = counter(
+  "background_failures_total",
+  "Failed steps of schedules, subscribers and other loops. They are retried at least once a minute.",
+);
 
 const retryMsMin = 1_000;
 export const retryMsMax = 60_000;
@@ -49,7 +55,10 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
       } catch (error) {
         delayMs = Math.min(retryMsMax, retryMsMin * 2 ** failures);
         failures += 1;
-        if (!(error instanceof DatabaseDown)) failed(error, delayMs);
+        if (!(error instanceof DatabaseDown)) {
+          countFailure({});
+          failed(error, delayMs);
+        }
         // Signals also wait for the retry, so that a failing step doesn't run all the time.
         woken = false;
       }

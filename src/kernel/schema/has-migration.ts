@@ -1,6 +1,7 @@
 /** During an upgrade, new code runs on the old schema until every voter has the new version. */
 import { PostgresAdapter } from "kysely";
 import { appliedMigrations, type Database, tablesOf } from "#engines/store/port.ts";
+import { schoolUpdating } from "#shared/final-refusal.ts";
 import { Refusal } from "../declare/errors.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 
@@ -23,5 +24,5 @@ export async function hasMigration(database: Database, name: string): Promise<bo
 
 /** For what needs a migration that hasn't run. It isn't `Unavailable`, because retrying or another node won't help. */
 export function beingUpdated(): Refusal {
-  return new Refusal("failed_precondition", "The school is being updated. Try again when that's done.");
+  return new Refusal(schoolUpdating, "The school is being updated. Try again when that's done.");
 }

@@ -71,6 +71,10 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const pseudoPages = all.filter(
     (each) => isWanted("pseudo") || isWanted(each.name) || (isWanted("pseudo-main") && main.includes(each)),
   );
+  assert(
+    pseudoPages.length > 0 || ["scans", ...languages.slice(1)].some(isWanted),
+    "LYCEUM_PROOF_ONLY names no part of this proof.",
+  );
   problems.push(...(await visit(demo, pseudoPages, { language: "de", isPseudo: true }, print)));
   for (const language of languages.slice(1).filter(isWanted))
     problems.push(...(await visit(demo, main, { language, isPseudo: false }, print)));

@@ -119,6 +119,13 @@ groups:
         annotations:
           summary: "{{ $value }} requests on {{ $labels.instance }} are waiting for the database"
           runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumdatabaseslow"
+      - alert: LyceumUpdateUnfinished
+        expr: max by (namespace) (lyceum_migrations_pending) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: Some nodes still have the old version, so requests may be refused
+          runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumupdateunfinished"
       - alert: LyceumLogArchiveFailing
         expr: lyceum_store_log_archive_failing == 1
         for: 15m
@@ -168,6 +175,13 @@ groups:
         annotations:
           summary: "{{ $value }} jobs have failed and wait for an admin"
           runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumjobsparked"
+      - alert: LyceumBackgroundWorkFailing
+        expr: rate(lyceum_background_failures_total[5m]) > 0
+        for: 20m
+        labels: { severity: warning }
+        annotations:
+          summary: Background work keeps failing on {{ $labels.instance }}
+          runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumbackgroundworkfailing"
       - alert: LyceumDeliveryFailing
         expr: max by (namespace, destination) (lyceum_delivery_failing) == 1
         for: 30m
@@ -195,9 +209,10 @@ groups:
           runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumrunnerunavailable"
       - alert: LyceumRunnerFailing
         expr: |
-          sum by (namespace) (rate(lyceum_test_runs_total{outcome="lost"}[15m]))
-          / sum by (namespace) (rate(lyceum_test_runs_total[15m])) > 0.25
-        for: 20m
+          sum by (namespace) (rate(lyceum_test_runs_total{outcome="lost"}[1h]))
+          / sum by (namespace) (rate(lyceum_test_runs_total[1h])) > 0.25
+          and sum by (namespace) (increase(lyceum_test_runs_total{outcome="lost"}[1h])) >= 3
+        for: 5m
         labels: { severity: warning }
         annotations:
           summary: The runner loses {{ $value | humanizePercentage }} of its runs
@@ -234,9 +249,10 @@ groups:
     rules:
       - alert: LyceumChatModelFailing
         expr: |
-          sum by (namespace) (rate(lyceum_model_call_duration_seconds_count{outcome!~"ok|canceled"}[15m]))
-          / sum by (namespace) (rate(lyceum_model_call_duration_seconds_count[15m])) > 0.25
-        for: 15m
+          sum by (namespace) (rate(lyceum_model_call_duration_seconds_count{outcome!~"ok|canceled"}[1h]))
+          / sum by (namespace) (rate(lyceum_model_call_duration_seconds_count[1h])) > 0.25
+          and sum by (namespace) (increase(lyceum_model_call_duration_seconds_count{outcome!~"ok|canceled"}[1h])) >= 3
+        for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to the chat model fail"

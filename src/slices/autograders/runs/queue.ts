@@ -164,6 +164,8 @@ const running: Omit<
     if (order === null) return { results: noResults, error: "" };
     if (order.waitsForBuild) return { results: null, error: "" };
     await save({ edition: order.autograder.edition });
+    // Adding 0 starts the series, so that Prometheus sees the first loss as an increase.
+    countRun({ outcome: "lost" }, 0);
     try {
       const results = await runTests({ services, runner, signal }, order);
       countRun({ outcome: "finished" });

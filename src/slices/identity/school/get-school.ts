@@ -59,7 +59,8 @@ export const getSchool = operation({
       isSetUp: true,
       isDemo: school.demo,
       instructorsCreateCourses: school.instructors_create_courses,
-      allowsAssistants: school.allows_assistants,
+      // The column is missing until the update from 0.3 is finished, and no one could sign in.
+      allowsAssistants: school.allows_assistants ?? false,
       twoStepRequiredFor: school.two_step_required_for,
       demoAccounts: demoPeople.map(({ name, email, roles }) => ({ name, email, roles })),
       missingDemoCourses: school.missing_demo_courses ?? [],

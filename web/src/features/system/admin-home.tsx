@@ -9,7 +9,8 @@ import { Badge, bytesText, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
-const backupAgeMsMax = 7 * 24 * 3_600_000;
+/** The same as for the alert LyceumBackupTooOld. */
+const backupAgeMsMax = 36 * 3_600_000;
 const failedJobsMax = 50;
 const tones = { good: "good", off: undefined, bad: "danger" } as const;
 
