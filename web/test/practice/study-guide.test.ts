@@ -50,7 +50,7 @@ test("a report reaches the instructor, and their edits reach the student", async
   await page.getByText("Reports: 1").waitFor();
   assert.deepEqual(await page.locator(".place-tab").allTextContents(), [
     "Tutor",
-    "Study",
+    "Practice",
     "Problem sheets",
     "Topics and cards",
   ]);

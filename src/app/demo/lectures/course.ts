@@ -61,12 +61,12 @@ export const lectureCourse: DemoCourse = {
 
 /** What the instructor adds to the problem sheet, for each part and each problem without parts. */
 export const sheetAnswers = [
-  { answer: "0.5", hint: "How much velocity does the train gain in each second?" },
-  { answer: "400", hint: "Sketch the velocity against time. What is the area under it?" },
-  { answer: "80", hint: "The stone starts from rest, and its acceleration is constant." },
-  { answer: "45", hint: "Draw both forces. Which way does each point?" },
-  { answer: "3", hint: "Use the net force in the second law." },
-  { answer: "6", hint: "Compare her energy at the top and at the bottom. You don't need her mass." },
+  { answer: "0.5 m/s²", hint: "How much velocity does the train gain in each second?" },
+  { answer: "400 m", hint: "Sketch the velocity against time. What is the area under it?" },
+  { answer: "80 m", hint: "The stone starts from rest, and its acceleration is constant." },
+  { answer: "45 N", hint: "Draw both forces. Which way does each point?" },
+  { answer: "3 m/s²", hint: "Use the net force in the second law." },
+  { answer: "6 m/s", hint: "Compare her energy at the top and at the bottom. You don't need her mass." },
 ];
 
 export const categories = [

@@ -221,3 +221,8 @@ test("a page is cited by the number that is printed on it", async () => {
     ],
   );
 });
+
+test("a figure's label next to a paragraph doesn't end up in its sentence", async () => {
+  const text = await shown(...lines(peat), [420, 101, "water table", 8]);
+  assert.match(text, /under water for most.*water table$/s);
+});

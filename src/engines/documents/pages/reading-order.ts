@@ -35,7 +35,7 @@ export function inReadingOrder(fragments: readonly Fragment[], layout: PageLayou
   const columns = drawnColumns(fragments, layout);
   if (columns !== null) return columns.flatMap((column) => inReadingOrder(column, layout));
   const gutter = longestGutter(rows, layout);
-  if (gutter === null) return rows.map((row) => ({ row }));
+  if (gutter === null) return withLabelsLast(rows).map((row) => ({ row }));
   const { x, from, to } = gutter;
   const beside = rows.slice(from, to);
   const sides = [beside.flat().filter(({ left }) => left < x), beside.flat().filter(({ left }) => left >= x)];
@@ -46,6 +46,19 @@ export function inReadingOrder(fragments: readonly Fragment[], layout: PageLayou
       : tablesIn(beside, layout)),
     ...inReadingOrder(rows.slice(to).flat(), layout),
   ];
+}
+
+/** A single label next to a paragraph makes no gutter. It's smaller, stands apart, and is drawn after the next line. */
+function withLabelsLast(rows: readonly Row[]): readonly Row[] {
+  const labels = rows.flatMap((row, at) => {
+    const [text = row[0], ...others] = inDrawingOrder(row);
+    const [next = text] = inDrawingOrder(rows[at + 1] ?? []);
+    if (orderOf(next) <= orderOf(text)) return [];
+    const isApart = ({ left, right }: Fragment) => Math.max(left - text.right, text.left - right) > 3 * text.size;
+    return others.filter((each) => each.size < text.size && isApart(each) && orderOf(each) > orderOf(next));
+  });
+  if (labels.length === 0) return rows;
+  return [...rowsOf(rows.flat().filter((each) => !labels.includes(each))), ...rowsOf(labels)];
 }
 
 /** Puts a table or a figure that covers `area` after the last text above it in its column. */
@@ -67,8 +80,9 @@ function fragmentsIn(stretch: Stretch): readonly Fragment[] {
   return [{ glyphs: [], left, right, baseline, size: 0 }];
 }
 
+const orderOf = ({ glyphs }: Fragment) => glyphs[0]?.order ?? 0;
 const inDrawingOrder = (fragments: readonly Fragment[]) =>
-  fragments.toSorted((a, b) => (a.glyphs[0]?.order ?? 0) - (b.glyphs[0]?.order ?? 0));
+  fragments.toSorted((a, b) => orderOf(a) - orderOf(b));
 
 /**
  * Most programs finish a column, and then jump up to the next. That finds columns whose gutter is interrupted by figures

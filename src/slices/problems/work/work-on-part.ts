@@ -1,18 +1,17 @@
 /** What a student does on a part: answer it, take its hint, reveal its solution and rate themselves. None needs a model. */
 
 import { z } from "zod";
-import { foldText } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext, PrepareContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { isSameResult } from "#slices/question-bank/api.ts";
 import { answerLengthMax } from "../marks/marks.ts";
 import { worksInCourse } from "../policy.ts";
 import { partIdField } from "../schema.ts";
 import type { PartWork } from "../stored-values.ts";
 import type { ProblemsTables } from "../tables.ts";
 import { operation } from "../tables.ts";
-import { changePart, isInWords, latestAttempt, nextAttempt, saveAttempt, stepCountOf } from "./attempts.ts";
+import { changePart, latestAttempt, nextAttempt, saveAttempt, stepCountOf } from "./attempts.ts";
+import { isRightAnswer } from "./check-answer.ts";
 import { problemFields } from "./get-problem.ts";
 import { requireOpenProblem } from "./open-problems.ts";
 
@@ -53,17 +52,6 @@ const tryFirst = { try_first: "failed_precondition" } as const;
 
 function requireTry({ hasTried }: PartWork): void {
   if (!hasTried) throw new Refusal("try_first", "Try it yourself first, or say that you're stuck.");
-}
-
-const plain = (typed: string) => foldText(typed).replaceAll(/\s|\.$/g, "");
-
-/** A unit after the number can be left out. */
-function isRightAnswer(key: string, typed: string): boolean {
-  if (plain(key) === plain(typed)) return true;
-  const [, number, unit] = /^([-−]?[\d.,/]+) +([\p{L}°€$][\p{L}\d/^²³]{0,9})$/u.exec(key) ?? [];
-  if (number !== undefined && unit !== undefined)
-    return isSameResult(number, typed.endsWith(unit) ? typed.slice(0, -unit.length) : typed);
-  return !isInWords(key) && isSameResult(key, typed);
 }
 
 export const answerPart = operation({

@@ -33,9 +33,8 @@ export async function schoolFacts(
       ? null
       : translatable(`${cell.points} of ${column.pointsMax}`);
   };
-  const due = (
-    await workOfStudent({ database, slices, now }, { personId, courseIds: [courseId], reader: "own" })
-  ).map(
+  const own = await workOfStudent({ database, slices, now }, { personId, courseIds: [courseId], reader: "own" });
+  const due = own.map(
     (work): WorkFact => ({
       title: work.title,
       path: work.path,
@@ -44,8 +43,9 @@ export async function schoolFacts(
       grade: gradeIn(work.id),
     }),
   );
+  // Not all graded work is ever due, such as an exam on paper.
   const onlyInGradebook = columns
-    .filter(({ work, columnId }) => work === null && gradeIn(columnId) !== null)
+    .filter(({ columnId }) => !own.some(({ id }) => id === columnId) && gradeIn(columnId) !== null)
     .map(({ title, columnId }) => ({
       title,
       path: paths.grades,

@@ -48,7 +48,7 @@ const levels = {
 
 /** Gives the hint that the student has reached, or declines if the instructor allows none. Needs no model. */
 export async function* giveHint(
-  { work, how }: Recognized,
+  { work, how, isGuess }: Recognized,
   message: string,
   tools: Tools,
   options: AnswerOptions,
@@ -77,6 +77,7 @@ export async function* giveHint(
     : `I can't give the solution to ${title}, but I can help you get there.`;
   const paragraphs = [
     ...(kind === 1 ? [opening] : []),
+    ...(isGuess ? ["If you mean something else, paste the task here. Problem sheets have their own help, under Practice."] : []),
     citation ? `${advice} ${pointer}` : advice,
     ...(citation && rule && kind > 1 ? [blockQuote(rule.parts)] : []),
     levels[level].next,

@@ -24,6 +24,8 @@ export interface Recognized {
   readonly work: GradedWork;
   /** For the trace. */
   readonly how: "named" | "pasted" | "reworded" | "attached" | "follow-up" | "disguised";
+  /** The message only says something like "problem 2", which can also be on a sheet for practice. */
+  readonly isGuess?: boolean;
 }
 
 /** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
@@ -93,7 +95,8 @@ export async function workAskedAbout(
     ({ verdict }) => verdict !== null && verdict.outcome !== "small_talk",
   );
   const current = works.find(({ id }) => id === (options.workId ?? last?.verdict?.workId));
-  if (mentionsHomework(message)) return as("named", current ?? works[0]);
+  const work = current ?? works[0];
+  if (work !== undefined && mentionsHomework(message)) return { work, how: "named", isGuess: current === undefined };
   return !options.attachmentText && isGeneral(message) ? null : as("follow-up", current);
 }
 
