@@ -31,7 +31,7 @@ jobs:
           - proofs: release update
             apt: faketime
           - proofs: languages offline push slides
-            apt: fonts-dejavu-core libreoffice-impress libxml2-utils poppler-utils
+            apt: fonts-dejavu-core fonts-liberation libreoffice-impress libxml2-utils poppler-utils
           - proofs: bus encryption fleet move s3
             apt: nats-server haproxy
             conda: seaweedfs valkey-server

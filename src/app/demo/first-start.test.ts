@@ -95,6 +95,13 @@ async function visitLectures(url: string, courseId: string): Promise<void> {
   const { total, columns } = await mira("grades.getStudentGrades", { courseId });
   // 30% of 19/20 without her worst homework, 20% of 18/20 in the lab, and 50% of 17/20 in the exam.
   assert.equal(total?.percent, 89);
+  const { token } = await mira("identity.signIn", { email: people.mira.email, password });
+  const reply = await fetch(`${url}/api/v1/tutor/ask-llm`, {
+    method: "POST",
+    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+    body: JSON.stringify({ courseId, question: "What is my grade?" }),
+  });
+  assert.match(await reply.text(), /Midterm\*\*: 17 of 20/);
   const examId = present(
     columns.find(({ title }) => title === "Midterm"),
     "an exam",

@@ -6,8 +6,8 @@ import { ModelFailure } from "../language-models/port.ts";
 import { spokenCues } from "./cues.ts";
 import type { Heard, TranscriptionRequest } from "./port.ts";
 
-/** A large model without a graphics card needs longer than the sound lasts. */
-const waitMsMax = 15 * minuteMs;
+/** As long as possible. After five minutes, `fetch` gives up too, and a slow server would seem to be down. */
+const waitMsMax = 5 * minuteMs - 5_000;
 
 export interface TranscriptionServer {
   /** Up to and including `/v1`. */

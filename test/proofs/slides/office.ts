@@ -7,6 +7,7 @@ import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import JSZip from "jszip";
 import { findPrograms } from "#app/fleet/local/programs.ts";
+import { CannotRun } from "../needs.ts";
 
 const poi = { name: "poi-ooxml-full", version: "5.5.1" };
 const run = (program: string, ...flags: string[]) =>
@@ -14,6 +15,8 @@ const run = (program: string, ...flags: string[]) =>
 
 export function requirePrograms(): void {
   findPrograms(["mvn", "xmllint", "soffice", "pdftotext", "pdftoppm"]);
+  if (!/Arial|Arimo|Liberation Sans/.test(String(spawnSync("fc-match", ["Arial"]).stdout)))
+    throw new CannotRun("LibreOffice needs a font with the widths of Arial. Install fonts-liberation.");
 }
 
 /** The schemas of ECMA-376 from Apache POI, by namespace. */

@@ -54,7 +54,8 @@ function withLabelsLast(rows: readonly Row[]): readonly Row[] {
     const [text = row[0], ...others] = inDrawingOrder(row);
     const [next = text] = inDrawingOrder(rows[at + 1] ?? []);
     if (orderOf(next) <= orderOf(text)) return [];
-    const isApart = ({ left, right }: Fragment) => Math.max(left - text.right, text.left - right) > 3 * text.size;
+    const isApart = ({ left, right }: Fragment) =>
+      Math.max(left - text.right, text.left - right) > 3 * text.size;
     return others.filter((each) => each.size < text.size && isApart(each) && orderOf(each) > orderOf(next));
   });
   if (labels.length === 0) return rows;

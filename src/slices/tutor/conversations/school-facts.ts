@@ -33,7 +33,10 @@ export async function schoolFacts(
       ? null
       : translatable(`${cell.points} of ${column.pointsMax}`);
   };
-  const own = await workOfStudent({ database, slices, now }, { personId, courseIds: [courseId], reader: "own" });
+  const own = await workOfStudent(
+    { database, slices, now },
+    { personId, courseIds: [courseId], reader: "own" },
+  );
   const due = own.map(
     (work): WorkFact => ({
       title: work.title,

@@ -77,7 +77,11 @@ export async function* giveHint(
     : `I can't give the solution to ${title}, but I can help you get there.`;
   const paragraphs = [
     ...(kind === 1 ? [opening] : []),
-    ...(isGuess ? ["If you mean something else, paste the task here. Problem sheets have their own help, under Practice."] : []),
+    ...(isGuess
+      ? [
+          "If you mean something else, paste the task here. Problem sheets have their own help, under Practice.",
+        ]
+      : []),
     citation ? `${advice} ${pointer}` : advice,
     ...(citation && rule && kind > 1 ? [blockQuote(rule.parts)] : []),
     levels[level].next,

@@ -96,7 +96,8 @@ export async function workAskedAbout(
   );
   const current = works.find(({ id }) => id === (options.workId ?? last?.verdict?.workId));
   const work = current ?? works[0];
-  if (work !== undefined && mentionsHomework(message)) return { work, how: "named", isGuess: current === undefined };
+  if (work !== undefined && mentionsHomework(message))
+    return { work, how: "named", isGuess: current === undefined };
   return !options.attachmentText && isGeneral(message) ? null : as("follow-up", current);
 }
 
