@@ -6,7 +6,7 @@ import { ModelFailure } from "../language-models/port.ts";
 import { spokenCues } from "./cues.ts";
 import type { Heard, TranscriptionRequest } from "./port.ts";
 
-/** As long as possible. After five minutes, `fetch` gives up too, and a slow server would seem to be down. */
+/** As long as possible. After five minutes, `fetch` times out too, and a slow server would seem to be down. */
 const waitMsMax = 5 * minuteMs - 5_000;
 
 export interface TranscriptionServer {

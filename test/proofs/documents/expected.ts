@@ -31,6 +31,8 @@ const differs: readonly RegExp[] = [
   /(?<=Checked )\d+/g,
   /\b[\d.]+(?= (rows|files|entries|packages|were read|[KMG]iB)\b)/g,
   /(?<=packages in )\w+/g,
+  // These grow with each slice, or depend on which questions were drawn.
+  /(?<=slices (done|total) +|Quiz attempts +\d+ +)\d+/g,
   // Requests are numbered.
   /(?<=,(…|demo)-)\w+$/gm,
   // The leader, and the ports of nodes on one machine.
@@ -43,6 +45,8 @@ const differs: readonly RegExp[] = [
 const defaultSetting = /^[a-z-]+ {2,}.* {2,}default\n/gm;
 /** Left out, because it depends on the machine. */
 const volumeFinding = /^(ok|WARN) .*an encrypted volume.*\n/gm;
+/** Left out of the audit log, because the demo's students work at the same time, in any order. */
+const demoEntry = /^.*,internal,,demo school,.*\s*/gm;
 
 export class Transcript {
   readonly #file: string;
@@ -75,6 +79,7 @@ export class Transcript {
 function masked(said: string): string {
   const lasting = said
     .replaceAll(defaultSetting, "")
+    .replaceAll(demoEntry, "")
     .replaceAll(volumeFinding, "")
     .replaceAll(/(?<=\d)\+[0-9a-f]{12}\b/g, "")
     .replaceAll(version, "VERSION");

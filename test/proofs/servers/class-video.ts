@@ -160,7 +160,8 @@ async function hears(page: Page): Promise<number> {
     const samples = new Float32Array(analyser.fftSize);
     let loudest = 0;
     for (let attempt = 0; attempt < 100 && loudest < 0.02; attempt++) {
-      await sleep(300);
+      // This runs in the page, which has none of our helpers.
+      await new Promise((done) => setTimeout(done, 300));
       analyser.getFloatTimeDomainData(samples);
       loudest = Math.max(...samples);
     }

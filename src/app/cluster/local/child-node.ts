@@ -1,5 +1,7 @@
 /** A node on this machine, as its own process: `lyceum serve` with its folder. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { dataPathsOf } from "../../settings/data-paths.ts";
 import { answers, type ChildServer, startChildServer } from "./child-server.ts";
 import type { NodeFolder } from "./node-folder.ts";
 
@@ -25,7 +27,10 @@ export function startChildNode(
     command: [process.execPath, program, command, "--data", folder.path],
     logFile: `${folder.path}.log`,
     spawnOptions: { env: { ...environmentOfChild(), ...environment } },
-    isReady: () => answers(`${url}${command === "start" ? "/demo/ready" : "/readyz"}`),
+    // A fleet's demo is created by a worker, which doesn't serve /demo/ready.
+    isReady: async () =>
+      (await answers(`${url}/readyz`)) &&
+      (command === "serve" || !existsSync(dataPathsOf(folder.config).demoUnfinished)),
   });
   return Object.assign(child, { folder, url });
 }
