@@ -10,16 +10,26 @@ import { blockOf, blocksOf } from "./page.ts";
 import { openTerminal, program, setUpSchool, typedPassword, writeCertificate } from "./preparations.ts";
 import type { Shell } from "./shell.ts";
 
+const training = "it's about other programs, which need a graphics card";
+/** In this order, on the demo school. */
+const adminPages: Readonly<Record<string, readonly Note[]>> = {
+  people: [],
+  privacy: [],
+  security: [],
+  ferpa: [],
+  "fine-tuning": ["pip", "trl", "python"].map((begins) => ({ begins, notRun: training })),
+};
+
 /** The program is already installed. */
 export async function readOnOneMachine(machine: Machine): Promise<string[]> {
   const faults = await readReadme(await openTerminal(machine));
   const server = await openTerminal(machine);
   await server.serve("npm start");
   faults.push(...(await readCli(machine, await openTerminal(machine))));
-  for (const page of ["people", "privacy", "security"]) {
+  for (const [page, notes] of Object.entries(adminPages)) {
     const shell = await openTerminal(machine);
     await shell.run("export LYCEUM_PROFILE=rowan");
-    faults.push(...(await follow(`docs/operate/${page}.md`, shell)));
+    faults.push(...(await follow(`docs/operate/${page}.md`, shell, notes)));
   }
   faults.push(...(await readSentences(await openTerminal(machine))));
   await server.interrupt();

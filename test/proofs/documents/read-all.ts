@@ -8,8 +8,13 @@ import { commandsOf, operatingPages, repository } from "./page.ts";
 import { program, unpackProgram } from "./preparations.ts";
 import { readOnThreeMachines } from "./three-machines.ts";
 
-/** They need Docker or Kubernetes. See the proofs image, compose and kubernetes. */
-const provedElsewhere = ["docs/operate/containers.md", "docs/operate/kubernetes.md"];
+const notFollowed: Readonly<Record<string, string>> = {
+  "docs/operate/containers.md": "see the proofs image and compose",
+  "docs/operate/kubernetes.md": "see the proofs kubernetes-*",
+  "docs/operate/install.md":
+    "the proof release installs the package, but only a published one has a signature",
+  "docs/operate/load-test.md": "it needs a large school and a second machine",
+};
 
 const [folder = "", extent = "all"] = process.argv.slice(2);
 openNetwork(folder, ["10.0.0.1", "10.0.0.2", "10.0.0.3", proxyAddress, visitorAddress]);
@@ -19,8 +24,9 @@ if (extent === "all") {
   unpackProgram(laptop, program);
   faults.push(...(await readOnOneMachine(laptop)), ...(await readOnThreeMachines(folder, laptop)));
   faults.push(...(await readOnOneServer(folder)));
+  for (const [page, why] of Object.entries(notFollowed)) console.log(`  ${page}: not run: ${why}`);
   const forgotten = operatingPages().filter(
-    (page) => commandsOf(page).length > 0 && !followed.has(page) && !provedElsewhere.includes(page),
+    (page) => commandsOf(page).length > 0 && !followed.has(page) && !(page in notFollowed),
   );
   faults.push(...forgotten.map((page) => `${page} has commands, and nobody follows it.`));
 } else if (extent === "server") {
