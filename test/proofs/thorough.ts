@@ -1,10 +1,11 @@
 /** Runs the tests of which `npm test` runs only a part, with all their seeds and steps, and on both databases. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { assert } from "#base/assert.ts";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
 import type { ProofOptions } from "./run.ts";
-import { runTestFile } from "./test-files/run-test-file.ts";
 
 /** `npm test` is the sample. */
 export const hasSample = false;
@@ -19,8 +20,16 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   assert(files.length > 0, "some tests are sampled");
   const postgres = await serverForTests();
   try {
-    const environment = { THOROUGH: "1", LYCEUM_TEST_DATABASE_URL: postgres.url };
-    for (const file of files) print(`${file}: ${await runTestFile(join(root, file), environment)}`);
+    const env = { ...process.env, THOROUGH: "1", LYCEUM_TEST_DATABASE_URL: postgres.url };
+    // The runner lets files share processes, and most of them take less time than loading Lyceum.
+    const tests = spawn(process.execPath, ["test/runner/run.ts", ...files], {
+      cwd: root,
+      env,
+      stdio: "inherit",
+    });
+    const [status] = await once(tests, "exit");
+    assert(status === 0, "all tests pass");
+    print(`${files.length} files`);
   } finally {
     await postgres.stop();
   }
