@@ -29,6 +29,8 @@ const readable = [
   librariesAround(fileURLToPath(import.meta.resolve("pdfjs-dist/legacy/build/pdf.mjs"))),
   // If it's a symbolic link, imports pass through it on their way to the folders above.
   join(import.meta.dirname, "../../../node_modules"),
+  // Unless the release is installed globally, npm puts sharp's native code next to Lyceum's folder.
+  join(import.meta.dirname, "../../../../@img"),
   fileURLToPath(import.meta.resolve("../../../package.json")),
   fileURLToPath(import.meta.resolve("../../../bin")),
 ];

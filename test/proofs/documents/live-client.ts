@@ -40,7 +40,11 @@ const created = await post("courses/create-course", {
   published: true,
 });
 const { courseId } = (await created.json()) as { courseId: string };
-const example = JSON.parse(blockOf("docs/operate/live.md", "json").replace("COURSE_ID", courseId));
+const example = {
+  ...JSON.parse(blockOf("docs/operate/live.md", "json").replace("COURSE_ID", courseId)),
+  // As the page says. Without it, a node that is a moment behind doesn't know the course.
+  position: present(created.headers.get("lyceum-position"), "a position"),
+};
 
 for (const connect of [byWebSocket, byEvents]) {
   // The example's digest is not that of the answer, so its watch counts as changed.
