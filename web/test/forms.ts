@@ -26,7 +26,7 @@ const openedMsMax = 3_000;
  * Fields with text that someone would miss. Not among them: secrets, which may not be kept; searches and filters, which are
  * no work; what confirms a single act; and cells of a grid, where Escape undoes what was typed, as in any spreadsheet.
  */
-const kinds = ["hidden", "password", "search", "file", "checkbox", "radio", "range"];
+const kinds = ["hidden", "password", "search", "file", "checkbox", "radio", "range", "color"];
 const spared = [
   ...kinds.map((kind) => `[type=${kind}]`),
   ...[

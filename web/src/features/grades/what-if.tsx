@@ -27,6 +27,7 @@ export function WhatIf({ grades }: { readonly grades: Grades }) {
   const field = (cell: Cell, column: Column) => (
     <input
       className="input what-if"
+      data-unkept=""
       inputMode="decimal"
       aria-label={text("whatIf.field", { title: column.title })}
       aria-invalid={"problem" in readOf(column)}

@@ -133,6 +133,7 @@ function DatesForm({ activities }: { readonly activities: readonly Activity[] })
                 max={shiftMax}
                 value={days}
                 onChange={setDays}
+                isKept={false}
                 isRequired
               />
               {shiftButton("earlier", -numberIn(days))}

@@ -29,7 +29,8 @@ export function storageChanges(texts: Texts, start: Limits): Partial<Limits> {
 
 interface StorageFieldsProps {
   readonly texts: Texts;
-  readonly onChange: (texts: Texts) => void;
+  /** Takes a function, because a draft restores all fields in the same render. */
+  readonly onChange: (update: (texts: Texts) => Texts) => void;
 }
 
 export function StorageFields({ texts, onChange }: StorageFieldsProps) {
@@ -45,7 +46,7 @@ export function StorageFields({ texts, onChange }: StorageFieldsProps) {
           max={(form.field(field).max ?? Infinity) / gigabyte}
           step={0.01}
           value={texts[field]}
-          onChange={(typed) => onChange({ ...texts, [field]: typed })}
+          onChange={(typed) => onChange((before) => ({ ...before, [field]: typed }))}
         />
       ))}
     </>

@@ -47,6 +47,8 @@ export function AddToolDialog({ onClose }: { readonly onClose: () => void }) {
       <TextField
         {...registrationForm.field("registrationUrl")}
         type="url"
+        // It often contains a token.
+        isKept={false}
         label={text("lti.tools.registrationUrl")}
         hint={text("lti.tools.registrationHint")}
       />

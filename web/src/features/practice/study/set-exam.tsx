@@ -7,6 +7,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
@@ -30,7 +31,13 @@ export function ExamDialog({
   readonly onClose: () => void;
 }) {
   const { courseId } = useCourse();
-  const [day, setDay] = useState(plan === null ? "" : dayOf(plan.examAt));
+  const draft = `exam-plan:${courseId}`;
+  const [day, setDay] = useKeptState({
+    name: draft,
+    field: "day",
+    initial: plan === null ? "" : dayOf(plan.examAt),
+    parse: (kept) => (typeof kept === "string" ? kept : null),
+  });
   const [moduleIds, setModuleIds] = useState(plan?.moduleIds ?? modules.map(({ moduleId }) => moduleId));
   const save = () =>
     runCommand("practice.setExam", {
@@ -40,7 +47,7 @@ export function ExamDialog({
   return (
     <FormDialog
       title={text("study.prepare")}
-      draft={null}
+      draft={draft}
       submitLabel={text("study.makePlan")}
       canSubmit={day !== "" && moduleIds.length > 0}
       onSubmit={save}
