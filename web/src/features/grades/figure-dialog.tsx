@@ -47,6 +47,7 @@ export function FigureDialog({ courseId, figure, rows, onClose }: FigureDialogPr
         {recipients.missing.length > 0 && <div>{write("missing")}</div>}
         <div className="scheme-line">
           <NumberField
+            isKept={false}
             label={text(`gradeStats.below.${figure.unit}`)}
             value={limit}
             onChange={setLimit}

@@ -161,7 +161,13 @@ function FindPersonDialog(props: {
   );
   return (
     <Dialog title={text("rooms.write")} isOpen isLive onClose={props.onClose}>
-      <TextField label={text("rooms.findPerson")} value={search} onChange={setSearch} autoFocus />
+      <TextField
+        type="search"
+        label={text("rooms.findPerson")}
+        value={search}
+        onChange={setSearch}
+        autoFocus
+      />
       <div className="rooms-people">
         <Loaded of={found}>
           {({ people }) => (

@@ -85,6 +85,7 @@ function Curve({ book, rows, column, onClose }: Props & { readonly column: Colum
             label={text(`curve.amount.${method}`)}
             value={typed}
             onChange={setTyped}
+            isKept={false}
             isRequired
             step={0.01}
           />

@@ -30,7 +30,7 @@ export function PreviewPage() {
       />
       <Loaded of={preview}>
         {({ title, questions, images }) => (
-          <div key={JSON.stringify(questions)} className="stack take-column">
+          <div key={JSON.stringify(questions)} className="stack take-column" data-unkept="">
             <Notice title={title}>
               <p>{text("take.previewHint")}</p>
             </Notice>
