@@ -14,6 +14,8 @@ import { openSettled, visitSettled } from "./settled.ts";
 
 /** Who signs in types an address and a password; a password manager keeps those, and a shared browser should not. */
 const keepsNothing = ["sign-in"];
+/** It has no fields. Its buttons open a window and fill the screen, and this test then waits forever. */
+const presenter = "deck-presenter";
 /** A list in a dialog may open a form in its turn. */
 const pressesMax = 3;
 /** They have each kind of form: on the page, in a dialog, behind a menu, and with a password. */
@@ -40,7 +42,7 @@ test("no form loses what was typed, by Escape or by a reload, and none keeps a s
       await refuseCommands(context);
       const page = await context.newPage();
       for (const { name, path } of theirs)
-        if (!keepsNothing.includes(name))
+        if (![...keepsNothing, presenter].includes(name))
           await t.test(name, async () => assert.deepEqual(await lostOn(page, path, seen), []));
       await context.close();
     }),
