@@ -152,7 +152,7 @@ function visitFields({ spared, secret }: { spared: string; secret: string | null
   for (const editor of (scope ?? document).querySelectorAll<HTMLElement>(
     ".editor-text[contenteditable=true]",
   )) {
-    if (editor.offsetParent === null) continue;
+    if (editor.offsetParent === null || editor.matches(spared)) continue;
     const name =
       document.getElementById(editor.getAttribute("aria-labelledby") ?? "")?.textContent.trim() ?? "";
     if (secret !== null) editor.innerHTML = `<p>typed ${Object.keys(values).length}</p>`;

@@ -62,6 +62,8 @@ export function ImageDialog({ store, file, image, onSave, onClose }: ImageDialog
           hint={store?.requiredAltHint ?? text("editor.altHint")}
           value={alt}
           onChange={setAlt}
+          // The image that it describes isn't kept either.
+          isKept={false}
           maxLength={500}
           isRequired
           autoFocus={file !== undefined || image !== undefined}

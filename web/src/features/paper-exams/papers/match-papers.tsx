@@ -274,6 +274,7 @@ function RosterSearch({
         ref={focusOnce}
         className="input"
         role="combobox"
+        data-unkept=""
         autoComplete="off"
         aria-expanded={found.length > 0}
         aria-controls={`${id}-list`}
