@@ -16,7 +16,7 @@ export const fastBudgetCpuSeconds = 711;
 /** The only browser test in the fast tier. */
 const journey = "web/test/journey.test.ts";
 
-/** Tests of whole programs: they start Lyceum's commands, several nodes or many schools, or kill a process again and again. */
+/** Tests of whole programs: they start Lyceum's commands, several nodes, many schools or many processes, or kill one again and again. */
 export const systemTests = [
   "src/app/cluster/{cluster,commands,find-cluster,uploads}.test.ts",
   "src/app/commands/{models,restore}.test.ts",
@@ -31,8 +31,11 @@ export const systemTests = [
   "src/app/open-embedder.test.ts",
   "src/app/processes/processes.test.ts",
   "src/app/releases/term/{interrupted,term}.test.ts",
+  "src/app/releases/upgrade.test.ts",
   "src/app/telemetry/tracing.test.ts",
   "src/engines/blobs/local/crash.test.ts",
+  "src/engines/documents/{document-reader,documents}.test.ts",
+  "src/engines/peer/asking.test.ts",
   "test/noninterference/noninterference.test.ts",
   "test/noninterference/mirror.test.ts",
   "test/runner/run.test.ts",
