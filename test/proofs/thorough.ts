@@ -20,7 +20,8 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   assert(files.length > 0, "some tests are sampled");
   const postgres = await serverForTests();
   try {
-    const env = { ...process.env, THOROUGH: "1", LYCEUM_TEST_DATABASE_URL: postgres.url };
+    // Without CI, the runner skips the browser tests if there is no browser, and still passes.
+    const env = { ...process.env, CI: "true", THOROUGH: "1", LYCEUM_TEST_DATABASE_URL: postgres.url };
     // The runner lets files share processes, and most of them take less time than loading Lyceum.
     const tests = spawn(process.execPath, ["test/runner/run.ts", ...files], {
       cwd: root,
