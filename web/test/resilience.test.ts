@@ -136,6 +136,20 @@ test("an expired session is renewed on top of the page, and the form there is as
   await page.getByRole("heading", { level: 1, name: "Tides" }).waitFor();
 });
 
+test("fields that share one object are all restored, and all discarded", async () => {
+  const page = await demo.openAs("rowan", "/school");
+  const fields = [say("school.storage.questionBytesMax"), say("school.storage.tutorBytesMax")].map((label) =>
+    page.getByLabel(label, { exact: true }),
+  );
+  const values = () => Promise.all(fields.map((field) => field.inputValue()));
+  const saved = await values();
+  for (const field of fields) await field.fill("0.77");
+  await page.reload();
+  await soon(async () => assert.deepEqual(await values(), ["0.77", "0.77"]));
+  await page.getByRole("button", { name: say("draft.discard") }).click();
+  await soon(async () => assert.deepEqual(await values(), saved));
+});
+
 test("a draft can be discarded and brought back, and is gone once its writer signs out", async () => {
   const page = await demo.openAs("ines", "/courses");
   const open = () => page.getByRole("button", { name: say("courses.create") }).click();

@@ -3,6 +3,7 @@
  * by name. A line above them says if something was restored, and lets people discard it.
  */
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import {
   type DraftFields,
   draftOf,
@@ -46,7 +47,8 @@ function draftAround(name: string, version: number): DraftAround {
   const begun = new Map<string, unknown>();
 
   function Keeper({ field, value, onChange, takes = () => true }: KeptFieldProps<never>) {
-    const set = onChange as (value: unknown) => void;
+    // Fields often share one object. Without a render between them, each would undo the change before it.
+    const set = (next: unknown) => flushSync(() => onChange(next as never));
     const [restored] = useState(() => keptValue(name, field, value));
     const isRestorable = restored !== undefined && takes(restored as never);
     const latest = useRef({ set, value });
@@ -54,7 +56,8 @@ function draftAround(name: string, version: number): DraftAround {
     useEffect(() => {
       if (!isRestorable) return;
       begun.set(field, latest.current.value);
-      latest.current.set(restored);
+      // React can't render inside an effect.
+      queueMicrotask(() => latest.current.set(restored));
     }, [isRestorable, restored, field]);
     useEffect(
       () =>

@@ -29,8 +29,7 @@ export function storageChanges(texts: Texts, start: Limits): Partial<Limits> {
 
 interface StorageFieldsProps {
   readonly texts: Texts;
-  /** Takes a function, because a draft restores all fields in the same render. */
-  readonly onChange: (update: (texts: Texts) => Texts) => void;
+  readonly onChange: (texts: Texts) => void;
 }
 
 export function StorageFields({ texts, onChange }: StorageFieldsProps) {
@@ -46,7 +45,7 @@ export function StorageFields({ texts, onChange }: StorageFieldsProps) {
           max={(form.field(field).max ?? Infinity) / gigabyte}
           step={0.01}
           value={texts[field]}
-          onChange={(typed) => onChange((before) => ({ ...before, [field]: typed }))}
+          onChange={(typed) => onChange({ ...texts, [field]: typed })}
         />
       ))}
     </>
