@@ -1,5 +1,8 @@
 const escapeCharacter = "\u001b";
-const terminalCode = new RegExp(`${escapeCharacter}(\\[[0-?]*[ -/]*[@-~]|\\(B)?`, "g");
+const bell = "\u0007";
+/** Such as the address of a link. It can't run past the next escape character, which keeps the search linear. */
+const systemCommand = `\\][^${bell}${escapeCharacter}]*(${bell}|${escapeCharacter}\\\\)`;
+const terminalCode = new RegExp(`${escapeCharacter}(\\[[0-?]*[ -/]*[@-~]|\\(B|${systemCommand})?`, "g");
 
 /**
  * A program's output without its colors and other control sequences (ECMA-48). Node's `stripVTControlCharacters` takes
