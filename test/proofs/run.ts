@@ -59,7 +59,10 @@ const proofs = proofFiles
 
 type Outcome = "passed" | "failed" | "can't run";
 
-async function outcomeOf(file: string): Promise<Outcome> {
+/** Repeated below the table, because CI may only keep the end of a long log. */
+const failures: string[] = [];
+
+async function outcomeOf(name: string, file: string): Promise<Outcome> {
   try {
     const proof: Proof = await import(`./${file}`);
     await proof.prove({ count, seed, print: (line) => console.log(`  ${line}`) });
@@ -67,6 +70,7 @@ async function outcomeOf(file: string): Promise<Outcome> {
   } catch (error) {
     const isUnmetNeed = error instanceof CannotRun || error instanceof MissingPrograms;
     console.error(isUnmetNeed ? `  ${error.message}` : error);
+    failures.push(`${name}: ${String(error).slice(0, 500)}`);
     return isUnmetNeed ? "can't run" : "failed";
   }
 }
@@ -75,12 +79,13 @@ const results: { name: string; outcome: Outcome; seconds: number }[] = [];
 for (const { file, name } of proofs) {
   const start = performance.now();
   console.log(`\n## ${name} (count ${count}, seed ${seed})`);
-  const outcome = await outcomeOf(file);
+  const outcome = await outcomeOf(name, file);
   results.push({ name, outcome, seconds: Math.round((performance.now() - start) / 1000) });
   console.log(`  ${outcome}`);
 }
 console.log("\n| Proof | Result | Seconds |\n|---|---|--:|");
 for (const { name, outcome, seconds } of results) console.log(`| ${name} | ${outcome} | ${seconds} |`);
+for (const failure of failures) console.log(`\n${failure}`);
 const outcomes = new Set(results.map(({ outcome }) => outcome));
 if (outcomes.has("failed")) process.exitCode = 1;
 else if (outcomes.has("can't run")) process.exitCode = cannotRunStatus;
