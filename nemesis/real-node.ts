@@ -9,6 +9,7 @@ import { createInterface } from "node:readline";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { present } from "#base/assert.ts";
 import type { JsonValue } from "#base/json.ts";
+import { smallHeap, smallMalloc } from "../bin/memory-settings.js";
 
 export const programFile = resolve(import.meta.dirname, "../src/app/main.ts");
 /** Much longer than a start takes, even if several nodes start together on a busy machine. */
@@ -109,9 +110,9 @@ export class RealNode {
 
   /** Starts it and waits until it listens. */
   async start(): Promise<void> {
-    const child = spawn(process.execPath, [...this.#words], {
+    const child = spawn(process.execPath, [smallHeap, ...this.#words], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
-      env: environment(),
+      env: { ...smallMalloc, ...environment() },
     });
     this.#process = child;
     this.#isExpectedToEnd = false;

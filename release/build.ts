@@ -29,6 +29,7 @@ const copied = [
   "README.md",
   "SECURITY.md",
   "THIRD-PARTY-NOTICES.md",
+  "bin/memory-settings.js",
   "bin/pinned-node.js",
   "bin/quick-imports.js",
   "deploy/systemd",
