@@ -11,11 +11,11 @@ import type { FileCost } from "./batch-process.ts";
 import { type Selection, usesBrowser } from "./tiers.ts";
 
 /** Smaller batches spend too much of their time on loading. */
-const filesMin = 24;
+const usualFilesMin = 24;
 /** Browser tests take seconds each, so they come in smaller batches. */
 const browserFilesMax = 14;
 /** V8 then collects garbage less often, which saves a quarter of the time to load Lyceum. */
-const roomForGarbage = "--min-semi-space-size=32";
+const roomForGarbage = ["--min-semi-space-size=32", "--no-memory-reducer"];
 /** How `eachEngine` ends the names of its suites. */
 const onPostgres = /\(postgres\)$/;
 
@@ -23,7 +23,7 @@ const onPostgres = /\(postgres\)$/;
  * Splits sorted files into batches of neighbors, which load the same code. They get smaller toward the end, so that all
  * processes finish at about the same time.
  */
-export function inBatches({ files, postgres }: Selection): Selection[] {
+export function inBatches({ files, postgres, filesMin = usualFilesMin }: Selection): Selection[] {
   const left = [...files];
   const isBrowser = files.every(usesBrowser);
   const batches: Selection[] = [];
@@ -57,7 +57,7 @@ await describeFiles(...${JSON.stringify([files, log])});`,
   );
   const events: AsyncIterable<TestEvent> = run({
     files: [program],
-    execArgv: [roomForGarbage],
+    execArgv: roomForGarbage,
     // A file without such tests runs no hooks, so a server that it opened while loading stays open.
     ...(postgres === "only" && { testNamePatterns: onPostgres, forceExit: true }),
     ...(postgres === "without" && { testSkipPatterns: onPostgres }),

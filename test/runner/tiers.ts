@@ -51,6 +51,8 @@ const fastOnBothEngines = "src/{engines/store,kernel}/**";
 export interface Selection {
   readonly files: readonly string[];
   readonly postgres: "with" | "without" | "only";
+  /** Set if these files need larger batches than most. */
+  readonly filesMin?: number;
 }
 
 /** Sorted, relative to the root, and with forward slashes. */
@@ -75,13 +77,19 @@ export function selectionsByTier(files: readonly string[]): Record<Tier, readonl
     return posix.matchesGlob(file, fastOnBothEngines) ? "onBoth" : "others";
   });
   const withEngines = others.filter((file) => loads(file, "src/engines/store/testing/postgres-cluster.ts"));
+  // Slices take long to load and warm up, so few processes do that. Their large heap would also slow down the tests of
+  // engines, whose buffers cause many garbage collections.
+  const { heavy = [], light = [] } = Object.groupBy(others, (file) =>
+    loads(file, "src/slices/identity/api.ts") ? "heavy" : "light",
+  );
   return {
     browser: [{ files: browser, postgres: "with" }],
     system: [{ files: system, postgres: "with" }],
     fast: [
       { files: onDemo, postgres: "with" },
+      { files: heavy, postgres: "without", filesMin: Math.ceil(heavy.length / 2) },
       { files: onBoth, postgres: "with" },
-      { files: others, postgres: "without" },
+      { files: light, postgres: "without" },
     ],
     postgres: [{ files: withEngines, postgres: "only" }],
   };

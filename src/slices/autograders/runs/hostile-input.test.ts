@@ -22,7 +22,10 @@ async function outputsOf(format: string, outputs: readonly string[]) {
 }
 
 test("colors are removed, and unfinished terminal codes don't block the server", async () => {
-  const [colored] = await outputsOf("ansi", ["\u001b[1;31m\u001b]8;;file:///a.py\u001b\\Wrong\u001b]8;;\u0007\u001b[0m [1]", "\u001b]".repeat(100_000)]);
+  const [colored] = await outputsOf("ansi", [
+    "\u001b[1;31m\u001b]8;;file:///a.py\u001b\\Wrong\u001b]8;;\u0007\u001b[0m [1]",
+    "\u001b]".repeat(100_000),
+  ]);
   assert.equal(colored?.text, "Wrong [1]");
 });
 
