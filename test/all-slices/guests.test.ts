@@ -9,6 +9,7 @@ import { postLimit } from "#kernel/access/posting.ts";
 import { absentGuestMs, absentGuestsMax, requestRate } from "#kernel/rooms/shares.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
 import { codeOf, openTestKernel, type TestKernel } from "#kernel/testing.ts";
+import { gameRoom } from "#slices/games/live/room.ts";
 import { actorOfPerson, createAuthenticator } from "#slices/identity/api.ts";
 import type { Case } from "#slices/moderation/schema.ts";
 import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
@@ -221,6 +222,23 @@ test("one network can't take seat after seat, and a new socket gives a guest no 
   for (let sent = 0; sent < requestRate.burst; sent++)
     await (sent % 2 === 0 ? first : second).send("join", { name: "Bo" });
   assert.equal((await first.send("join", { name: "Bo" }))?.code, "rate_limited");
+});
+
+test("a player can come back after the room was loaded again and their whole hall lost its connection", async () => {
+  const { code, gameId } = await createGame();
+  const connect = (hello: object) => connectMember(kernel.kernel, { room, ...hello }, null, "192.0.2.8");
+  const visit = async (name?: string) => {
+    const guest = await connect({ code });
+    if (name !== undefined) assert.equal(await guest.send("join", { name }), null);
+    guest.close();
+    return { token: guest.token };
+  };
+  const [player, onlooker] = [await visit("Ada"), await visit()];
+  await kernel.kernel.store.write(({ database }) => gameRoom.reload(database, gameId));
+  await kernel.kernel.rooms.settle();
+  for (let seat = 0; seat < absentGuestsMax; seat++) await visit(`Guest ${seat + 200}`);
+  assert.equal((await connect(onlooker)).ended?.code, "too_many_guests", "a token alone isn't a seat");
+  assert.equal((await connect(player)).ended?.code, undefined);
 });
 
 test("a person who is removed from the course is put out of its room", async () => {

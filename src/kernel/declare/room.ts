@@ -90,6 +90,8 @@ export interface RoomSpec<Tables, Messages extends MessageSpecs, Profile, State,
     code: string,
     now: number,
   ): Promise<{ readonly id: string; readonly allowsGuests: boolean } | null>;
+  /** Whether this guest has already joined. They can then always come back, even to a new owner of the room. */
+  hasJoined?(state: State, memberId: string): boolean;
   /** Builds the state from the slice's tables, on one snapshot. Null if there is no such room, or it's closed. */
   load(db: Kysely<Tables>, id: string, now: number): Promise<State | null>;
   /** Changes `state` in place, without any input or output. To refuse, throw a `Refusal` before changing anything. */

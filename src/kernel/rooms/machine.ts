@@ -109,7 +109,7 @@ export class Machine {
     if (this.audience.size >= membersMax)
       return { code: "full", message: "There is no room for more people." };
     return refusalIn(() => {
-      this.#shares.arrive(member, now);
+      this.#shares.arrive(member, now, this.#options.room.hasJoined?.(this.state, member.id) ?? false);
       this.#step({ type: "connected", member }, now);
     });
   }

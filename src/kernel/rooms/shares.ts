@@ -39,10 +39,10 @@ export class Shares {
     for (const [id, fullAt] of this.#bucketsFullAt) if (fullAt <= now) this.#bucketsFullAt.delete(id);
   }
 
-  /** Refuses a new guest from a network that takes seat after seat. */
-  arrive({ id, network = "" }: Member, now: number): void {
+  /** Refuses a new guest from a network that takes seat after seat. Only the room knows who joined before it was loaded. */
+  arrive({ id, network = "" }: Member, now: number, hasJoined: boolean): void {
     const guests = this.#guests.get(network);
-    if (guests === undefined || guests.absent.delete(id)) return;
+    if (guests === undefined || guests.absent.delete(id) || hasJoined) return;
     const present = guests.seated.size - guests.absent.size;
     const recent = [...guests.absent.values()].filter((leftAt) => leftAt > now - absentGuestMs);
     if (recent.length >= present + absentGuestsMax)

@@ -67,6 +67,7 @@ export const gameRoom = room({
     if (game === undefined || !game.published) return null;
     return { id: game.id, allowsGuests: game.settings.allowsGuests };
   },
+  hasJoined: (game, memberId) => game.members.has(memberId),
   load: loadGame,
   step,
   wakeAt,
