@@ -73,9 +73,9 @@ async function driven() {
     nextTurn: () => new Promise((resolve) => setImmediate(resolve)),
   });
   await group.join(() => undefined);
-  const deliver = async (message: Message) => {
+  const deliver = async (...messages: Message[]) => {
     assert.ok(handler);
-    handler.message(message);
+    for (const message of messages) handler.message(message);
     await settled();
   };
   const tick = async () => {
@@ -113,6 +113,33 @@ test("what was worked out while this node led in one term is not proposed in a l
   void group.propose(proposal, now).catch(() => undefined);
   await settled();
   assert.equal(log.last.index, last.index + 1);
+  await group.close();
+  await log.close();
+});
+
+test("a follower saves one batch at a time, even if the answer to one read starts the next", async () => {
+  const { group, log, held, deliver } = await driven();
+  const envelope = { from: "b", to: "a", term: 1 };
+  const append = (index: number): Message => ({
+    ...envelope,
+    type: "append-request",
+    previous: { index: index - 1, term: index === 1 ? 0 : 1 },
+    entries: [{ index, term: 1, kind: "noop", schemaVersion: 0, payload: new Uint8Array() }],
+    commitIndex: 1,
+  });
+  const answer = (context: number): Message => ({ ...envelope, type: "read-index-reply", context, index: 1 });
+  await deliver(append(1));
+  const reads = Promise.all([group.confirmedIndex(), group.confirmedIndex()]);
+  await settled();
+  const sync = Promise.withResolvers<void>();
+  held.sync = sync.promise;
+  // A busy node finds several messages in its socket at once.
+  await deliver(answer(1), append(2));
+  await deliver(answer(2), append(3));
+  sync.resolve();
+  await settled();
+  assert.deepEqual(await reads, [1, 1]);
+  assert.equal(log.last.index, 3);
   await group.close();
   await log.close();
 });

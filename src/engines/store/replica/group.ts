@@ -316,10 +316,15 @@ export class Group {
     if (this.#pumping !== null || this.#state !== "working") return;
     this.#guarded(() => {
       if (!this.#raft.hasEffects) return;
-      this.#pumping = this.#carryOut().then(() => {
-        this.#pumping = null;
-        this.#pump();
-      });
+      // Set first: sending a message or answering a read can call this again before `#carryOut` has returned.
+      const { promise, resolve } = Promise.withResolvers<void>();
+      this.#pumping = promise;
+      resolve(
+        this.#carryOut().then(() => {
+          this.#pumping = null;
+          this.#pump();
+        }),
+      );
     });
   }
 
