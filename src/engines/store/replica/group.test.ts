@@ -133,7 +133,7 @@ test("a follower saves one batch at a time, even if the answer to one read start
   await settled();
   const sync = Promise.withResolvers<void>();
   held.sync = sync.promise;
-  // A busy node finds several messages in its socket at once.
+  // A busy node finds several messages waiting in its socket.
   await deliver(answer(1), append(2));
   await deliver(answer(2), append(3));
   sync.resolve();
