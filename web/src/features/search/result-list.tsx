@@ -60,7 +60,13 @@ function PlaceOf({ result, place }: { readonly result: SearchResult; readonly pl
       ? [placeLabel(place.place), heading].filter(Boolean).join(" · ")
       : text("search.answer");
   const lines = createElement(Fragment, null, ...place.excerpt.map(segmentOf));
-  if (name === "") return <p className="result-text">{lines}</p>;
+  // A place without a name, such as a chat message, is opened by its text.
+  if (name === "")
+    return (
+      <p className="result-text">
+        {place.place === "" ? lines : <Link to={addressOf(result, place)}>{lines}</Link>}
+      </p>
+    );
   return (
     <p className="result-text">
       <Link to={addressOf(result, place)} className="result-place">
