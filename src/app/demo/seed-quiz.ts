@@ -78,7 +78,7 @@ export async function seedQuiz(
   for (const [term, text] of Object.entries(terms))
     await add({
       category: ["Terms"],
-      content: { type: "short_text", text, answers: [{ text: term }], typos: 1 },
+      content: { type: "short_text", text, answers: [{ text: term }, { text: `the ${term}` }], typos: 1 },
     });
   const draw = { draw: { pool: { category: ["Terms"] }, count: 1 }, points: 2 };
   const { quizId } = await call<{ quizId: string }>("ines", "quizzes.createQuiz", {
