@@ -8,10 +8,12 @@ import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import { restMsMin } from "#kernel/live/checks.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
+import { buildSubmission } from "#slices/assignments/fixtures.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
 import { buildClass } from "#slices/live-classes/fixtures.ts";
+import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import { addSamplePackage, valuesOf } from "#slices/scorm/fixtures.ts";
 import { tutorRules } from "#slices/tutor/rules/tutor-rules.ts";
@@ -134,6 +136,39 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     );
     await duringExam(async () => assert.equal(await open(shared), "closed_book"));
     built().test.clock.advance(hourMs + 1);
+  });
+
+  test("graders are told when the gradebook overrides their grade, unless the work is anonymous", async () => {
+    const { test: school, people } = built();
+    const studentId = people.student.id;
+    async function essay(isAnonymous: boolean) {
+      const input = inCourse({
+        title: "Essay",
+        pointsMax: 5,
+        published: true,
+        dueAt: inAnHour(),
+        isAnonymous,
+      });
+      const assignment = await call("assignments.createAssignment", input);
+      const { submissionId } = await buildSubmission(built(), assignment);
+      return [assignment.assignmentId, "assignments.getSubmission", { submissionId }, !isAnonymous] as const;
+    }
+    const item = await newItem();
+    const quizId = await buildQuiz(built(), [item]);
+    await buildAttempt(built(), quizId);
+    const { examId } = await buildPaperExam(school, people.instructor.token, inCourse());
+    const { answerId } = await buildPaper(school, examId, studentId);
+    for (const [columnId, name, input, isTold] of [
+      await essay(false),
+      await essay(true),
+      [quizId, "quizzes.getAnswerToGrade", { quizId, ...item }, true],
+      [examId, "paper-exams.getPaperAnswer", { answerId }, true],
+    ] as const)
+      for (const [at, points] of [0, null].entries()) {
+        const cells = [{ columnId, studentId, version: at + 1, points, excused: false }];
+        await call("grades.setGradeCells", inCourse({ cells }));
+        assert.equal((await call(name, input)).isOverridden, isTold && points !== null, name);
+      }
   });
 
   test("a graded discussion is hidden with its assignment, and refuses a reply that it can't submit", async () => {

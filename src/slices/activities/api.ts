@@ -93,6 +93,7 @@ export {
 } from "./standing/dates.ts";
 export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
+export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
 export { dueFor, dueSoon, loadDatesOfAll } from "./standing/reminders.ts";
 export type { Reader, Standing } from "./standing/standing.ts";
 export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";

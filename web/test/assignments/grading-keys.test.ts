@@ -118,6 +118,12 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   await lena.getByRole("button", { name: say("regradeRequest.send") }).click();
   await lena.getByText(say("regradeRequest.mineWaiting")).waitFor();
 
+  const { student } = await demo.call<{ student: { personId: string } }>("lena", "grades.getStudentGrades", {
+    courseId,
+  });
+  const cell = { columnId: quizId, studentId: student.personId, version: 1, points: 7, excused: false };
+  await demo.call("ines", "grades.setGradeCells", { courseId, cells: [cell] });
+
   await tomas.goto("/");
   const toDo = tomas.getByRole("region", { name: say("today.waiting") });
   await toDo.waitFor();
@@ -125,6 +131,7 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   for (const showAll of await toDo.getByRole("button").all()) await showAll.click();
   await toDo.getByRole("link", { name: "Tide exam" }).click();
   await tomas.getByRole("checkbox", { name: "Only one bulge", checked: true }).waitFor();
+  await tomas.getByText(say("grading.overridden")).waitFor();
   await press(tomas, "a", "Enter");
   await lena.getByText(say("regradeRequest.changed")).waitFor();
 });

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
@@ -41,6 +42,7 @@ export const getSubmission = operation({
       grading: GradingSettings,
       rubric: Rubric.nullable(),
       work: SubmittedWork,
+      isOverridden: isOverriddenField,
       isWithdrawn: z.boolean(),
       latePercent: z
         .int()
@@ -117,6 +119,7 @@ export const getSubmission = operation({
       grading: await gradingSettingsOf(db, settings),
       rubric: rubric === null ? null : await rubricOf(db, rubric),
       work: present(work, "one row makes one submission"),
+      isOverridden: await loadIsOverridden({ ...school, now }, assignment.id, members),
       isWithdrawn: row.withdrawn_at !== null,
       latePercent: names.hidesNames ? 0 : (await latenessOf(db, assignment, row)).percent,
       memberPoints:

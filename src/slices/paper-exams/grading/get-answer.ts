@@ -5,6 +5,7 @@ import { present } from "#base/assert.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
 import { fromHundredths, RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
@@ -132,6 +133,7 @@ export const getAnswer = operation({
       .meta({ description: "Of a choice question, in the first picture." }),
     ...gradeFields,
     isAutomatic: z.boolean(),
+    isOverridden: isOverriddenField,
     isReturned: z.boolean(),
     version: z.int(),
     history: z
@@ -144,7 +146,7 @@ export const getAnswer = operation({
     regradeRequests: z.array(RegradeThread),
   }),
   policy: isStaffOfAnswer,
-  async handle({ found: { row: answer, parent: exam }, db }) {
+  async handle({ found: { row: answer, parent: exam }, db, slices, now }) {
     const paper = present(await paperById(db, answer.paper_id), "an answer has a paper");
     const question = await questionOf(db, answer);
     const pages = (await pagesOfPaper(db, paper)).filter(isPlaced);
@@ -162,6 +164,7 @@ export const getAnswer = operation({
       db,
       changes.flatMap((row) => row.changed_by ?? []),
     );
+    const studentIds = paper.student_id === null ? [] : [paper.student_id];
     const requests = (await requestsAbout(db, paper)).filter((row) => row.answer_id === answer.id);
     return {
       answerId: answer.id,
@@ -190,6 +193,7 @@ export const getAnswer = operation({
           : [],
       ...shownGrade(answer),
       isAutomatic: answer.hundredths !== null && answer.graded_by === null,
+      isOverridden: await loadIsOverridden({ database: db, slices, now }, exam.id, studentIds),
       isReturned: isReturned(exam, paper),
       version: answer.version,
       history: changes.map(({ hundredths, changed_by, changed_at }) => ({

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
+import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
 import {
   ChosenLevel,
   deductionFields,
@@ -62,6 +63,7 @@ const AnswerToGrade = z
     images: z.array(ItemImage),
     points: z.number().nullable().meta({ description: "What counts now. Null if it needs a grade." }),
     pointsMax: z.number(),
+    isOverridden: isOverriddenField,
     correction: Correction.nullable(),
     grades: z.array(AnswerGrade).meta({ description: "The grades that people gave, newest first." }),
     place: z.int().meta({ description: "Its position among the answers to the question, from 1." }),
@@ -92,7 +94,7 @@ export const getAnswerToGrade = operation({
   }),
   output: AnswerToGrade,
   policy: isStaffOfQuiz,
-  async handle({ input: { quizId, itemId, answerId, sectionId }, found, actor, db }) {
+  async handle({ input: { quizId, itemId, answerId, sectionId }, found, actor, db, slices, now }) {
     const { row: quiz } = found;
     const inCourse = await accessToQuestion(db, found, { quiz_id: quizId, item_id: itemId });
     const newest = await requireAsked(db, quiz, itemId);
@@ -168,6 +170,7 @@ export const getAnswerToGrade = operation({
       images: await imagesFor(db, quiz.course_id, question),
       points: pointsOf(answer.points_hundredths),
       pointsMax: fromHundredths(answer.points_max_hundredths),
+      isOverridden: await loadIsOverridden({ database: db, slices, now }, quizId, [answer.student_id]),
       correction: correctionsOf(quiz).get(itemId) ?? null,
       grades: grades.map((row) => ({
         version: row.grade_version,

@@ -1,5 +1,6 @@
 /** The end of a grading form, always in sight: the total, the buttons and the keys. */
 import type { ReactNode } from "react";
+import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { pointsText } from "./points-text.ts";
 import "./grading-messages.ts";
@@ -12,6 +13,8 @@ interface GradeActionsProps {
   readonly deducted: number;
   readonly pointsMax: number;
   readonly hasRubric: boolean;
+  /** Whether a grade in the gradebook counts instead of this one. */
+  readonly isOverridden: boolean;
   /** What has happened to the grade, such as "Saved". */
   readonly status?: ReactNode;
   /** Why it wasn't saved. */
@@ -21,7 +24,7 @@ interface GradeActionsProps {
 }
 
 export function GradeActions(props: GradeActionsProps) {
-  const { startPoints, deducted, pointsMax, hasRubric, status, problem, children } = props;
+  const { startPoints, deducted, pointsMax, hasRubric, isOverridden, status, problem, children } = props;
   const points = startPoints === null ? "–" : pointsText(Math.max(0, startPoints - deducted));
   const keys = [
     hasRubric ? (["1–9", "level"] as const) : (["0–9", "points"] as const),
@@ -34,6 +37,7 @@ export function GradeActions(props: GradeActionsProps) {
   return (
     <div className="grade-actions">
       {problem}
+      {isOverridden && <Notice tone="warm">{text("grading.overridden")}</Notice>}
       <div className="row row-apart">
         <div role="status">
           <strong className="number grade-total">

@@ -270,6 +270,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
         startPoints={rubric === null ? points : sumOf(rubric.criteria, shown.levels)}
         deducted={deducted}
         pointsMax={max}
+        isOverridden={found.isOverridden}
         hasRubric={rubric !== null}
         problem={problem}
         status={

@@ -201,6 +201,7 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
                   startPoints={pointsOf(typed, pointsMax)}
                   deducted={deducted}
                   pointsMax={pointsMax}
+                  isOverridden={answer.isOverridden}
                   hasRubric={false}
                   status={
                     <span className="faint">

@@ -221,6 +221,7 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
               startPoints={usesRubric ? (sumOf(criteria, chosen) * pointsMax) / (rubricMax || 1) : byPoints}
               deducted={deducted}
               pointsMax={pointsMax}
+              isOverridden={answer.isOverridden}
               hasRubric={criteria.length > 0}
               problem={<ErrorNotice error={decline.error ?? reopen.error} />}
             >
