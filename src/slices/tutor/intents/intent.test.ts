@@ -1,5 +1,7 @@
 /** Few of these messages are among the examples word for word. */
 import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import test, { after } from "node:test";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
@@ -108,6 +110,28 @@ test("messages are recognized by their meaning", async () => {
 test("without an embedding model, spelling still recognizes nearly all", async () => {
   const wrong = await misread(noEmbedder);
   assert(wrong.length <= 4, JSON.stringify(wrong));
+});
+
+test("the app's own suggestions are understood in every language", async () => {
+  const starters = {
+    help: "greeting",
+    next: "due",
+    due: "due",
+    grade: "grade",
+    hint: "answer",
+    summary: "summary",
+    practice: "practice",
+  };
+  const catalogs = globSync(join(import.meta.dirname, "../../../../web/src/features/tutor/*/chat.json"));
+  assert(catalogs.length > 1);
+  for (const catalog of catalogs) {
+    const texts = JSON.parse(readFileSync(catalog, "utf8")) as Record<string, string>;
+    for (const [name, expected] of Object.entries(starters)) {
+      const message = texts[`chat.starter.${name}`] ?? assert.fail(name);
+      const found = await recognizeIntent(message, { ...course.tools(), embedder: builtIn });
+      assert.equal(found, expected, `Add "${message}" under [${expected}] in intents.examples.txt.`);
+    }
+  }
 });
 
 test("the topic is what is left without the words of the wish", () => {
