@@ -259,11 +259,14 @@ test("dates and grades come from the school, office hours from the syllabus, and
       work: [
         { title: "Lab 1", path: "/one", dueAt: Date.UTC(2026, 0, 1), submittedAt: 1, grade: "8 of 10" },
         { title: "Lab 2", path: "/two", dueAt: Date.UTC(2026, 0, 8, 20), submittedAt: null, grade: null },
+        { title: "Midterm", path: "/grades", dueAt: null, submittedAt: null, grade: "17 of 20" },
       ],
     }),
   };
   assert.match((await ask("When is it due?", tools)).text, /^\*\*Lab 2\*\* is due Fri 9 January at 0?5:00/);
   assert.match((await ask("When is it due?", tools, { workId: "one" })).text, /^\*\*Lab 1\*\* was due/);
+  assert.doesNotMatch((await ask("What is due next?", tools)).text, /Midterm/);
+  assert.equal((await ask("Did I submit the midterm?", tools)).text, "**Midterm**: 17 of 20");
   assert.match((await ask("What is my grade?", tools)).text, /80%.*8 of 10/s);
   assert.match((await ask("What did I get on lab 2?", tools)).text, /^\*\*Lab 2\*\*: not graded yet/);
   assert.match((await ask("When are office hours?", tools)).text, /Tuesdays/);

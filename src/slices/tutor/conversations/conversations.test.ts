@@ -143,6 +143,10 @@ eachCourse("conversations with the tutor", others, (built) => {
     await assert.rejects(byToken("What is my grade?", "assignments"), { code: "token_limited" });
     await assert.rejects(byToken("When is Sundial due?"), { code: "token_limited" });
     assert.match(await byToken("What is my grade?", "grades"), /7 of 10/);
+
+    const curve = { method: "add", amount: 1, isCapped: true };
+    await must("instructor", "grades.curveGradeColumn", inCourse({ columnId: assignmentId, curve }));
+    assert.match((await ask("What is my grade?")).text, /8 of 10/);
   });
 
   test("a stopped answer is stored, and one that can't be stored is still given", async (t) => {

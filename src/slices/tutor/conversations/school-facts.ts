@@ -29,9 +29,8 @@ export async function schoolFacts(
     const column = columns.find(({ columnId }) => columnId === id);
     const cell = cells.find(({ columnId }) => columnId === id);
     if (cell?.isExcused === true) return translatable("excused");
-    return column === undefined || cell?.points == null
-      ? null
-      : translatable(`${cell.points} of ${column.pointsMax}`);
+    const points = cell?.curvedPoints ?? cell?.points;
+    return column === undefined || points == null ? null : translatable(`${points} of ${column.pointsMax}`);
   };
   const own = await workOfStudent(
     { database, slices, now },

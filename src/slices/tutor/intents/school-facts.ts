@@ -96,13 +96,15 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
       links: [calendar],
     };
   const byDate = facts.work.toSorted((a, b) => (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE));
-  const upcoming = byDate.filter(({ dueAt }) => (dueAt ?? now) >= now);
+  const upcoming = byDate.filter(({ dueAt, grade }) => (dueAt === null ? grade === null : dueAt >= now));
   const past = byDate
     .filter((work) => !upcoming.includes(work))
     .filter(({ submittedAt, grade }) => topic === "submitted" || (submittedAt === null && grade === null));
   const work = named.length > 0 ? named : [...upcoming, ...past.reverse()];
   const time = (at: number) => dueText(at, { own: facts.timeZone, course: facts.timeZone }, facts.language);
-  const lines = work.map(({ title, dueAt, submittedAt }) => {
+  const lines = work.map(({ title, dueAt, submittedAt, grade }) => {
+    // There was nothing to submit for an exam on paper, or for a column of the gradebook.
+    if (submittedAt === null && grade !== null && dueAt === null) return gradeLine({ title, grade });
     const due = dueAt === null ? "has no due date" : `${dueAt < now ? "was" : "is"} due ${time(dueAt)}`;
     const state =
       submittedAt === null ? "You haven't submitted it." : `You submitted it ${time(submittedAt)}.`;
@@ -124,15 +126,17 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
 
 function grades({ work, total, paths }: SchoolFacts, named: readonly WorkFact[]): Reply {
   const graded = work.filter(({ grade }) => grade !== null).sort((a, b) => (b.dueAt ?? 0) - (a.dueAt ?? 0));
-  const lines = (named.length > 0 ? named : graded).map(
-    ({ title, grade }) => `**${asMarkdown(title)}**: ${asMarkdown(grade ?? translatable("not graded yet"))}`,
-  );
+  const lines = (named.length > 0 ? named : graded).map(gradeLine);
   const overall = total === null ? "" : `Your grade in this course so far is **${asMarkdown(total)}**.`;
   const paragraphs = named.length > 0 ? [list(lines), overall] : [overall, list(lines)];
   return {
     text: paragraphs.join("\n\n").trim() || "You have no grades in this course yet.",
     links: [...named.map(linkTo), { label: translatable("Grades"), path: paths.grades }],
   };
+}
+
+function gradeLine({ title, grade }: Pick<WorkFact, "title" | "grade">): string {
+  return `**${asMarkdown(title)}**: ${asMarkdown(grade ?? translatable("not graded yet"))}`;
 }
 
 function list(lines: readonly string[]): string {
