@@ -1,6 +1,7 @@
 /** Sends messages one after the other, so that they keep their order. It goes on when people open another page. */
 import { command } from "../../../client/client.ts";
 import type { ChatMessage, CommandInput } from "../../../client/contract.ts";
+import { draftOf, keepField } from "../../../client/drafts.ts";
 import { LocalList, Outbox, type Queued, queued, requeued } from "../../../client/outbox.ts";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
@@ -22,6 +23,18 @@ export class UnsentMessages extends LocalList<Unsent> {
     // A conversation moves on, so people decide whether a message still fits.
     problemOf: (error) => ({ code: "not_sent", message: reasonOf(error) }),
   });
+
+  /** Messages that an earlier page didn't send come back, to be retried or discarded. */
+  constructor(roomId: string) {
+    const draft = `chat-unsent:${roomId}`;
+    super({
+      read: () => (draftOf(draft).messages ?? []) as Unsent[],
+      write: (messages) => keepField(draft, "messages", messages.length > 0 ? messages : undefined),
+    });
+    const interrupted = { code: "not_sent", message: text("messages.interrupted"), isRefusal: false };
+    for (const item of this.load())
+      this.update(item, { hasArrived: false, problem: item.problem ?? interrupted });
+  }
 
   send(input: Input, state = queued()): void {
     this.add({ ...state, input, hasArrived: false });
@@ -58,7 +71,7 @@ const byRoom = new Map<string, UnsentMessages>();
 
 export function unsentMessagesOf(personId: string, roomId: string): UnsentMessages {
   const key = `${personId} ${roomId}`;
-  const unsent = byRoom.get(key) ?? new UnsentMessages();
+  const unsent = byRoom.get(key) ?? new UnsentMessages(roomId);
   byRoom.set(key, unsent);
   return unsent;
 }
