@@ -93,8 +93,13 @@ test("a student gets a quiz wrong, reads, asks and practices, and the instructor
   const page = await demo.openAs("mira", `/courses/${courseId}/quizzes/${quizId}`, phone);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await button(say("take.start")).click();
-  for (const at of asked.keys()) await page.getByRole("textbox").nth(at).fill("1");
+  for (const at of asked.keys())
+    await page
+      .getByRole("textbox")
+      .nth(at)
+      .fill(at === 1 ? "1 or so" : "1");
   await button(say("take.submit")).click();
+  await page.getByText(say("take.submitUnreadable_one", { numbers: "2" })).waitFor();
   await page
     .locator("[role$=dialog]")
     .getByRole("button", { name: say("take.submit") })

@@ -19,8 +19,7 @@ export function ShortAnswer({ item, response, answer, questionId }: ControlProps
   if (answer === null) return <Written value={response.text} />;
   const label = item.unit === "" ? text("input.answer") : text("input.answerIn", { unit: item.unit });
   const isNumeric = item.type === "numeric";
-  const isUnreadable =
-    isNumeric && !isTyping && response.text.trim() !== "" && !hasNumber(item, response.text);
+  const isUnreadable = !isTyping && lacksNumber(item, response.text);
   return (
     <div className="field">
       <label className="field answer-short">
@@ -46,9 +45,10 @@ export function ShortAnswer({ item, response, answer, questionId }: ControlProps
   );
 }
 
-/** Only the server knows all units, so with units any digit will do. */
-function hasNumber({ unit, needsUnit }: ControlProps["item"], typed: string): boolean {
-  return unit !== "" || needsUnit ? /\p{N}/u.test(typed) : exactReadings(typed).length > 0;
+/** Whether the answer to a numeric question can't be read. Only the server knows all units, so with units any digit will do. */
+export function lacksNumber({ type, unit, needsUnit }: ControlProps["item"], typed: string): boolean {
+  if (type !== "numeric" || typed.trim() === "") return false;
+  return unit !== "" || needsUnit ? !/\p{N}/u.test(typed) : exactReadings(typed).length === 0;
 }
 
 export function Essay({ item, response, answer, questionId }: ControlProps) {

@@ -163,7 +163,7 @@ function Paper({
             );
           })}
         </div>
-        <Overview sitting={sitting} entries={entries} isUploading={uploading > 0} />
+        <Overview sitting={sitting} questions={questions} entries={entries} isUploading={uploading > 0} />
       </div>
     </div>
   );

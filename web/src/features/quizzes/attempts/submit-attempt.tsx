@@ -7,9 +7,10 @@ import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { lacksNumber } from "../../question-bank/inputs/typed.tsx";
 import type { Entry } from "./answer-queue.ts";
 import { anchorOf } from "./attempt-elements.tsx";
-import type { Sitting } from "./sitting.ts";
+import type { OpenQuestionProps, Sitting } from "./sitting.ts";
 import { tab } from "./this-tab.ts";
 
 export const overviewId = "quiz-overview";
@@ -23,11 +24,12 @@ export function jumpTo(id: string): void {
 
 interface OverviewProps {
   readonly sitting: Sitting;
+  readonly questions: readonly OpenQuestionProps["question"][];
   readonly entries: readonly Entry[];
   readonly isUploading: boolean;
 }
 
-export function Overview({ sitting: { attemptId, queue }, entries, isUploading }: OverviewProps) {
+export function Overview({ sitting: { attemptId, queue }, questions, entries, isUploading }: OverviewProps) {
   const [isAsking, setAsking] = useState(false);
   const submitAttempt = useCommand("quizzes.submitAttempt");
   async function submit(key: string) {
@@ -42,7 +44,10 @@ export function Overview({ sitting: { attemptId, queue }, entries, isUploading }
     void queue.flush();
     setAsking(true);
   }
-  function warning(about: "Unanswered" | "Flagged" | "Unsaved", applies: (entry: Entry) => boolean) {
+  function warning(
+    about: "Unanswered" | "Unreadable" | "Flagged" | "Unsaved",
+    applies: (entry: Entry) => boolean,
+  ) {
     const numbers = entries.filter(applies).map(({ answer }) => answer.position + 1);
     const title = text(`take.submit${about}`, {
       count: numbers.length,
@@ -75,6 +80,10 @@ export function Overview({ sitting: { attemptId, queue }, entries, isUploading }
       >
         <p>{text("take.submitHint")}</p>
         {warning("Unanswered", ({ answer }) => answer.response === null)}
+        {warning("Unreadable", ({ answer }) => {
+          const item = questions[answer.position]?.item;
+          return item !== undefined && lacksNumber(item, answer.response?.text ?? "");
+        })}
         {warning("Flagged", ({ answer }) => answer.isFlagged)}
         {warning("Unsaved", ({ state }) => state === "waiting" || state === "refused")}
         {isUploading && <Notice tone="warm" title={text("take.uploading")} />}
