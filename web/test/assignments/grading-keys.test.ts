@@ -134,4 +134,6 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   await tomas.getByText(say("grading.overridden")).waitFor();
   await press(tomas, "a", "Enter");
   await lena.getByText(say("regradeRequest.changed")).waitFor();
+  await lena.goto(path);
+  await lena.getByText(say("work.changedGrade", { points: 7, max: 10 })).waitFor();
 });

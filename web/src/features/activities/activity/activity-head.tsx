@@ -1,9 +1,12 @@
 /** The top of every activity's page. A kind only adds what is its own. */
 import type { ReactNode } from "react";
+import type { Activity } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
+import { useOverrides } from "../../../shared/grading/overrides.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { pointsText } from "../../../shared/numbers.ts";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { inOneLine } from "../../../ui/list-text.ts";
@@ -64,10 +67,25 @@ export function ActivityHead(props: ActivityHeadProps) {
       />
       <div className="stack work-notes">
         <AssignedTo courseId={courseId} id={activityId} />
+        {/* An assignment says this next to its grade. */}
+        {activity?.mine?.state === "graded" && activity.kind !== "assignment" && (
+          <ChangedGrade courseId={courseId} activity={activity} />
+        )}
         {activity?.isPublished && activity.isInHiddenModule && (
           <Notice tone="warm">{text("work.hiddenHint")}</Notice>
         )}
       </div>
     </>
+  );
+}
+
+/** Tells a student which grade counts, because the page below shows the points of the work itself. */
+function ChangedGrade({ courseId, activity }: { readonly courseId: string; readonly activity: Activity }) {
+  const points = useOverrides(courseId).get(activity.activityId);
+  if (points === undefined) return null;
+  return (
+    <Notice>
+      {text("work.changedGrade", { points: pointsText(points), max: pointsText(activity.pointsMax) })}
+    </Notice>
   );
 }
