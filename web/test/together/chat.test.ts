@@ -58,11 +58,13 @@ test("a mention is unread on the phone, a reply whose answer was lost appears on
   await shown(mira, say("messages.hidden")).waitFor();
 
   // A message that couldn't be sent is still there after a reload.
-  await mira.route("**/chat/post-message", (route) => route.abort());
+  let isDown = true;
+  await mira.route("**/chat/post-message", (route) => (isDown ? route.abort() : route.continue()));
   await fieldOf(mira).fill("Running late");
   await mira.getByRole("button", { name: say("messages.send"), exact: true }).click();
   await mira.reload();
-  await mira.unroute("**/chat/post-message");
+  await mira.getByText(say("messages.interrupted")).waitFor();
+  isDown = false;
   await mira.getByRole("button", { name: say("retry") }).click();
   await shown(ines, "Running late").waitFor();
 });
