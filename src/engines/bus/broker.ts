@@ -60,6 +60,8 @@ export async function openBrokerBus(options: BrokerBusOptions): Promise<SharedBu
   const channelOf = (target: string) => `lyceum.${school}.${target === allNodes ? "all" : target}`;
   const frames = createFrames(secret, random);
   const reconnectListeners = new Set<() => void>();
+  /** The NATS client never settles a ping whose connection has closed, so `drop` ends the wait. */
+  const pendingPings = new Set<PromiseWithResolvers<void>>();
   let status: BusStatus = { kind: broker.kind, problem: "not connected yet", roundTripMs: null };
   let connection: BrokerConnection | null = null;
   let waiting: { readonly target: string; readonly envelope: Envelope }[] = [];
@@ -95,10 +97,11 @@ export async function openBrokerBus(options: BrokerBusOptions): Promise<SharedBu
   /** Waits until the server has everything so far. Drops the connection if that takes too long. */
   async function confirm(through: BrokerConnection): Promise<void> {
     const [bytes, askedAt] = [publishedBytes, clock.monotonic()];
-    const late = Promise.withResolvers<never>();
+    const late = Promise.withResolvers<void>();
     const cancel = clock.after(answerMsMax, () =>
       late.reject(new Error(`no answer within ${answerMsMax / 1_000} seconds`)),
     );
+    pendingPings.add(late);
     try {
       await Promise.race([through.ping(), late.promise]);
       if (connection !== through) return;
@@ -108,6 +111,7 @@ export async function openBrokerBus(options: BrokerBusOptions): Promise<SharedBu
       drop(through, error);
     } finally {
       cancel();
+      pendingPings.delete(late);
     }
   }
 
@@ -136,6 +140,7 @@ export async function openBrokerBus(options: BrokerBusOptions): Promise<SharedBu
   function drop(broken: BrokerConnection, error: unknown): void {
     if (connection !== broken) return;
     connection = null;
+    for (const ping of pendingPings) ping.resolve();
     broken.close();
     retryAfter(error);
   }

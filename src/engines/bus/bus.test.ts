@@ -3,10 +3,13 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { test } from "node:test";
 import { inspect } from "node:util";
+import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { MemoryPeers } from "../peer/testing/memory-peers.ts";
+import { openBrokerBus } from "./broker.ts";
 import { createFrames } from "./frames.ts";
 import type { Envelope } from "./memory.ts";
+import { natsBroker } from "./nats.ts";
 import { createPeerBus } from "./peers.ts";
 import { redisBroker } from "./redis.ts";
 import { checkBusContract } from "./testing/contract.ts";
@@ -59,3 +62,27 @@ test("the error from a full Valkey server doesn't contain the password", async (
     return true;
   });
 });
+
+// The client sends the first ping itself, to connect.
+for (const [action, answeredPings] of [
+  ["opens", 1],
+  ["closes", 2],
+] as const)
+  test(`the bus ${action} without waiting for a NATS server that has just hung up`, {
+    timeout: 10_000,
+  }, async () => {
+    let pings = 0;
+    await using server = createServer((socket) => {
+      socket.on("error", () => {}).write('INFO {"proto":1,"version":"2.10.0"}\r\n');
+      socket.on("data", (data) => {
+        if (!data.includes("PING")) return;
+        if (++pings > answeredPings) socket.destroy();
+        else socket.write("PONG\r\n");
+      });
+    });
+    await once(server.unref().listen(0, "127.0.0.1"), "listening");
+    const broker = natsBroker(`nats://127.0.0.1:${(server.address() as AddressInfo).port}`);
+    const bus = await openBrokerBus({ broker, secret, clock: new ManualClock(), random, onError() {} });
+    await bus.close();
+    assert.equal(pings, answeredPings + 1);
+  });
