@@ -35,7 +35,7 @@ export const lectureCourse: DemoCourse = {
       instructions:
         "Drop a ball from three heights, and measure how high it bounces. Submit your table and the percentage that each bounce loses.",
       pointsMax: 20,
-      dueInDays: 9,
+      dueInDays: 8,
       published: true,
       submissions: [],
     },
