@@ -47,7 +47,10 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   const page = await demo.openAs("mira", `${at}/practice`, { width: 390, height: 844 });
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByRole("link", { name: "Shadows, problem 1: New" }).click();
-  await page.getByRole("textbox", { name: "Your final answer" }).fill("1 + 2x + x^2");
+  const answer = page.getByRole("textbox", { name: "Your final answer" });
+  await answer.fill("1 + 2x + x^2");
+  await page.reload();
+  assert.equal(await answer.inputValue(), "1 + 2x + x^2");
   assert.deepEqual(await findings(page), []);
   await button("Check").click();
   await page.getByText("Solved on your own").waitFor();
@@ -55,8 +58,13 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await page.getByRole("link", { name: "Next problem" }).click();
   await button("Ask the coach").click();
   await page.getByLabel("Your steps so far").fill("It is warmest at noon.");
+  await page.reload();
+  await button("Ask the coach").click();
+  assert.equal(await page.getByLabel("Your steps so far").inputValue(), "It is warmest at noon.");
   await button("Check my steps").click();
   await page.getByText(reply).waitFor();
+  // What was sent is no longer a draft.
+  await page.waitForFunction(() => !Object.keys(localStorage).some((key) => key.startsWith("lyceum-draft:")));
 
   assert.deepEqual(await findings(page), []);
   assert.equal(await page.getByText("The Sun is highest").count(), 0);

@@ -131,9 +131,15 @@ test("a student gets a quiz wrong, reads, asks and practices, and the instructor
   await helpOn(page)
     .getByRole("link", { name: say("mistake.practice") })
     .click();
-  for (const { key } of practiced) {
+  for (const [at, { key }] of practiced.entries()) {
     await button("I don't know").waitFor();
+    assert.equal(await page.getByRole("textbox").inputValue(), "");
     await page.getByRole("textbox").fill(String(key));
+    if (at === 0) {
+      await page.reload();
+      assert.equal(await page.getByRole("textbox").inputValue(), String(key), "a reload keeps the answer");
+      await look(page, "reloaded");
+    }
     await button("Check").click();
     await button("Continue").click();
   }

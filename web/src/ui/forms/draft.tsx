@@ -160,6 +160,11 @@ export function useKeptState<Value>({ name, version = 0, field, initial, parse }
   return [value, change, versionOf(name) ?? version] as const;
 }
 
+/** Checks that a stored value is text. */
+export function keptText(kept: unknown): string | null {
+  return typeof kept === "string" ? kept : null;
+}
+
 /** Checks that a stored value is a list of rows with text in all `columns`. */
 export function textRows<Row extends object>(
   columns: readonly (keyof Row)[],

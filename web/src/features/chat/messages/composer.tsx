@@ -8,7 +8,7 @@ import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx"
 import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { IconButton } from "../../../ui/button.tsx";
-import { useKeptState } from "../../../ui/forms/draft.tsx";
+import { keptText, useKeptState } from "../../../ui/forms/draft.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { hasKeyboard } from "../../../ui/media.ts";
@@ -44,7 +44,7 @@ export function Composer({ room, outbox, intent, onIntent, onTyping }: ComposerP
     name: draft,
     field: "text",
     initial: "",
-    parse: (kept) => (typeof kept === "string" ? kept : null),
+    parse: keptText,
   });
   // An edit has its own text, so that a message that was begun is still there afterward.
   const editedText = useState("");

@@ -3,6 +3,7 @@
 import { type FormEvent, useRef, useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { refresh, useRead } from "../../../client/data.ts";
+import { forgetDraft } from "../../../client/drafts.ts";
 import { commandOrQueue } from "../../../client/offline/outbox/outbox.ts";
 import { useIsOffline } from "../../../client/offline/use-device.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
@@ -10,6 +11,7 @@ import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/picture.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
+import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -38,12 +40,17 @@ interface AnswerProps {
 export function AnswerQuestion(props: AnswerProps) {
   const { address, question, onAnswer, onContinue } = props;
   const { item, images, reason, skillTitle } = question;
-  // An ordering is an answer as it stands.
-  const [response, setResponse] = useState<ItemResponse | null>(() =>
-    item.type === "ordering"
-      ? { optionIds: item.options.map(({ id }) => id), text: "", parts: [], fileIds: [] }
-      : null,
-  );
+  const draft = `practice:${address.roundId}:${address.position}`;
+  const [response, setResponse] = useKeptState<ItemResponse | null>({
+    name: draft,
+    field: "response",
+    // An ordering is an answer as it stands.
+    initial: () =>
+      item.type === "ordering"
+        ? { optionIds: item.options.map(({ id }) => id), text: "", parts: [], fileIds: [] }
+        : null,
+    parse: responseOf,
+  });
   const [answered, setAnswered] = useState<Result | null>(null);
   const [error, setError] = useState<unknown>(null);
   const [isSending, setSending] = useState(false);
@@ -66,6 +73,7 @@ export function AnswerQuestion(props: AnswerProps) {
         title: text("practice.kind.practice"),
         path: roundPath(address.courseId, address.roundId),
       });
+      forgetDraft(draft);
       // The device doesn't have the solution, so there is nothing to show yet.
       if (feedback === null) return onContinue();
       setAnswered(feedback);
@@ -124,6 +132,13 @@ export function AnswerQuestion(props: AnswerProps) {
       )}
     </form>
   );
+}
+
+function responseOf(kept: unknown): ItemResponse | null {
+  const { text: typed, optionIds, parts, fileIds }: Partial<ItemResponse> = kept ?? {};
+  return typeof typed === "string" && [optionIds, parts, fileIds].every(Array.isArray)
+    ? (kept as ItemResponse)
+    : null;
 }
 
 function Feedback({

@@ -7,7 +7,7 @@ import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
-import { useKeptState } from "../../../ui/forms/draft.tsx";
+import { keptText, useKeptState } from "../../../ui/forms/draft.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
@@ -36,7 +36,7 @@ export function ExamDialog({
     name: draft,
     field: "day",
     initial: plan === null ? "" : dayOf(plan.examAt),
-    parse: (kept) => (typeof kept === "string" ? kept : null),
+    parse: keptText,
   });
   const [moduleIds, setModuleIds] = useState(plan?.moduleIds ?? modules.map(({ moduleId }) => moduleId));
   const save = () =>

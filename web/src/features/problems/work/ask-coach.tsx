@@ -4,9 +4,11 @@ import { type FormEvent, useState } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import type { ReadOutput, StreamChunk } from "../../../client/contract.ts";
 import { runCommand } from "../../../client/data.ts";
+import { forgetDraft } from "../../../client/drafts.ts";
 import { stream } from "../../../client/stream-call.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
+import { keptText, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { FileDrop } from "../../../ui/forms/file-drop.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
@@ -45,7 +47,8 @@ export function Coach({
 }) {
   const personId = useMe().person.id;
   const [turns, setTurns] = useState<readonly Turn[]>([]);
-  const [work, setWork] = useState("");
+  const draft = `coach:${address.problemId}:${address.partId}`;
+  const [work, setWork] = useKeptState({ name: draft, field: "work", initial: "", parse: keptText });
   const [photo, setPhoto] = useState<string | null>(null);
   const [isAsking, setAsking] = useState(false);
   const [error, setError] = useState<unknown>(null);
@@ -63,6 +66,7 @@ export function Coach({
       ))
         if (coaching) setTurns([...turns, { ...coaching, work, number: turns.length }]);
       setWork("");
+      forgetDraft(draft);
       setPhoto(null);
     } catch (failure) {
       setError(failure);
@@ -75,7 +79,7 @@ export function Coach({
   const choose = ([file]: readonly File[]) =>
     file && shrunk(file).then(setPhoto, () => toast(text("coach.badPhoto")));
   return (
-    <form className="card stack" data-unkept="" onSubmit={(event) => void ask(event)}>
+    <form className="card stack" onSubmit={(event) => void ask(event)}>
       <div className="stack" aria-live="polite">
         {turns.map(({ number, work: sent, verdict, step, reply }) => (
           <div key={number} className="stack-tight">
@@ -97,7 +101,6 @@ export function Coach({
         label={text("coach.work")}
         rows={4}
         maxLength={limitOf("problems.askCoach", "work")}
-        isKept={false}
         value={work}
         onChange={setWork}
       />

@@ -3,11 +3,13 @@
 import { type FormEvent, type ReactNode, useState } from "react";
 import type { ReadInput, ReadOutput } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
+import { forgetDraft } from "../../../client/drafts.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { MathField } from "../../../shared/math/math-field.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { keptText, useKeptState } from "../../../ui/forms/draft.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
@@ -35,6 +37,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
   const shown = steps.length + Number(finalAnswer !== "");
   const hasSolution = shown + stepsLeft > 0;
   const isOpen = credit === null;
+  const draft = `problem:${address.problemId}:${address.partId}`;
 
   async function send(work: () => Promise<unknown>) {
     if (isBusy) return;
@@ -45,7 +48,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
   }
   const reveal = (upTo: number) => runCommand("problems.revealSteps", { ...address, upTo });
   const answer = (given: { answer?: string; isStuck?: boolean }) =>
-    runCommand("problems.answerPart", { ...address, ...given });
+    runCommand("problems.answerPart", { ...address, ...given }).then(() => forgetDraft(draft));
   const compare = () =>
     send(async () => {
       await answer({});
@@ -56,7 +59,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
   return (
     <div className="problem-work stack">
       {isOpen && hasKey && stepsLeft > 0 && (
-        <AnswerForm part={part} onCheck={(typed) => send(() => answer({ answer: typed }))} />
+        <AnswerForm draft={draft} part={part} onCheck={(typed) => send(() => answer({ answer: typed }))} />
       )}
       {isOpen && !hasTried && (
         <>
@@ -180,13 +183,20 @@ export function PartWork({ address, part, original }: PartWorkProps) {
 }
 
 function AnswerForm({
+  draft,
   part: { answers, isKeyInWords },
   onCheck,
 }: {
+  readonly draft: string;
   readonly part: Part;
   readonly onCheck: (typed: string) => Promise<void>;
 }) {
-  const [typed, setTyped] = useState(answers.at(-1) ?? "");
+  const [typed, setTyped] = useKeptState({
+    name: draft,
+    field: "answer",
+    initial: answers.at(-1) ?? "",
+    parse: keptText,
+  });
   const field = {
     label: text("problem.answer"),
     maxLength: limitOf("problems.answerPart", "answer"),
@@ -198,12 +208,8 @@ function AnswerForm({
     if (typed.trim() !== "") void onCheck(typed);
   }
   return (
-    <form className="stack-tight" data-unkept="" onSubmit={submit}>
-      {isKeyInWords ? (
-        <TextField {...field} isRequired isKept={false} />
-      ) : (
-        <MathField {...field} takesWords />
-      )}
+    <form className="stack-tight" onSubmit={submit}>
+      {isKeyInWords ? <TextField {...field} isRequired /> : <MathField {...field} takesWords />}
       {answers.at(-1) === typed.trim() && (
         <Notice tone="warm" title={text("problem.wrong")}>
           <p>{text("problem.wrongLead")}</p>

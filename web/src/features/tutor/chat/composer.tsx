@@ -6,7 +6,7 @@ import { forgetDraft } from "../../../client/drafts.ts";
 import { useFiles } from "../../../shared/attachments/attachments-field.tsx";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { IconButton } from "../../../ui/button.tsx";
-import { useKeptState } from "../../../ui/forms/draft.tsx";
+import { keptText, useKeptState } from "../../../ui/forms/draft.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { hasKeyboard } from "../../../ui/media.ts";
@@ -33,7 +33,7 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
     name: draft,
     field: "question",
     initial: "",
-    parse: (kept) => (typeof kept === "string" ? kept : null),
+    parse: keptText,
   });
   const [selection, setSelection] = useState("");
   const files = useFiles(draft, (uploadId, key) => command("tutor.attachFile", { courseId, uploadId }, key));
