@@ -1,91 +1,11 @@
-/** Totals that faults of version 0.3 made wrong. The update leaves them as they are until an instructor accepts the corrections. */
-import { useState } from "react";
-import type { ReadOutput } from "../../client/contract.ts";
-import { useCommand, useRead } from "../../client/data.ts";
-import { percentText } from "../../shared/numbers.ts";
-import { Button } from "../../ui/button.tsx";
-import { ConfirmDialog } from "../../ui/dialog.tsx";
-import { listText } from "../../ui/list-text.ts";
-import { Notice } from "../../ui/notice.tsx";
-import { Table } from "../../ui/table.tsx";
-import { text } from "../../ui/text.ts";
-import { toast } from "../../ui/toast.tsx";
-import "../progress/progress.css";
-import "./messages.ts";
+/** Only courses from version 0.3 can have totals to correct, so the others don't load the notice and its dialog. */
+import { useRead } from "../../client/data.ts";
+import { lazyPart } from "../../shared/lazy-part.ts";
 
-type Found = ReadOutput<"grades.listCorrections">;
+const AcceptCorrections = lazyPart(async () => (await import("./accept-corrections.tsx")).AcceptCorrections);
 
 export function Corrections({ courseId }: { readonly courseId: string }) {
   const found = useRead("grades.listCorrections", { courseId }).data;
-  const accept = useCommand("grades.acceptCorrections");
-  const [isOpen, setOpen] = useState(false);
   if (found === undefined || found.studentCount + found.uncategorized.length === 0) return null;
-  const { studentCount, uncategorized } = found;
-  const title =
-    studentCount > 0
-      ? text("totals.wrong", { count: studentCount })
-      : text("totals.uncounted", { count: uncategorized.length });
-  return (
-    <Notice tone="warm" title={title}>
-      <p>{text("totals.why")}</p>
-      <div>
-        <Button onPress={() => setOpen(true)}>{text("totals.review")}</Button>
-      </div>
-      <ConfirmDialog
-        title={text("totals.title")}
-        isOpen={isOpen}
-        onClose={() => setOpen(false)}
-        confirmLabel={text("totals.accept")}
-        cancelLabel={text("totals.later")}
-        onConfirm={async (key) => {
-          await accept.run({ courseId }, key);
-          toast(text("totals.accepted"));
-        }}
-      >
-        <Differences {...found} />
-      </ConfirmDialog>
-    </Notice>
-  );
-}
-
-function Differences({ uncategorized, students, studentCount }: Found) {
-  const total = (percent: number | null) => (
-    <span className="number progress-figure">{percent === null ? "–" : percentText(percent)}</span>
-  );
-  const titles = listText(uncategorized.map(({ title }) => title));
-  return (
-    <div className="stack">
-      {uncategorized.length > 0 && (
-        <p>{text("totals.uncategorized", { count: uncategorized.length, titles })}</p>
-      )}
-      {students.length === 0 ? (
-        <p className="soft">{text("totals.same")}</p>
-      ) : (
-        <Table
-          caption={text("totals.title")}
-          rows={students}
-          keyOf={({ student }) => student.personId}
-          columns={[
-            {
-              title: text("gradebook.student"),
-              isLead: true,
-              cell: ({ student, reasons }) => (
-                <div>
-                  <p>{student.name}</p>
-                  <p className="faint">
-                    {listText(reasons.map((reason) => text(`totals.reason.${reason}`)))}
-                  </p>
-                </div>
-              ),
-            },
-            { title: text("totals.before"), align: "end", cell: ({ before }) => total(before) },
-            { title: text("totals.after"), align: "end", cell: ({ after }) => total(after) },
-          ]}
-        />
-      )}
-      {studentCount > students.length && (
-        <p className="soft">{text("grid.more", { count: studentCount - students.length })}</p>
-      )}
-    </div>
-  );
+  return <AcceptCorrections courseId={courseId} found={found} />;
 }
