@@ -4,7 +4,7 @@ import { type FormEvent, useState } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import type { ReadOutput, StreamChunk } from "../../../client/contract.ts";
 import { runCommand } from "../../../client/data.ts";
-import { forgetDraft } from "../../../client/drafts.ts";
+import { replaceDraft } from "../../../client/drafts.ts";
 import { stream } from "../../../client/stream-call.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -65,8 +65,7 @@ export function Coach({
         new AbortController().signal,
       ))
         if (coaching) setTurns([...turns, { ...coaching, work, number: turns.length }]);
-      setWork("");
-      forgetDraft(draft);
+      replaceDraft(draft, {});
       setPhoto(null);
     } catch (failure) {
       setError(failure);

@@ -48,7 +48,8 @@ export function PartWork({ address, part, original }: PartWorkProps) {
   }
   const reveal = (upTo: number) => runCommand("problems.revealSteps", { ...address, upTo });
   const answer = (given: { answer?: string; isStuck?: boolean }) =>
-    runCommand("problems.answerPart", { ...address, ...given }).then(() => forgetDraft(draft));
+    runCommand("problems.answerPart", { ...address, ...given });
+  const check = (typed: string) => send(() => answer({ answer: typed }).then(() => forgetDraft(draft)));
   const compare = () =>
     send(async () => {
       await answer({});
@@ -58,9 +59,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
 
   return (
     <div className="problem-work stack">
-      {isOpen && hasKey && stepsLeft > 0 && (
-        <AnswerForm draft={draft} part={part} onCheck={(typed) => send(() => answer({ answer: typed }))} />
-      )}
+      {isOpen && hasKey && stepsLeft > 0 && <AnswerForm draft={draft} part={part} onCheck={check} />}
       {isOpen && !hasTried && (
         <>
           {!hasKey && <p className="soft">{text("problem.tryFirst")}</p>}
