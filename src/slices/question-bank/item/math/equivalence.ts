@@ -11,6 +11,8 @@ const pointCount = 36;
 const realPointsMin = 4;
 /** All points must agree roughly, and most of them closely: near a root, an expanded polynomial loses digits. */
 const tolerance = { rough: 1e-6, close: 1e-11 };
+/** What floating point can lose in a sum, as a share of its terms. */
+const roundingShare = 1e-14;
 
 const flipped: Readonly<Record<string, string>> = { Greater: "Less", GreaterEqual: "LessEqual" };
 export const relations = ["Equal", "NotEqual", "Less", "LessEqual", "Greater", "GreaterEqual"];
@@ -30,8 +32,20 @@ function variableAt(point: number, largest: number): (name: string) => number {
   };
 }
 
-/** Both values at each point that can tell. Where only one is real, that isn't held against the answer. */
-function valuesOf(one: Tree, other: Tree): (readonly [Complex, Complex])[] {
+/** How large it would be if none of its terms canceled, even when expanded. */
+function sizeOfTerms(tree: Tree): Tree {
+  if (isA(tree, "Add", "Multiply")) return node(tree.operator, ...tree.operands.map(sizeOfTerms));
+  const [first = 0, second = 0] = typeof tree === "object" ? tree.operands : [];
+  if (isA(tree, "Negate")) return sizeOfTerms(first);
+  const isExpandable = isA(tree, "Power", "Divide") && Number.isInteger(second);
+  return node("Abs", isExpandable ? node(tree.operator, sizeOfTerms(first), second) : tree);
+}
+
+/**
+ * Both values at each point that can tell. Where only one is real, that isn't held against the answer. With variables, values
+ * count as equal if they only differ by the rounding of terms of this `size`.
+ */
+function valuesOf(one: Tree, other: Tree, size: Tree = 0): (readonly [Complex, Complex])[] {
   const leaves = [one, other].flatMap(leavesOf);
   const count = leaves.some(isVariable) ? pointCount : 1;
   const largest = Math.max(0, ...leaves.map((leaf) => (typeof leaf === "number" ? Math.abs(leaf) : 0)));
@@ -39,7 +53,10 @@ function valuesOf(one: Tree, other: Tree): (readonly [Complex, Complex])[] {
   const pairs = Array.from({ length: count }, (_, point) => {
     const drawn = variableAt(point, largest);
     const variable = hasFactorial ? (name: string) => Math.ceil(drawn(name)) : drawn;
-    return [evaluate(one, variable), evaluate(other, variable)] as const;
+    const [a, b] = [evaluate(one, variable), evaluate(other, variable)];
+    const rounding = count === 1 ? 0 : roundingShare * magnitude(evaluate(size, variable));
+    const isRounding = rounding < Infinity && magnitude(add(a, negate(b))) < rounding;
+    return [a, isRounding ? { ...a, isReal: b.isReal } : b] as const;
   });
   const isDefined = (pair: readonly Complex[]) =>
     pair.every((value) => (count === 1 ? !Number.isNaN(value.re) : magnitude(value) < Infinity));
@@ -148,7 +165,8 @@ function isSameMember(key: Tree, answer: Tree, within: number): boolean {
       one.operands.length === other.operands.length &&
       one.operands.every((each, at) => isEquivalent(each, other.operands[at] ?? Number.NaN, within))
     );
-  const pairs = valuesOf(one, other);
+  // Only the key's terms count, so that an answer can't widen its own tolerance.
+  const pairs = valuesOf(one, other, sizeOfTerms(one));
   const isWhole =
     pairs.length === 1 && pairs.flat().every(({ re, im }) => Number.isSafeInteger(re) && im === 0);
   return isWhole && within === 0 ? pairs[0]?.[0].re === pairs[0]?.[1].re : agree(pairs, within);

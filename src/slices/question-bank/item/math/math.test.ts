@@ -46,6 +46,12 @@ const examples: readonly (readonly [string, string[], string[], MathForm?])[] = 
   ["x^2+2x+1=0", ["1+2x+x^2=0"], ["(x+1)^2=0", "(x+1)^{1+1}=0"], "expanded"],
   ["120", ["120"], ["5!"], "simplified"],
   ["2/3", ["2/3"], ["4/6", "1/3+1/3"], "simplified"],
+  ["a^2b+a*b^2", ["ab(a+b)", "ba (a+b)", String.raw`ab\left(a+b\right)`], ["ab(a-b)"]],
+  ["3xy(2x+1)", ["3y*x*(1+2x)"], ["6x^2y+3xy", "xy(6x+3)"], "factored"],
+  ["x*sin(x)+x*y*ln(x)", ["xsin(x)+xyln(x)"], ["xcos(x)+xyln(x)"]],
+  ["e^x*sqrt(x)*arctan(x)", ["e^xsqrt(x)arctan(x)"], ["e^xsqrt(x)tan(x)"]],
+  [String.raw`\theta x+\theta`, ["theta(x+1)"], ["eta(x+1)"]],
+  ["|x|+x", ["x+|x|"], ["2x", "10^{20}-10^{20}+2x"]],
 ];
 
 test("equivalent answers are accepted, and others aren't", () => {
@@ -54,6 +60,23 @@ test("equivalent answers are accepted, and others aren't", () => {
     for (const text of wrong) assert.equal(scored(key, text, form).fraction, 0, `${text} isn't ${key}`);
   }
   assert.match(scored("(x+1)^2", "x^2+2x+1", "factored").feedback, /isn't fully factored/);
+});
+
+test("a power equals its expansion, although that loses digits near a root", () => {
+  for (const term of ["-1", "y"]) {
+    let row = [1];
+    for (let degree = 1; degree <= 9; degree++) {
+      row = [...row, 0].map((each, at, above) => each + (above[at - 1] ?? 0));
+      const power = `(x+(${term}))^${degree}`;
+      const sum = row.map((each, at) => `${each}*x^${degree - at}*(${term})^${at}`).join("+");
+      const results = [scored(power, sum), scored(sum, power), scored(power, `${sum}+0.001`)];
+      assert.deepEqual(
+        results.map(({ fraction }) => fraction),
+        [1, 1, 0],
+        power,
+      );
+    }
+  }
 });
 
 test("no answer makes scoring throw or accept it", () => {

@@ -31,6 +31,15 @@ function loadParser(): LatexSyntax {
   return loaded;
 }
 
+const nameBeforeBracket = /(?<![\\_a-z])[a-z]{2,12}(?=\s*(?:\\left)?\()/gi;
+
+/** The parser takes letters before a bracket for one name. If it doesn't know that name, as in ab(a+b) or xsin(x), it's a product. */
+function asFactors(name: string, syntax: LatexSyntax): string {
+  const call = syntax.parse(`${name}(1)`);
+  const isUnknown = name.length > 1 && Array.isArray(call) && call[1] === name && syntax.parse(name) !== name;
+  return isUnknown ? `${name[0]} ${asFactors(name.slice(1), syntax)}` : name;
+}
+
 const known = new LRUCache<string, { readonly tree: Tree | null }>({ max: 2_000 });
 
 /** Null if it has a mistake, and "slow" if reading it took too long. */
@@ -40,9 +49,11 @@ export function readMath(typed: string): { readonly tree: Tree | null } | "slow"
   const earlier = known.get(source);
   if (earlier !== undefined) return earlier;
   parser ??= loadParser();
+  const syntax = parser;
+  const parse = () => syntax.parse(source.replaceAll(nameBeforeBracket, (name) => asFactors(name, syntax)));
   let tree: Tree | null = null;
   try {
-    tree = treeOf(runInNewContext("parse()", { parse: () => parser?.parse(source) }, { timeout: readMsMax }));
+    tree = treeOf(runInNewContext("parse()", { parse }, { timeout: readMsMax }));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ERR_SCRIPT_EXECUTION_TIMEOUT") return "slow";
   }
