@@ -33,7 +33,7 @@ export const rightToLeftLetter = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 /** What a font without a table of its characters turns into. */
 export const garbled = /[\p{Cc}\p{Co}\ufffd\uffff]/u;
 /** TeX's fonts of large operators and brackets, whose glyphs hang below their baseline. */
-const hangingFont = /cmex|mathextension|[tp]xex|mtex|esint/i;
+const hangingFont = /cmex|mathextension|[tp]xex|\bmtex|\besint/i;
 /** TeX's font of extra symbols has none of the characters that it may be read as. */
 const extraSymbolFont = /^msam/i;
 /** Common signs of TeX's fonts, by the characters in their places. */
