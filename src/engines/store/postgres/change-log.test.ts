@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import { sql } from "kysely";
 import { ManualClock } from "#base/clock.ts";
 import { minuteMs } from "#base/time-units.ts";
+import { Unavailable } from "#engines/errors.ts";
 import type { SnapshotStamp } from "../change-history.ts";
 import { keyNumber } from "../changes.ts";
 import { snapshotStamp } from "../port.ts";
@@ -54,6 +55,20 @@ test("a change isn't missed after its row was trimmed, or if its keys are unknow
   const later = await stamp();
   await writer.write(({ database }) => sql`delete from marks`.execute(marks(database)));
   assert.equal(await isSame("marks", later), false);
+});
+
+test("a connection that breaks while rows are trimmed is logged as an outage", async (t) => {
+  const logged = Promise.withResolvers<object>();
+  const warn = (fields: object, message: string) => /old changes/.test(message) && logged.resolve(fields);
+  const { store } = await openOne(t, { log: { error() {}, warn } });
+  await store.write(async ({ database }) => {
+    await sql`create function disconnect() returns trigger language plpgsql
+      as 'begin perform pg_terminate_backend(pg_backend_pid()); return null; end'`.execute(marks(database));
+    await sql`create trigger disconnect before delete on store_changes
+      execute function disconnect()`.execute(marks(database));
+  });
+  const fields = await logged.promise;
+  assert.ok("err" in fields && fields.err instanceof Unavailable);
 });
 
 test("reads that start together share a snapshot, but not their errors", async (t) => {

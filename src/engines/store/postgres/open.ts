@@ -157,7 +157,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     announcements.announce(changes);
     tell(commitListeners, position);
     void tracked(changeLog.trim(upkeep)).catch((err: unknown) =>
-      log.warn?.({ err }, "old changes couldn't be deleted"),
+      log.warn?.({ err: toStoreError(err) }, "old changes couldn't be deleted"),
     );
     if (outcome.hasEvents)
       await new Promise<void>((resolve) => {
