@@ -7,7 +7,7 @@ import { openDemo } from "../demo.ts";
 import { soon } from "../soon.ts";
 import { builderOf } from "./paper-exam-pages.ts";
 
-test("an answer takes one key, or two with a deduction", async (t) => {
+test("the blank exam downloads without leaving the page, and an answer takes one key, or two with a deduction", async (t) => {
   const demo = await openDemo();
   t.after(() => demo.close());
   const { courseId } = demo;
@@ -22,6 +22,10 @@ test("an answer takes one key, or two with a deduction", async (t) => {
     points: 2,
   });
   const page = await demo.openAs("ines", `/courses/${courseId}/papers/${examId}`);
+  await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: say("paper.downloadBlank") }).click(),
+  ]);
   await page.getByRole("button", { name: say("paper.gradeQuestion", { label: "1" }) }).click();
   for (const [at, keys] of [["Enter"], ["a", "Enter"], ["3", "Enter"]].entries()) {
     await page

@@ -152,7 +152,7 @@ export const orToast = (done: Promise<unknown>) =>
 export function downloadFile(examId: string, name: string): void {
   orToast(
     read("paper-exams.downloadPaperExamFile", { examId, name }).then(({ url }) =>
-      location.assign(atNode(url)),
+      location.assign(`${atNode(url)}?download`),
     ),
   );
 }

@@ -309,7 +309,7 @@ function Attempt({ assignment, submissionId, attempt: each, hasResults }: Attemp
                     submissionId,
                     attempt,
                     place: at + 1,
-                  }).then(({ url }) => location.assign(url), setError)
+                  }).then(({ url }) => location.assign(`${url}?download`), setError)
                 }
               >
                 {fileName} · {bytesText(bytes)}
