@@ -1,8 +1,8 @@
 /**
  * Compares three of our nodes with three members of etcd, in one run and in alternating pairs. It measures the store
  * below the transports, and complete authorized operations through each transport, against etcd's Put of a value of the same size
- * from the same kind of client process. It also shows where the time of one operation goes, and what Raft costs a
- * single node. Needs Linux and Debian's etcd-server. Without etcd, it only shows ours.
+ * from the same kind of client process. It also shows where the time of one operation goes.
+ * Needs Linux and Debian's etcd-server. Without etcd, it only shows ours.
  */
 import { execFile } from "node:child_process";
 import fs from "node:fs";
@@ -16,7 +16,6 @@ import { EtcdCluster, hasEtcd } from "./cluster/etcd.ts";
 import { cpuMsOf, median, milliseconds, perSecond } from "./cluster/figures.ts";
 import type { Layer, LayerFigures } from "./cluster/layers.ts";
 import type { Load, LoadFigures } from "./cluster/load.ts";
-import { compareAlone } from "./cluster/one-node.ts";
 import type { WriteKind } from "./cluster/writers.ts";
 
 const valueBytes = 256;
@@ -71,7 +70,6 @@ export async function bench(options: {
       await etcd?.close();
       await cluster.close();
     }
-    await compareAlone(join(folder, "alone"), request);
   } finally {
     fs.rmSync(folder, { recursive: true, force: true });
   }

@@ -70,18 +70,7 @@ async function submit(
   await addEntry(database, { id: `${nonce}-${sequence}`, student, body: entry });
 }
 
-/** How many commands were certainly done, according to the counters. */
-export async function countSubmitted(store: Store): Promise<number> {
-  const { value } = await store.read((database) =>
-    tablesOf<Tables>(database)
-      .selectFrom("counters")
-      .select((each) => each.fn.sum<number>("value").as("sum"))
-      .executeTakeFirstOrThrow(),
-  );
-  return Number(value.sum ?? 0);
-}
-
-export interface WorkFigures {
+interface WorkFigures {
   readonly count: number;
   readonly perSecond: number;
   readonly p50Ms: number;
