@@ -34,11 +34,13 @@ function variableAt(point: number, largest: number): (name: string) => number {
 
 /** How large it would be if none of its terms canceled, even when expanded. */
 function sizeOfTerms(tree: Tree): Tree {
-  if (isA(tree, "Add", "Multiply")) return node(tree.operator, ...tree.operands.map(sizeOfTerms));
-  const [first = 0, second = 0] = typeof tree === "object" ? tree.operands : [];
-  if (isA(tree, "Negate")) return sizeOfTerms(first);
-  const isExpandable = isA(tree, "Power", "Divide") && Number.isInteger(second);
-  return node("Abs", isExpandable ? node(tree.operator, sizeOfTerms(first), second) : tree);
+  if (typeof tree !== "object") return node("Abs", tree);
+  const { operator, operands } = tree;
+  if (["Add", "Multiply"].includes(operator)) return node(operator, ...operands.map(sizeOfTerms));
+  const [first = 0, second = 0] = operands;
+  if (operator === "Negate") return sizeOfTerms(first);
+  const isExpandable = ["Power", "Divide"].includes(operator) && Number.isInteger(second);
+  return node("Abs", isExpandable ? node(operator, sizeOfTerms(first), second) : tree);
 }
 
 /**
