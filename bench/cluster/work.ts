@@ -2,7 +2,7 @@
  * What a command does in the benchmarks below the transports: three typical statements of slices (replace a state, increase
  * a counter, add a row). And a loop of clients that each wait for an answer before they continue.
  */
-import { type Migration, type Store, type WriteTransaction } from "#engines/store/port.ts";
+import type { Migration, Store, WriteTransaction } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import { quantile } from "./figures.ts";
 
