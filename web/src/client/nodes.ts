@@ -89,3 +89,8 @@ export async function findNode(): Promise<boolean> {
     () => false,
   );
 }
+
+/** Saves a file that an operation has returned. Without the parameter, a PDF or a picture would replace the page. */
+export function startDownload({ url }: { readonly url: string }): void {
+  location.assign(`${atNode(url)}?download`);
+}

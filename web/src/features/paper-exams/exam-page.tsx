@@ -5,7 +5,7 @@ import type { CSSProperties, MouseEvent, ReactNode } from "react";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { atNode } from "../../client/nodes.ts";
+import { atNode, startDownload } from "../../client/nodes.ts";
 import { PatientImage } from "../../shared/files/patient-image.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
@@ -150,11 +150,7 @@ export const orToast = (done: Promise<unknown>) =>
   void done.catch((error: unknown) => toast(reasonOf(error)));
 
 export function downloadFile(examId: string, name: string): void {
-  orToast(
-    read("paper-exams.downloadPaperExamFile", { examId, name }).then(({ url }) =>
-      location.assign(`${atNode(url)}?download`),
-    ),
-  );
+  orToast(read("paper-exams.downloadPaperExamFile", { examId, name }).then(startDownload));
 }
 
 interface QuestionChoiceProps {

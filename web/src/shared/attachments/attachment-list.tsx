@@ -1,6 +1,6 @@
 /** Attached files, with buttons to download and remove them. */
 import { type ReactNode, useState } from "react";
-import { atNode } from "../../client/nodes.ts";
+import { startDownload } from "../../client/nodes.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { bytesText } from "../../ui/elements.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
@@ -28,7 +28,6 @@ export interface AttachmentListProps<Item> {
 export function AttachmentList<Item extends Attached>(props: AttachmentListProps<Item>) {
   const { items, keyOf, linkOf, onRemove, noteOf, actionsOf } = props;
   const [error, setError] = useState<unknown>(null);
-  const download = ({ url }: { readonly url: string }) => location.assign(`${atNode(url)}?download`);
   function attempt(action: Promise<unknown>) {
     setError(null);
     action.catch(setError);
@@ -52,7 +51,7 @@ export function AttachmentList<Item extends Attached>(props: AttachmentListProps
                   <IconButton
                     icon="download"
                     label={text("attach.download", { file })}
-                    onPress={() => attempt(linkOf(item).then(download))}
+                    onPress={() => attempt(linkOf(item).then(startDownload))}
                   />
                 )}
                 {onRemove && (

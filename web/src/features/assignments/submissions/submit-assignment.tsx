@@ -6,6 +6,7 @@ import { useMe } from "../../../app/frame/me.ts";
 import { read } from "../../../client/client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
+import { startDownload } from "../../../client/nodes.ts";
 import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
 import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
@@ -309,7 +310,7 @@ function Attempt({ assignment, submissionId, attempt: each, hasResults }: Attemp
                     submissionId,
                     attempt,
                     place: at + 1,
-                  }).then(({ url }) => location.assign(`${url}?download`), setError)
+                  }).then(startDownload, setError)
                 }
               >
                 {fileName} · {bytesText(bytes)}
