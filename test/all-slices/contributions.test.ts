@@ -136,7 +136,7 @@ test("the API has exactly the kinds that slices declare, each once", () => {
 test("every part of a course is copied by some choice", () => {
   const offered = partsCopiedBy(copyChoice.of(product));
   for (const { choice } of product.flatMap(({ course }) => course?.parts ?? []))
-    assert(offered.includes(choice), `declare a copyChoice for ${choice}`);
+    assert(choice === null || offered.includes(choice), `declare a copyChoice for ${choice}`);
 });
 
 const webFiles = (pattern: string) => globSync(join(import.meta.dirname, "../../web/src/features", pattern));

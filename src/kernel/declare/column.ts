@@ -19,6 +19,8 @@ interface ColumnSpec {
   /** As it's stored. */
   readonly default?: unknown;
   readonly conversion?: Conversion;
+  /** Of a JSON column. */
+  readonly schema?: z.ZodType;
 }
 
 /** A column whose values have the type `Value` in queries. It's required unless it says `orNull`. */
@@ -63,7 +65,7 @@ export const flag = new Column<boolean>({
 });
 
 /** Leaves out lengths, ranges, formats and refinements. */
-const typesOnly: z.core.ParseContextInternal<z.core.$ZodIssue> = { skipChecks: true };
+export const typesOnly: z.core.ParseContextInternal<z.core.$ZodIssue> = { skipChecks: true };
 
 /**
  * An object or list, stored as text. Its types are checked when it's written, and it's stored and read exactly as given.
@@ -74,6 +76,7 @@ export function json<Value extends object>(schema: z.ZodType<Value>): Column<Val
   const issueOf = (value: unknown) => schema.safeParse(value, typesOnly).error?.issues.find(isWrongType);
   return new Column({
     type: "json",
+    schema,
     conversion: {
       fromStored: (stored) => JSON.parse(stored as string),
       problemWith(value) {

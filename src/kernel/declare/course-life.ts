@@ -6,6 +6,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Contributors } from "../contributions/point.ts";
+import type { PortablePart } from "../imports/portable-part.ts";
 import type { Step } from "./step.ts";
 
 /** The maximum number of rows that one step of a copy changes. */
@@ -68,9 +69,9 @@ export interface CopySource<Db> {
  * Rows to copy, from one table or with related ones. All parts are read on one snapshot, then written in small steps,
  * in the order of the list.
  */
-export interface CoursePartSpec<Tables, Row> {
-  /** The name of the copy choice that it belongs to, or a name in the `needs` of some. */
-  readonly choice: string;
+export interface CoursePartSpec<Tables, Row, Carried> {
+  /** The name of its copy choice, or a name in the `needs` of some. Null if copies of a whole course leave it out. */
+  readonly choice: string | null;
   /** Whether a row is an item, such as an assignment, and not a detail of one. The preview only counts items. */
   readonly isItem?: boolean;
   /** The maximum number of rows that writing one item changes, including holds on files. Default: 4. */
@@ -93,6 +94,8 @@ export interface CoursePartSpec<Tables, Row> {
    * course yet.
    */
   write(step: CopyStep<Tables>, rows: readonly Row[]): Promise<void>;
+  /** How its rows travel in an export, or a sentence that says why they needn't. */
+  readonly portable: PortablePart<Tables, NoInfer<Row>, Carried> | string;
 }
 
 /** The storage that a course uses. */
@@ -116,7 +119,7 @@ export interface CourseLifeSpec<Tables> {
 
 /** A part without its types. */
 export interface CoursePart {
-  readonly choice: string;
+  readonly choice: string | null;
   readonly isItem: boolean;
   readonly rowsEach: number;
   readonly withActivity: "always" | "if_mentioned" | undefined;
@@ -125,6 +128,7 @@ export interface CoursePart {
   readonly dates: (row: never) => readonly CourseDate[];
   readonly notes: (row: never, isCopied: (id: string) => boolean) => readonly CopyNote[];
   readonly write: (step: never, rows: never) => Promise<void>;
+  readonly portable: PortablePart | string;
 }
 
 /** What a slice declares under `course`. */
@@ -142,7 +146,7 @@ export function privateBytes(byCourse: ReadonlyMap<string, number>) {
 
 /** Declares a part of a slice: `coursePartFor<MaterialsTables>()({ … })`. */
 export function coursePartFor<Tables>() {
-  return <Row>(spec: CoursePartSpec<Tables, Row>): CoursePart => ({
+  return <Row, Carried = Row>(spec: CoursePartSpec<Tables, Row, Carried>): CoursePart => ({
     choice: spec.choice,
     isItem: spec.isItem ?? false,
     rowsEach: spec.rowsEach ?? 4,
@@ -152,6 +156,7 @@ export function coursePartFor<Tables>() {
     dates: spec.dates?.bind(spec) ?? (() => []),
     notes: spec.notes?.bind(spec) ?? (() => []),
     write: spec.write.bind(spec),
+    portable: spec.portable as unknown as PortablePart | string,
   });
 }
 

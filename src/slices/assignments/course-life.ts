@@ -1,5 +1,6 @@
 /** Copies assignments with a course, with new dates and without submissions, and deletes their files with it. */
 
+import { z } from "zod";
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
@@ -15,6 +16,10 @@ const assignments = activityPartFor<AssignmentsTables>()({
   about: assignmentSubject,
   choice: "assignments",
   table: "assignments",
+  portable: {
+    isPortableContent: true,
+    columns: z.object({ group_set_id: z.string().nullable(), allows_revision: z.boolean().nullable() }),
+  },
   change: ({ by, now, relinked }, { instructions }) => ({
     instructions: relinked(instructions),
     created_by: by,

@@ -1,9 +1,13 @@
 /** Tests are copied with their assignment, and so is the instructor's solution. Results never are. */
+import { z } from "zod";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
 import { assignmentSubject } from "#slices/assignments/api.ts";
+import { mebibytesField, programSecondsMax, runsPerDayField, secondsField } from "./edit-tests.ts";
 import { autograderFiles } from "./rows.ts";
 import type { AutogradersTables } from "./tables.ts";
+import { autogradersTables } from "./tables.ts";
 
 const tests = coursePartFor<AutogradersTables>()({
   choice: "assignments",
@@ -25,6 +29,34 @@ const tests = coursePartFor<AutogradersTables>()({
       .map((row) => ({ row, files: files.filter((file) => file.assignment_id === row.assignment_id) }));
   },
   idOf: () => null,
+  portable: {
+    name: "autograder",
+    schema: z
+      .object({
+        row: rowSchema(autogradersTables.autograders, {
+          seconds: secondsField,
+          mebibytes: mebibytesField,
+          runs_per_day: runsPerDayField.nullable(),
+        }).refine(
+          ({ program, seconds }) => program === null || seconds <= programSecondsMax,
+          "Its tests take too long.",
+        ),
+        files: z.array(
+          rowSchema(autogradersTables.autograder_files, { name: z.enum(["autograder", "solution"]) }),
+        ),
+      })
+      .refine(({ row, files }) => {
+        const names = new Set(files.map(({ name }) => name));
+        return names.size === files.length && names.has("autograder") === (row.program === null);
+      }, "It needs either tests or an autograder."),
+    max: 1,
+    owners: [assignmentSubject.kind],
+    ownerOf: ({ row }) => row.assignment_id,
+    async remove(step, assignment_id) {
+      await autograderFiles.drop(step, { assignment_id });
+      await step.tx.deleteFrom("autograders").where("assignment_id", "=", assignment_id).execute();
+    },
+  },
   async write(step, copied) {
     for (const { row, files } of copied) {
       const ids = { course_id: step.courseId, assignment_id: step.newIdOf(row.assignment_id) };

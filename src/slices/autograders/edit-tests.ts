@@ -26,7 +26,10 @@ type Assignment = { readonly id: string; readonly course_id: string };
 /** Those for an autograder are close to Gradescope's. */
 const programLimits = { seconds: 5, mebibytes: 512 };
 const autograderLimits = { seconds: 600, mebibytes: 2_048 };
-const programSecondsMax = 30;
+export const programSecondsMax = 30;
+export const secondsField = z.int().min(1).max(2_400);
+export const mebibytesField = z.int().min(256).max(6_144);
+export const runsPerDayField = z.int().min(1).max(1_000);
 
 const testRefusals = { no_tests: "failed_precondition" } as const;
 const uploadRefusals = { ...fileRefusals, course_storage_full: "too_large" } as const;
@@ -121,19 +124,11 @@ export const setTests = operation({
     program: ProgramTests.optional().meta({
       description: "It replaces an uploaded autograder. Leave it out to change only the limits.",
     }),
-    seconds: z
-      .int()
-      .min(1)
-      .max(2_400)
-      .optional()
-      .meta({
-        description: `For each test, up to ${programSecondsMax}, or for a whole run of an autograder.`,
-      }),
-    mebibytes: z.int().min(256).max(6_144).optional(),
-    runsPerDay: z
-      .int()
-      .min(1)
-      .max(1_000)
+    seconds: secondsField.optional().meta({
+      description: `For each test, up to ${programSecondsMax}, or for a whole run of an autograder.`,
+    }),
+    mebibytes: mebibytesField.optional(),
+    runsPerDay: runsPerDayField
       .nullable()
       .optional()
       .meta({ description: "For how many attempts in 24 hours a student sees results. Null for all." }),

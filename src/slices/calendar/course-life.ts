@@ -1,6 +1,17 @@
 /** Copies events with a course, moved by the same number of days as the rest. */
+import { z } from "zod";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
+import { calendarEventRemoved } from "./events.ts";
+import {
+  eventDurationMsMax,
+  eventNoteLengthMax,
+  eventPlaceLengthMax,
+  eventsMax,
+  eventTitleField,
+} from "./schema.ts";
 import type { CalendarTables } from "./tables.ts";
+import { calendarTables } from "./tables.ts";
 
 const eventRows = coursePartFor<CalendarTables>()({
   choice: "outline",
@@ -20,6 +31,28 @@ const eventRows = coursePartFor<CalendarTables>()({
     { title, field: "starts_at", at: startsAt },
     { title, field: "ends_at", at: endsAt },
   ],
+  portable: {
+    name: "event",
+    schema: rowSchema(calendarTables.calendar_events, {
+      title: eventTitleField,
+      place: z.string().max(eventPlaceLengthMax),
+      note: z.string().max(eventNoteLengthMax),
+      // Each copy adds its course's id at the start.
+      series_id: z.string().transform((id) => id.slice(-36)),
+      removed_at: reset(null),
+    }).refine(
+      ({ starts_at, ends_at }) => starts_at <= ends_at && ends_at - starts_at <= eventDurationMsMax,
+      "It ends before it starts, or is too long.",
+    ),
+    max: eventsMax,
+    hasNoDrafts: true,
+    titleOf: (row) => row.title,
+    path: () => "/calendar",
+    async remove({ tx, now, emit, courseId }, id) {
+      await tx.updateTable("calendar_events").set({ removed_at: now }).where("id", "=", id).execute();
+      emit(calendarEventRemoved, { eventId: id, courseId });
+    },
+  },
   async write({ tx, now, courseId, by, newIdOf, shift, relinked }, rows) {
     for (const row of rows)
       await tx

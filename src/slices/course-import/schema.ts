@@ -12,6 +12,9 @@ export const packageBytesMax = 2 * 1024 ** 3;
 export const packageItemsMax = 10_000;
 /** Each image changes three rows, and an item is added in one step. */
 export const itemImagesMax = 120;
+/** The rows of one item, such as the pictures of a problem sheet, and their characters. They are added in one step. */
+export const itemRowsMax = 3_000;
+export const itemRowsLengthMax = 4 * 1024 ** 2;
 /** The files of a preview have no holder yet, so they're only kept for a day. */
 export const previewMsMax = 20 * 3_600_000;
 /** So long, an import can be undone. */

@@ -1,6 +1,18 @@
 /** What the slice's JSON columns hold, where the API has no schema for it. */
+
 import { z } from "zod";
 import { PortableItem } from "#contributions/portable.ts";
+import { CarriedRow } from "./carried-rows.ts";
+
+/** The rows of an item, checked and with their new ids. */
+const PlannedRows = z.object({
+  rows: z.array(CarriedRow),
+  /** The ids in them that name something, each with the id of the item that it is or belongs to. */
+  itemIds: z.record(z.string(), z.string()),
+  /** Whether the preview has left out some rows, or something that they name. */
+  isIncomplete: z.boolean(),
+});
+export type PlannedRows = z.output<typeof PlannedRows>;
 
 /** What a line keeps until it's applied. */
 export const PlannedItem = z.object({
@@ -11,5 +23,7 @@ export const PlannedItem = z.object({
   isPlaced: z.boolean(),
   /** Its column in the gradebook, unless that has the usual settings. */
   column: z.object({ categoryId: z.string().nullable(), counts: z.boolean() }).exactOptional(),
+  /** Only in Lyceum's own exports. */
+  rows: PlannedRows.exactOptional(),
 });
 export type PlannedItem = z.output<typeof PlannedItem>;

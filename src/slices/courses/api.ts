@@ -46,6 +46,7 @@ export {
 export { AssignTo, assignedDatesField } from "./assign/schema.ts";
 export { loadStaffDates } from "./assign/shown-dates.ts";
 export { plannedIds } from "./copies/copy-plan.ts";
+export { announceImportedContent } from "./copies/imported-content.ts";
 export { copyStepOf } from "./copies/make-copy.ts";
 export { coursesArchivedBefore, trashExpiredCourse } from "./course/expired-courses.ts";
 export { foldKey } from "./course/keys.ts";
@@ -63,6 +64,7 @@ export {
   runningAmong,
 } from "./course/look-ups.ts";
 export {
+  contentImported,
   courseCopied,
   courseCreated,
   courseDeleted,

@@ -2,9 +2,12 @@
 
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { announcementFiles } from "./announcements/announcement-files.ts";
+import { portableAnnouncementFiles, portableAnnouncements } from "./announcements/portable-announcements.ts";
 import { assignedRows } from "./assign/assign-life.ts";
+import { portableGroupSets, portableGroups } from "./groups/portable-groups.ts";
 import { courseImages, imageBytes, imageRows } from "./images/course-images.ts";
 import { memberImporter } from "./imports/importer.ts";
+import { portableHeadings, portableModulePlaces } from "./outline/portable-outline.ts";
 import { sectionRows } from "./sections/section-life.ts";
 import type { CoursesTables } from "./tables.ts";
 
@@ -13,8 +16,15 @@ const headingRows = coursePartFor<CoursesTables>()({
   isItem: true,
   rowsEach: 1,
   read: ({ db, courseId }) =>
-    db.selectFrom("course_headings").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
+    db
+      .selectFrom("course_headings")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .orderBy("position")
+      .orderBy("id")
+      .execute(),
   idOf: (row) => row.id,
+  portable: portableHeadings,
   async write({ tx, courseId, by, now, newIdOf }, rows) {
     for (const row of rows)
       await tx
@@ -44,6 +54,7 @@ const moduleRows = coursePartFor<CoursesTables>()({
       .orderBy("id")
       .execute(),
   idOf: (row) => row.id,
+  portable: portableModulePlaces,
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
     for (const row of rows)
       await tx
@@ -74,6 +85,7 @@ const groupSetRows = coursePartFor<CoursesTables>()({
   idOf: (row) => row.id,
   dates: ({ name, sign_up_until: at }) => (at === null ? [] : [{ title: name, field: "sign_up_until", at }]),
   notes: ({ name, removed_at }) => (removed_at === null ? [{ kind: "groups_empty", title: name }] : []),
+  portable: portableGroupSets,
   async write({ tx, courseId, by, now, newIdOf, shift }, rows) {
     for (const row of rows)
       await tx
@@ -103,6 +115,7 @@ const groupRows = coursePartFor<CoursesTables>()({
       .orderBy("course_groups.id")
       .execute(),
   idOf: (row) => row.id,
+  portable: portableGroups,
   async write({ tx, newIdOf }, rows) {
     for (const row of rows)
       await tx
@@ -126,6 +139,7 @@ const announcementRows = coursePartFor<CoursesTables>()({
       .execute(),
   idOf: (row) => row.id,
   dates: ({ posted, title, posted_at: at }) => (!posted ? [{ title, field: "publish_at", at }] : []),
+  portable: portableAnnouncements,
   async write({ tx, courseId, by, now, newIdOf, relinked, shift }, rows) {
     for (const row of rows)
       await tx
@@ -159,6 +173,7 @@ const announcementFileRows = coursePartFor<CoursesTables>()({
       .orderBy("announcement_files.id")
       .execute(),
   idOf: (row) => row.id,
+  portable: portableAnnouncementFiles,
   async write(step, rows) {
     const { courseId, by, now, newIdOf, newIdIfCopied } = step;
     for (const row of rows)

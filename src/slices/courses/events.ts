@@ -9,6 +9,8 @@ export const courseStateChanged = eventType<{ courseId: string }>("course.state_
 export const coursePublished = eventType<{ courseId: string; publishedBy: string }>("course.published");
 /** The copy of a course is complete. */
 export const courseCopied = eventType<{ courseId: string; sourceId: string }>("course.copied");
+/** An import has added content that has no events of its own. */
+export const contentImported = eventType<{ courseId: string }>("course.content-imported");
 /** A course was permanently deleted with everything in it. */
 export const courseDeleted = eventType<{ courseId: string }>("course.deleted");
 /** Headings or modules were added, changed, moved, removed or restored. */

@@ -29,7 +29,7 @@ export const mergedMax = 50;
 /** Classmates who can say "me too". Each is notified of answers. */
 export const sameQuestionsMax = 150;
 /** Files per question or answer. */
-const attachmentsMax = 5;
+export const attachmentsMax = 5;
 export const attachmentBytesMax = 25 * 1024 ** 2;
 /** How long someone is shown as writing an answer after the last sign of it. */
 export const answeringMsMax = 3 * minuteMs;

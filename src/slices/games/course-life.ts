@@ -1,20 +1,57 @@
-/** Games are played once, so they aren't copied with a course. Their quizzes and questions are. */
+/** Games are played once, so they aren't copied with a course. An export has them as drafts that no one has played. */
 
+import { z } from "zod";
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { largeRowsAtOnce } from "#kernel/declare/step.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
+import { currentItems, imageIdsIn } from "#slices/question-bank/api.ts";
 import { dropGame } from "./game/delete-game.ts";
-import { notPlayed, selectGames } from "./game/games.ts";
+import { itemIdsIn, notPlayed, selectGames } from "./game/games.ts";
 import { dropSomePlayers } from "./game/players.ts";
-import { isItem } from "./rules/questions.ts";
+import { isItem, isPlayable } from "./rules/questions.ts";
+import { GamePace, gamesMax, questionsMax } from "./schema.ts";
+import { FrozenQuestion } from "./stored-values.ts";
 import { gameSubject } from "./subjects.ts";
 import type { GamesTables } from "./tables.ts";
+import { gamesTables } from "./tables.ts";
 
 const games = activityPartFor<GamesTables>()({
   about: gameSubject,
-  choice: "quizzes",
-  isCopied: () => false,
+  choice: null,
   table: "games",
+  portable: {
+    max: gamesMax,
+    columns: rowSchema(gamesTables.games, {
+      pace: GamePace,
+      questions: z.array(FrozenQuestion).min(1).max(questionsMax),
+      code: reset(null),
+      practice_of: reset(null),
+      phase: reset("lobby"),
+      number: reset(0),
+      phase_started_at: reset(0),
+      locked: reset(false),
+      // No one here has agreed that it may reveal the questions of graded work.
+      confirmed_work: reset<string[]>([]),
+    }).extend({ published: reset(false), ended_at: reset(null) }),
+    // It repeats the questions that a class has missed.
+    isExported: ({ practice_of }) => practice_of === null,
+    async adapt({ tx, courseId }, row) {
+      const items = await currentItems(tx, courseId, itemIdsIn(row.questions));
+      const questions = row.questions.map((question) => {
+        if (!isItem(question)) return question;
+        const item = items.get(question.itemId);
+        if (item === undefined || !isPlayable(item.content))
+          throw new Refusal(
+            "failed_precondition",
+            "One of its questions is missing, or no longer fits a game.",
+          );
+        return { ...question, version: item.version, imageIds: imageIdsIn(item.content) };
+      });
+      return { ...row, questions, pace: row.settings.pace };
+    },
+  },
   async change(step, copy, original) {
     const questions = copy.questions.map((question) => {
       const isShared = !isItem(question) || step.newIdOf(question.itemId) === question.itemId;

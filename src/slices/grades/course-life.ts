@@ -1,15 +1,63 @@
 /** Copies the grading scheme and columns with a course, never grades, and deletes its imports with it. */
-import { activityPartFor } from "#slices/activities/api.ts";
+import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { ArrivalStep } from "#kernel/imports/portable-part.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
+import { activitiesIn, activityPartFor } from "#slices/activities/api.ts";
+import { schemeUpdated } from "./events.ts";
 import { gradeImporter } from "./imports/importer.ts";
 import { columnSubject } from "./own-columns.ts";
+import {
+  charactersMax,
+  Letter,
+  lateDaysEachField,
+  lateDaysField,
+  MissingPolicy,
+  manualColumnsMax,
+  TotalMethod,
+} from "./schema.ts";
 import type { GradesTables } from "./tables.ts";
-import { courseLife, coursePart } from "./tables.ts";
+import { courseLife, coursePart, gradesTables } from "./tables.ts";
+
+/** Another scheme would change the totals of what the course has. */
+async function requireEmptyGradebook({ tx, courseId }: ArrivalStep<GradesTables>): Promise<void> {
+  if ((await activitiesIn(tx, [courseId])).some(({ graded }) => graded))
+    throw new Refusal(
+      "failed_precondition",
+      "This course has graded work, so its grading scheme stays as it is.",
+    );
+}
 
 const schemes = coursePart({
   choice: "gradebook",
   read: ({ db, courseId }) =>
     db.selectFrom("grading_schemes").selectAll().where("course_id", "=", courseId).execute(),
   idOf: () => null,
+  portable: {
+    name: "grading_scheme",
+    schema: rowSchema(gradesTables.grading_schemes, {
+      method: TotalMethod,
+      missing: MissingPolicy,
+      letters: z
+        .array(z.object({ letter: Letter.shape.letter, from: z.int().min(0).max(10_000) }))
+        .max(charactersMax),
+      late_days: lateDaysField,
+      late_days_each: lateDaysEachField,
+    }),
+    max: 1,
+    titleOf: () => "Grading scheme",
+    path: ({ courseId }) => `/courses/${courseId}/grades/scheme`,
+    async adapt(step, row) {
+      await requireEmptyGradebook(step);
+      return row;
+    },
+    async remove(step) {
+      const { tx, emit, courseId } = step;
+      await requireEmptyGradebook(step);
+      await tx.deleteFrom("grading_schemes").where("course_id", "=", courseId).execute();
+      emit(schemeUpdated, { courseId });
+    },
+  },
   async write({ tx, now, by, courseId, newIdIfCopied }, rows) {
     for (const row of rows)
       await tx
@@ -36,6 +84,7 @@ const categories = coursePart({
       .orderBy("position")
       .execute(),
   idOf: (row) => row.id,
+  portable: "Categories are portable content.",
   async write({ tx, courseId, newIdOf }, rows) {
     for (const row of rows)
       await tx
@@ -45,7 +94,12 @@ const categories = coursePart({
   },
 });
 
-const columns = activityPartFor<GradesTables>()({ about: columnSubject, choice: "gradebook", isItem: false });
+const columns = activityPartFor<GradesTables>()({
+  about: columnSubject,
+  choice: "gradebook",
+  isItem: false,
+  portable: { max: manualColumnsMax },
+});
 
 export const gradesLife = courseLife({
   parts: [schemes, categories, columns],

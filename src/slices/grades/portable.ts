@@ -1,8 +1,8 @@
-/** Categories from another system's gradebook, and the places of imported activities in them. */
+/** The gradebook's categories in imports and exports, and the places of imported activities in them. */
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { type ImportStep, portableKindFor } from "#contributions/portable.ts";
+import { emptyPortableItem, type ImportStep, portableKindFor } from "#contributions/portable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { activitiesIn, setActivity } from "#slices/activities/api.ts";
@@ -13,10 +13,11 @@ import { categoriesMax, dropLowestMax, percentField, type TotalMethod, titleLeng
 import { usualScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 
-/** A weight above 0 means that the original's total was weighted. */
 const Settings = z.object({
   weight: percentField.default(0),
   dropLowest: z.int().min(0).max(dropLowestMax).default(0),
+  /** Whether the original's total was weighted, if it has weights. */
+  isWeighted: z.boolean().default(true),
 });
 
 const categoriesIn = (db: Kysely<GradesTables>, courseId: string) =>
@@ -78,11 +79,11 @@ export const portableCategories = portableKindFor<GradesTables>()({
   },
   async add(step, { id, title, settings }) {
     const { tx, courseId, slices } = step;
-    const { weight, dropLowest } = Settings.parse(settings);
+    const { weight, dropLowest, isWeighted } = Settings.parse(settings);
     const categories = await categoriesIn(tx, courseId);
     if (categories.length >= categoriesMax)
       throw new Refusal("failed_precondition", `A gradebook can have at most ${categoriesMax} categories.`);
-    const startsWeights = weight > 0 && canStartWeights(await loadBook(tx, courseId, slices));
+    const startsWeights = isWeighted && weight > 0 && canStartWeights(await loadBook(tx, courseId, slices));
     await tx
       .insertInto("grade_categories")
       .values({
@@ -105,6 +106,23 @@ export const portableCategories = portableKindFor<GradesTables>()({
     await touchScheme(step, hasWeights ? null : "points");
   },
   existing: categoriesIn,
+  async list(db, courseId) {
+    const scheme = await db
+      .selectFrom("grading_schemes")
+      .select("method")
+      .where("course_id", "=", courseId)
+      .executeTakeFirst();
+    const isWeighted = scheme?.method === "weighted";
+    return (await categoriesIn(db, courseId))
+      .sort((one, other) => one.position - other.position)
+      .map(({ id, title, weight, drop_lowest }) => ({
+        ...emptyPortableItem,
+        id,
+        title,
+        isPublished: true,
+        settings: { weight: weight / 100, dropLowest: drop_lowest, isWeighted },
+      }));
+  },
 });
 
 /** Gives the column of an imported activity its settings. A category that the course doesn't have counts as none. */

@@ -1,14 +1,22 @@
 /** Classes are copied with the rest of the calendar: their times, descriptions and slides, but nothing that happened in them. */
 
+import { z } from "zod";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
+import { dropAssignTo } from "#slices/courses/api.ts";
 import { neverHeld } from "./class/add-classes.ts";
-import { selectClasses } from "./class/classes.ts";
+import { classesByIds, selectClasses } from "./class/classes.ts";
 import { dropClass, dropSomeActivity } from "./class/delete-class.ts";
 import { classFiles } from "./class/files.ts";
+import { classSubject } from "./contributions.ts";
+import { classDeleted } from "./events.ts";
 import { classRoom } from "./live/room.ts";
-import { attendanceSubject } from "./roll-call/column.ts";
+import { attendanceIn, attendanceSubject } from "./roll-call/column.ts";
+import { classDurationMsMax, classesMax, descriptionField, slidesBytesMax, titleField } from "./schema.ts";
 import type { LiveClassesTables } from "./tables.ts";
+import { liveClassesTables } from "./tables.ts";
 
 const part = coursePartFor<LiveClassesTables>();
 
@@ -23,6 +31,38 @@ const scheduledClasses = part({
     { title, field: "starts_at", at: starts_at },
     { title, field: "ends_at", at: ends_at },
   ],
+  portable: {
+    name: "live_class",
+    schema: rowSchema(liveClassesTables.live_classes, { title: titleField, description: descriptionField })
+      .omit({
+        live_since: true,
+        ended_at: true,
+        chat_room_id: true,
+        notes_id: true,
+        recording_id: true,
+        code_secret: true,
+        meeting_url: true,
+      })
+      .refine(
+        ({ starts_at, ends_at }) => starts_at < ends_at && ends_at - starts_at <= classDurationMsMax,
+        "It ends before it starts, or is too long.",
+      ),
+    max: classesMax,
+    hasNoDrafts: true,
+    titleOf: (row) => row.title,
+    path: classSubject.path,
+    async remove(step, classId) {
+      const { tx, emit, courseId } = step;
+      const [row] = await classesByIds(tx, [classId]);
+      if (row === undefined) return;
+      const marks = tx.selectFrom("attendance_marks").select("person_id").where("class_id", "=", classId);
+      if ((row.live_since ?? row.ended_at) !== null || (await marks.limit(1).executeTakeFirst()))
+        throw new Refusal("failed_precondition", "It has taken place.");
+      await dropClass(step, classId);
+      await dropAssignTo(tx, classId);
+      emit(classDeleted, { classId, courseId });
+    },
+  },
   async write({ tx, now, courseId, by, newIdOf, shift, relinked }, rows) {
     for (const row of rows)
       await tx
@@ -49,6 +89,17 @@ const slides = part({
   choice: "outline",
   read: ({ db, courseId }) => classFiles.list(db, { course_id: courseId, kind: "slides" }),
   idOf: () => null,
+  portable: {
+    name: "class_slides",
+    schema: rowSchema(liveClassesTables.live_class_files, {
+      kind: z.literal("slides"),
+      media_type: z.literal("application/pdf"),
+      bytes: z.int().max(slidesBytesMax),
+    }),
+    max: 1,
+    owners: ["live_class"],
+    ownerOf: (row) => row.class_id,
+  },
   async write(step, rows) {
     for (const row of rows)
       await classFiles.insert(step, {
@@ -63,6 +114,16 @@ const column = activityPartFor<LiveClassesTables>()({
   about: attendanceSubject,
   choice: "outline",
   isItem: false,
+  portable: {
+    max: 1,
+    isSingle: true,
+    needsInstructor: true,
+    async adapt({ tx, courseId }, row) {
+      if (await attendanceIn(tx, courseId))
+        throw new Refusal("failed_precondition", "The course has one in its trash. Restore that instead.");
+      return row;
+    },
+  },
 });
 
 const attendanceRules = part({
@@ -70,6 +131,19 @@ const attendanceRules = part({
   read: ({ db, courseId }) =>
     db.selectFrom("attendance_rules").selectAll().where("course_id", "=", courseId).execute(),
   idOf: () => null,
+  portable: {
+    name: "attendance_rules",
+    schema: rowSchema(liveClassesTables.attendance_rules, { free_absences: z.int().min(0).max(100) }),
+    max: 1,
+    needsInstructor: true,
+    titleOf: () => "Free absences",
+    path: attendanceSubject.path,
+    async remove({ tx, courseId }) {
+      if ((await attendanceIn(tx, courseId))?.deleted_at === null)
+        throw new Refusal("failed_precondition", "Other things in the course use it.");
+      await tx.deleteFrom("attendance_rules").where("course_id", "=", courseId).execute();
+    },
+  },
   async write({ tx, courseId }, rows) {
     for (const row of rows)
       await tx

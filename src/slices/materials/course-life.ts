@@ -3,15 +3,21 @@
  * and earlier revisions aren't copied.
  */
 
+import { z } from "zod";
 import { groupSetUses } from "#contributions/course-setup.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import type { PortablePart } from "#kernel/imports/portable-part.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { outlineOf } from "#slices/courses/api.ts";
+import { portableGroups, portablePrerequisites, portableRelease } from "./contents/portable-release.ts";
 import { releaseDueAt } from "./contents/release.ts";
 import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";
+import { captionBytesMax, captionsMax } from "./schema.ts";
 import type { CaptionsTable, MaterialsTables, PageImagesTable } from "./tables.ts";
+import { materialsTables } from "./tables.ts";
 import { dropTranscript } from "./transcripts/transcripts.ts";
 
 const part = coursePartFor<MaterialsTables>();
@@ -47,6 +53,7 @@ const materialRows = part({
       const at = row[field];
       return at === null ? [] : [{ title: row.title, field, at }];
     }),
+  portable: portableRelease,
   async write(step, rows) {
     const { tx, now, courseId, by, newIdOf, newIdIfCopied, shift, relinked } = step;
     for (const { page_text, isHidden, ...row } of rows) {
@@ -98,14 +105,18 @@ const ofThere = (db: Tx, courseId: string) =>
   db.selectFrom("materials").select("id").where("course_id", "=", courseId).where("removed_at", "is", null);
 
 /** Copies the images or captions of materials. */
-function filesPart<Row extends PageImagesTable | CaptionsTable>(files: {
-  list(db: Tx, match: { readonly material_id: ReturnType<typeof ofThere> }): Promise<Row[]>;
-  insert(step: Step<MaterialsTables>, row: Row): Promise<void>;
-}) {
+function filesPart<Row extends PageImagesTable | CaptionsTable>(
+  files: {
+    list(db: Tx, match: { readonly material_id: ReturnType<typeof ofThere> }): Promise<Row[]>;
+    insert(step: Step<MaterialsTables>, row: Row): Promise<void>;
+  },
+  portable: PortablePart<MaterialsTables, Row, Row> | string,
+) {
   return part({
     choice: "materials",
     read: ({ db, courseId }) => files.list(db, { material_id: ofThere(db, courseId) }),
     idOf: (row) => row.id,
+    portable,
     async write(step, rows) {
       const { now, by, newIdOf } = step;
       for (const row of rows)
@@ -120,8 +131,15 @@ function filesPart<Row extends PageImagesTable | CaptionsTable>(files: {
   });
 }
 
-const images = filesPart(pageImages);
-const captions = filesPart(captionFiles);
+const images = filesPart(pageImages, "The images of a page travel with its text.");
+const captions = filesPart<CaptionsTable>(captionFiles, {
+  name: "captions",
+  schema: rowSchema(materialsTables.material_captions, { bytes: z.int().max(captionBytesMax) }),
+  max: captionsMax,
+  owners: ["file"],
+  ownerOf: (row) => row.material_id,
+  nameOf: (row) => row.language,
+});
 
 const prerequisites = part({
   choice: "materials",
@@ -139,6 +157,7 @@ const prerequisites = part({
   idOf: () => null,
   notes: ({ required_id, title }, isCopied) =>
     isCopied(required_id) ? [] : [{ kind: "prerequisite_dropped", title }],
+  portable: portablePrerequisites,
   async write({ tx, courseId, newIdOf, newIdIfCopied }, rows) {
     for (const { material_id, kind, required_id } of rows) {
       const required = newIdIfCopied(required_id);
@@ -164,6 +183,7 @@ const groupsOfMaterials = part({
       .orderBy("group_id")
       .execute(),
   idOf: () => null,
+  portable: portableGroups,
   async write({ tx, courseId, newIdOf }, rows) {
     for (const { material_id, group_id } of rows)
       await tx

@@ -1,23 +1,50 @@
 /** A copy of an exam has its blank, its questions and its deductions. Printed copies and papers are never copied. */
 
+import { z } from "zod";
+import { BlankPage, NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor, copiedIds } from "#slices/activities/api.ts";
 import { deductionsPart } from "#slices/assignments/api.ts";
 import { isPrint } from "./exam/print-copies.ts";
+import { GivenArea, GivenBox } from "./exam/save-questions.ts";
 import { paperFiles } from "./files.ts";
 import { examSubject, homeworkSubject, isHomework } from "./policy.ts";
+import { areasMax, blankBytesMax, blankPagesMax, boxesMax, questionsMax } from "./schema.ts";
 import type { PaperExamsTables } from "./tables.ts";
+import { paperExamsTables } from "./tables.ts";
 
 const part = coursePartFor<PaperExamsTables>();
 const choice = "assignments";
 const subjects = [examSubject, homeworkSubject];
+const owners = subjects.map(({ kind }) => kind);
+
+const side = z.number().min(1).max(1_300);
+const offset = z.number().min(-1_300).max(1_300);
+const Page = BlankPage.extend({
+  width: side,
+  height: side,
+  scale: z.number().min(0.1).max(1),
+  x: offset,
+  y: offset,
+});
+
+const examColumns = rowSchema(paperExamsTables.paper_exams, {
+  pages: z.array(Page).max(blankPagesMax),
+  name_box: GivenBox.nullable(),
+  number_grid: NumberGrid.extend({ box: GivenBox }).nullable(),
+  last_number: reset(0),
+  job_token: reset(null),
+  failure: reset(""),
+});
 
 const exams = subjects.map((about) =>
   activityPartFor<PaperExamsTables>()({
     about,
     choice,
     table: "paper_exams",
+    portable: { columns: examColumns, max: 1_000 },
     // Returning papers published it.
     change: (_step, copy) => ({
       last_number: 0,
@@ -40,6 +67,19 @@ const questions = part({
       .orderBy("id")
       .execute(),
   idOf: (row) => row.id,
+  portable: {
+    name: "paper_questions",
+    schema: rowSchema(paperExamsTables.paper_questions, {
+      hundredths_max: z.int().min(0).max(100_000),
+      areas: z.array(GivenArea).max(areasMax),
+      boxes: z.array(GivenBox).max(boxesMax),
+      correct: z.array(z.int().min(0)).max(boxesMax),
+    }),
+    max: questionsMax,
+    owners,
+    ownerOf: (row) => row.exam_id,
+    nameOf: (row) => row.label,
+  },
   async write({ tx, courseId, newIdOf }, rows) {
     for (const row of rows)
       await tx
@@ -61,6 +101,18 @@ const blanks = part({
     return rows.filter((row) => !isPrint(row) && row.name !== "upload");
   },
   idOf: () => null,
+  portable: {
+    name: "paper_files",
+    schema: rowSchema(paperExamsTables.paper_files, {
+      name: z.string().regex(/^(blank|page-\d{1,2})$/),
+      is_submitted: reset(false),
+      bytes: z.int().max(blankBytesMax),
+    }),
+    max: 1 + blankPagesMax,
+    owners,
+    ownerOf: (row) => row.owner_id,
+    nameOf: (row) => row.name,
+  },
   async write(step, rows) {
     for (const row of rows)
       await paperFiles.insert(step, {

@@ -1,5 +1,7 @@
 /** How problems take part in mastery and in the life of a course. */
+
 import { learningEvidence } from "#contributions/evidence.ts";
+import { lastActive } from "#contributions/last-active.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -7,6 +9,7 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { on } from "#kernel/declare/event.ts";
 import { problemPartFinished, problemsChanged } from "./events.ts";
 import { sheetFiles } from "./sheets/files.ts";
+import { portableProblems, portableSheetFiles, portableSheets } from "./sheets/portable-sheets.ts";
 import type { ProblemsTables } from "./tables.ts";
 import { confirmedProblems } from "./work/open-problems.ts";
 
@@ -54,6 +57,20 @@ export const problemEvidence = learningEvidence({
   },
 });
 
+/** Instructors only learn when a student last worked on some problem, not on which or how it went. */
+export const lastSolved = lastActive({
+  kinds: ["problem"],
+  async read(database, courseId) {
+    const rows = await tablesOf<ProblemsTables>(evenInView(database))
+      .selectFrom("problem_attempts")
+      .select(({ fn }) => ["person_id", fn.max("updated_at").as("at")])
+      .where("course_id", "=", courseId)
+      .groupBy("person_id")
+      .execute();
+    return new Map(rows.map((row) => [row.person_id, Number(row.at)]));
+  },
+});
+
 const part = coursePartFor<ProblemsTables>();
 
 /** Without its module, nothing would hide the sheet's problems, so it has to be confirmed again. */
@@ -73,6 +90,7 @@ const sheets = part({
       .orderBy("id")
       .execute(),
   idOf: (row) => row.id,
+  portable: portableSheets,
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied }, rows) {
     for (const row of rows) {
       const own = {
@@ -95,6 +113,7 @@ const files = part({
   rowsEach: 3,
   read: ({ db, courseId }) => sheetFiles.list(db, { course_id: courseId }),
   idOf: () => null,
+  portable: portableSheetFiles,
   async write(step, rows) {
     for (const row of rows) {
       const sheetId = step.newIdIfCopied(row.sheet_id);
@@ -117,6 +136,7 @@ const problems = part({
       .orderBy("problems.id")
       .execute(),
   idOf: (row) => row.id,
+  portable: portableProblems,
   async write({ tx, courseId, newIdOf, newIdIfCopied }, rows) {
     for (const { module_id, ...row } of rows) {
       const sheetId = newIdIfCopied(row.sheet_id);

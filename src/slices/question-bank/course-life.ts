@@ -39,6 +39,7 @@ const items = part({
   withActivity: "if_mentioned",
   read: itemsToCopy,
   idOf: (row) => row.id,
+  portable: "Questions are portable content.",
   async write({ tx, now, courseId, by, newIdOf, relinked }, rows) {
     for (const row of rows) {
       const [source] = await itemVersions(tx, [{ itemId: row.id, version: row.version }]);
@@ -67,6 +68,7 @@ const images = part({
     return rows.filter(({ image_id }) => shown.includes(image_id));
   },
   idOf: () => null,
+  portable: "The images of a question travel with it.",
   async write(step, rows) {
     for (const row of rows) {
       // An earlier copy of an activity may have brought it along.

@@ -12,6 +12,7 @@ const quizzes = activityPartFor<QuizzesTables>()({
   about: quizSubject,
   choice: "quizzes",
   table: "quizzes",
+  portable: { isPortableContent: true },
   change: ({ random, newIdOf, relinked }, row) => ({
     instructions: relinked(row.instructions),
     parts: row.parts.map((part) => ({

@@ -1,6 +1,8 @@
 /** Copies packages with a course, without anyone's progress, and deletes them with it. */
 
+import { z } from "zod";
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
+import { storedInstant } from "#kernel/schema/row-schema.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
 import { dropWithFiles, holdFiles, selectPackages } from "./package/packages.ts";
 import { packageSubject } from "./subjects.ts";
@@ -11,6 +13,7 @@ const packages = activityPartFor<ScormTables>()({
   choice: "materials",
   table: "scorm_packages",
   rowsEach: 6,
+  portable: { isPortableContent: true, columns: z.object({ due_at: storedInstant.nullable() }) },
   async change(step, copy) {
     await holdFiles(step, copy);
     return { description: step.relinked(copy.description) };

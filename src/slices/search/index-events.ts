@@ -6,7 +6,13 @@ import type { LoggedEvent } from "#kernel/declare/event.ts";
 import { type IndexedKind, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { LocalSubscriber, NodeDependencies } from "#kernel/declare/subscriber.ts";
-import { audienceOfCourse, audienceOfStaff, courseCopied, courseDeleted } from "#slices/courses/api.ts";
+import {
+  audienceOfCourse,
+  audienceOfStaff,
+  contentImported,
+  courseCopied,
+  courseDeleted,
+} from "#slices/courses/api.ts";
 import { indexRebuildAsked } from "./events.ts";
 import { indexAllLanguages, indexLanguagesAfter, languageEvents } from "./index-languages.ts";
 import { indexVersion } from "./kinds.ts";
@@ -23,6 +29,7 @@ export const indexEvents: LocalSubscriber = {
   events: (slices) => [
     ...searchable.of(slices).flatMap(({ changed }) => changed.events),
     ...languageEvents,
+    contentImported,
     courseDeleted,
     indexRebuildAsked,
   ],
@@ -32,8 +39,11 @@ export const indexEvents: LocalSubscriber = {
     // An index without a version hasn't been built. The next step builds it, including these events.
     if (events.some((event) => isToRebuild(event, services))) return textIndex.startOver(noVersion);
     await indexLanguagesAfter({ services, read }, events);
-    // Copied courses have no events for their contents.
-    for (const { data } of events.filter(courseCopied.matches))
+    // Copies have no events for their contents, and imports only for some.
+    for (const { data } of [
+      ...events.filter(courseCopied.matches),
+      ...events.filter(contentImported.matches),
+    ])
       await indexAll({ services, read, log, courseId: data.courseId });
     await textIndex.apply(await changesAfter({ read, log }, slices, events), upTo);
   },

@@ -1,7 +1,11 @@
 /** A copy of a course keeps its skills and all that instructors have edited. The rest is derived again. */
+import { z } from "zod";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
+import { portableSkills } from "./map/portable-skills.ts";
 import { skillRows } from "./map/skills.ts";
 import type { SkillsTables } from "./tables.ts";
+import { skillsTables } from "./tables.ts";
 
 const part = coursePartFor<SkillsTables>();
 
@@ -10,6 +14,7 @@ const skills = part({
   rowsEach: 1,
   read: ({ db, courseId }) => skillRows(db, courseId),
   idOf: (row) => row.id,
+  portable: portableSkills,
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
     for (const row of rows) {
       const moduleId = row.module_id === "" ? "" : newIdIfCopied(row.module_id);
@@ -39,6 +44,9 @@ const skills = part({
   },
 });
 
+/** A task's id starts with that of its question, problem or assignment. */
+const ownerOfTask = ({ task_id }: { readonly task_id: string }) => task_id.slice(0, 36);
+
 const chosenMatches = part({
   choice: "outline",
   rowsEach: 1,
@@ -51,9 +59,20 @@ const chosenMatches = part({
       .orderBy("task_id")
       .execute(),
   idOf: () => null,
+  portable: {
+    name: "skill_matches",
+    schema: rowSchema(skillsTables.skill_matches, {
+      kind: z.enum(["question", "criterion"]),
+      is_manual: reset(true),
+    }),
+    max: 200,
+    owners: "any",
+    ownerOf: ownerOfTask,
+    nameOf: (row) => row.task_id,
+  },
   async write({ tx, courseId, newIdIfCopied, relinked }, rows) {
     const copies = rows
-      .filter((row) => relinked(row.task_id) !== row.task_id)
+      .filter((row) => newIdIfCopied(ownerOfTask(row)) !== null)
       .map((row) => ({
         ...row,
         course_id: courseId,
@@ -75,6 +94,13 @@ const chosenRoles = part({
       .orderBy("material_id")
       .execute(),
   idOf: () => null,
+  portable: {
+    name: "material_role",
+    schema: rowSchema(skillsTables.material_roles, {}),
+    max: 1,
+    owners: ["page", "file", "link"],
+    ownerOf: (row) => row.material_id,
+  },
   async write({ tx, courseId, newIdIfCopied }, rows) {
     for (const row of rows) {
       const materialId = newIdIfCopied(row.material_id);

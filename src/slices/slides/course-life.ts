@@ -1,9 +1,16 @@
 /** Copies decks with a course, without their exported files, and deletes them with it. */
+
 import type { Kysely } from "kysely";
+import { z } from "zod";
 import { type CopyStep, courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
-import { dropSomeOfDeck } from "./deck/remove-deck.ts";
-import { deckImages } from "./images/images.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
+import { slidesMax } from "./content/slide.ts";
+import { ThemeName } from "./content/themes.ts";
+import { deckSubject } from "./contributions.ts";
+import { discardDeck, dropSomeOfDeck } from "./deck/remove-deck.ts";
+import { deckImages, imageBytesMax, imagesMax } from "./images/images.ts";
 import type { SlidesTables } from "./tables.ts";
+import { slidesTables } from "./tables.ts";
 
 const part = coursePartFor<SlidesTables>();
 const decksOf = (db: Kysely<SlidesTables>, courseId: string) =>
@@ -17,6 +24,22 @@ const decks = part({
   rowsEach: 40,
   read: ({ db, courseId }) => decksOf(db, courseId).selectAll().orderBy("id").execute(),
   idOf: (row) => row.id,
+  portable: {
+    name: "deck",
+    schema: rowSchema(slidesTables.slide_decks, {
+      theme: ThemeName,
+      prompt: z.string().max(2_000),
+      job_id: reset(null),
+      removed_at: reset(null),
+    }),
+    max: 1_000,
+    titleOf: (row) => row.title,
+    path: deckSubject.path,
+    async remove(step, id) {
+      const row = await decksOf(step.tx, step.courseId).selectAll().where("id", "=", id).executeTakeFirst();
+      if (row !== undefined) await discardDeck(step, row);
+    },
+  },
   async write(step, rows) {
     const { tx, courseId, newIdOf, relinked } = step;
     for (const row of rows)
@@ -39,6 +62,18 @@ const images = part({
   choice: "slides",
   read: ({ db, courseId }) => deckImages.list(db, { deck_id: decksOf(db, courseId).select("id") }),
   idOf: (row) => row.id,
+  portable: {
+    name: "deck_images",
+    schema: rowSchema(slidesTables.slide_images, {
+      media_type: z.string().startsWith("image/"),
+      bytes: z.int().max(imageBytesMax),
+      width: z.int().min(1),
+      height: z.int().min(1),
+    }),
+    max: imagesMax,
+    owners: ["deck"],
+    ownerOf: (row) => row.deck_id,
+  },
   async write(step, rows) {
     for (const row of rows)
       await deckImages.insert(step, {
@@ -60,6 +95,14 @@ const slides = part({
       .orderBy("id")
       .execute(),
   idOf: (row) => row.id,
+  portable: {
+    name: "slides",
+    schema: rowSchema(slidesTables.slides, { previous: reset(null), wish: reset(null) }),
+    max: slidesMax,
+    owners: ["deck"],
+    ownerOf: (row) => row.deck_id,
+    nameOf: (row) => String(row.position),
+  },
   async write(step, rows) {
     const { tx, courseId, newIdOf, relinked } = step;
     for (const row of rows)

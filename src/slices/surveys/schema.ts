@@ -15,6 +15,7 @@ export const responsesMin = 5;
 
 export const surveyIdField = idField("the survey");
 export const titleField = lineField(200, "The title, such as Midterm feedback.");
+export const descriptionField = z.string().max(4_000);
 
 const allDiffer = (texts: readonly string[]) => new Set(texts).size === texts.length;
 

@@ -1,9 +1,10 @@
 /** Surveys: questions without right answers, with names or anonymous. */
-import { courseLifeFor } from "#kernel/declare/course-life.ts";
+
 import type { Slice } from "#kernel/declare/slice.ts";
-import { activityPartFor, activityThing } from "#slices/activities/api.ts";
+import { activityThing } from "#slices/activities/api.ts";
 import { answerSurvey } from "./answer-survey.ts";
 import { surveysContributions } from "./contributions.ts";
+import { surveysLife } from "./course-life.ts";
 import { createSurvey } from "./create-survey.ts";
 import { deleteSurvey, dropResponsesJob } from "./delete-survey.ts";
 import { getSurvey } from "./get-survey.ts";
@@ -11,7 +12,6 @@ import { getSurveyResults } from "./get-survey-results.ts";
 import { listSurveys } from "./list-surveys.ts";
 import { migrations } from "./migrations.ts";
 import { surveySubject } from "./surveys.ts";
-import type { SurveysTables } from "./tables.ts";
 import { surveysTables } from "./tables.ts";
 import { updateSurvey } from "./update-survey.ts";
 
@@ -32,9 +32,7 @@ export const surveysSlice = {
   withinSections: [{ reason: "Questions and dates, without responses.", only: [listSurveys, getSurvey] }],
   migrations,
   tables: surveysTables,
-  course: courseLifeFor<SurveysTables>()({
-    parts: [activityPartFor<SurveysTables>()({ about: surveySubject, choice: "quizzes", table: "surveys" })],
-  }),
+  course: surveysLife,
   things: [activityThing(surveySubject)],
   jobs: [dropResponsesJob],
   contributes: surveysContributions,

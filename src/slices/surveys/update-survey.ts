@@ -9,7 +9,7 @@ import { AssignTo, requireInstructor, saveAssignTo, versionField } from "#slices
 import { surveyPublished } from "./events.ts";
 import { runsSurvey, surveyRows } from "./policy.ts";
 import { countResponses, resultsState } from "./responses.ts";
-import { questionsField, Survey, surveyIdField, titleField } from "./schema.ts";
+import { descriptionField, questionsField, Survey, surveyIdField, titleField } from "./schema.ts";
 import { shownSurvey } from "./surveys.ts";
 import type { SurveyRow, SurveysTables } from "./tables.ts";
 import { operation } from "./tables.ts";
@@ -18,7 +18,7 @@ const Input = z.strictObject({
   surveyId: surveyIdField,
   version: versionField("the survey"),
   title: titleField.optional(),
-  description: z.string().max(4_000).optional().meta({ description: "In plain text." }),
+  description: descriptionField.optional().meta({ description: "In plain text." }),
   questions: questionsField.optional().meta({ description: "Only until the first response." }),
   points: z.number().min(0).max(1_000).multipleOf(0.01).optional().meta({ description: "For taking part." }),
   opensAt: instantField("start", "When it opens.").nullable().optional(),

@@ -1,4 +1,5 @@
 /** How the activities of a kind are copied: with their course, as a duplicate, or into another course. */
+
 import type { Subject } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -8,17 +9,20 @@ import { nextVersion } from "#slices/courses/api.ts";
 import { activitiesIn, insertActivity } from "../activity/rows.ts";
 import { loadIsInHiddenModule } from "../activity/visibility.ts";
 import type { ActivityRow } from "../tables.ts";
+import { type PortableActivity, portableActivity } from "./portable-activity.ts";
 
 interface ActivityPartSpec<Tables, Table extends keyof Tables> {
   readonly about: Subject;
-  /** The copy choice that includes them. */
-  readonly choice: string;
+  /** The copy choice that includes them. Null if they are only copied one at a time. */
+  readonly choice: string | null;
   /** The kind's own table, if it has one. */
   readonly table?: Table;
   /** False if the preview of a copy shouldn't count them, because they are details of something else. */
   readonly isItem?: false;
   /** The rows that one of them changes, with holds on files. */
   readonly rowsEach?: number;
+  /** How they travel in an export. */
+  readonly portable: PortableActivity<Tables, Tables[Table] & ActivityRow>;
   /** Whether this one is copied with its course. By default, all are. */
   isCopied?(row: Tables[Table] & ActivityRow): boolean;
   /** What differs in the copy, beyond what does for every activity. `copy` has that already. */
@@ -37,7 +41,7 @@ export function activityPartFor<Tables>() {
   return <Table extends keyof Tables & string>(spec: ActivityPartSpec<Tables, Table>): CoursePart => {
     type Row = Tables[Table] & ActivityRow;
     const { about, table } = spec;
-    return coursePartFor<Tables>()<{ readonly row: Row; readonly isInHiddenModule: boolean }>({
+    return coursePartFor<Tables>()<{ readonly row: Row; readonly isInHiddenModule?: boolean }>({
       choice: spec.choice,
       isItem: spec.isItem ?? true,
       rowsEach: spec.rowsEach ?? 4,
@@ -60,6 +64,7 @@ export function activityPartFor<Tables>() {
           .map((row) => ({ row, isInHiddenModule: isInHiddenModule(row) }));
       },
       idOf: ({ row }) => row.id,
+      portable: portableActivity<Tables, Row>(about, table, spec.portable),
       dates: ({ row }) =>
         (["opens_at", "due_at", "closes_at"] as const).flatMap((column) => {
           const at: number | null = row[column];
@@ -67,7 +72,7 @@ export function activityPartFor<Tables>() {
         }),
       async write(step, rows) {
         const { tx, now, by, courseId, newIdOf, newIdIfCopied, shift } = step;
-        for (const { row, isInHiddenModule } of rows) {
+        for (const { row, isInHiddenModule = false } of rows) {
           const moduleId = newIdIfCopied(row.module_id || null);
           // It was hidden with its module, or had been ended, so it must not simply appear.
           const isHeldBack =

@@ -1,4 +1,4 @@
-/** Assignments in imports and exports: their instructions and settings, never anyone's work. Rubrics are only imported. */
+/** Assignments in imports and exports: their instructions and settings, never anyone's work. */
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
@@ -46,13 +46,24 @@ async function hasLaterRubric(db: Kysely<AssignmentsTables>, assignmentId: strin
   return rubrics.some(({ version, made_at, created_at }) => version > 1 || made_at !== created_at);
 }
 
+/** Imported files were added together with their assignment, and never changed. */
+async function hasLaterFiles(db: Kysely<AssignmentsTables>, assignmentId: string): Promise<boolean> {
+  const later = await db
+    .selectFrom("assignment_attachments as file")
+    .innerJoin("assignment_attachment_versions as version", "version.attachment_id", "file.id")
+    .innerJoin("assignments", "assignments.id", "file.assignment_id")
+    .select("file.id")
+    .where("assignments.id", "=", assignmentId)
+    .whereRef("version.added_at", "!=", "assignments.created_at")
+    .executeTakeFirst();
+  return later !== undefined;
+}
+
 /** The tables that keep an assignment from being removed, each with the reason. */
 const reasonsToKeep = [
   ["submissions", "Students have submitted work for it."],
   ["submission_drafts", "Students have started to work on it."],
   ["submission_draft_files", "Students have started to work on it."],
-
-  ["assignment_attachments", "Files were added to it since."],
 ] as const;
 
 export const portableAssignments = portableKindFor<AssignmentsTables>()({
@@ -89,6 +100,8 @@ export const portableAssignments = portableKindFor<AssignmentsTables>()({
     }
     if (await selectExtensions(tx).where("scope_id", "=", assignmentId).executeTakeFirst())
       throw new Refusal("failed_precondition", "Someone has an extension for it.");
+    if (await hasLaterFiles(tx, assignmentId))
+      throw new Refusal("failed_precondition", "Files were added to it since.");
     if (await hasLaterRubric(tx, assignmentId))
       throw new Refusal("failed_precondition", "Its rubric was added or changed since.");
     for (const table of ["rubrics", "assignment_graders", "assignment_grading"] as const)

@@ -1,10 +1,14 @@
 /** Copies the files of descriptions with a course, and deletes them with it. */
 
 import type { Kysely } from "kysely";
+import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { copiedIds } from "#slices/activities/api.ts";
+import { attachmentBytesMax, attachmentsMax } from "../schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { assignmentsTables } from "../tables.ts";
 import { attachmentVersions } from "./attachments.ts";
 import { unsent } from "./unsent-attachments.ts";
 
@@ -29,6 +33,23 @@ export const attachmentRows = coursePartFor<AssignmentsTables>()({
       .orderBy("assignment_attachments.id")
       .execute(),
   idOf: (row) => row.attachment_id,
+  portable: {
+    name: "assignment_attachments",
+    schema: rowSchema(assignmentsTables.assignment_attachment_versions, {
+      bytes: z.int().max(attachmentBytesMax),
+    }).extend({ assignment_id: z.string() }),
+    max: attachmentsMax,
+    owners: ["assignment"],
+    ownerOf: (row) => row.assignment_id,
+    async remove(step, assignmentId) {
+      const own = step.tx
+        .selectFrom("assignment_attachments")
+        .select("id")
+        .where("assignment_id", "=", assignmentId);
+      await attachmentVersions.drop(step, { attachment_id: own });
+      await step.tx.deleteFrom("assignment_attachments").where("assignment_id", "=", assignmentId).execute();
+    },
+  },
   async write({ tx, now, courseId, by, newIdOf, blobs }, rows) {
     for (const { assignment_id, ...row } of rows) {
       const id = newIdOf(row.attachment_id);

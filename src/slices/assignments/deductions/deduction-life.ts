@@ -1,8 +1,12 @@
 /** Copies deductions with their activity, so that next term's graders start with the list. */
+
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
 import { nextVersion } from "#slices/courses/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { assignmentsTables } from "../tables.ts";
+import { deductionsMax, deductionTitleField } from "./deductions.ts";
 
 /** The part for the `course.parts` of a kind that is copied with `choice`. */
 export function deductionsPart({ kind, choice }: { readonly kind: string; readonly choice: string }) {
@@ -18,6 +22,15 @@ export function deductionsPart({ kind, choice }: { readonly kind: string; readon
       return db.selectFrom("deductions").selectAll().where("activity_id", "in", ids).orderBy("id").execute();
     },
     idOf: (row) => row.id,
+    portable: {
+      name: `${kind}_deductions`,
+      schema: rowSchema(assignmentsTables.deductions, { title: deductionTitleField, is_used: reset(false) }),
+      // Each question has its own list.
+      max: 30 * deductionsMax,
+      owners: [kind],
+      ownerOf: (row) => row.activity_id,
+      nameOf: (row) => `${row.part_id} ${row.position}`,
+    },
     async write({ tx, now, courseId, by, newIdOf, newIdIfCopied }, rows) {
       for (const row of rows) {
         const partId = row.part_id === "" ? "" : newIdIfCopied(row.part_id);

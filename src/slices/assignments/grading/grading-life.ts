@@ -1,10 +1,32 @@
 /** Copies rubrics and grading settings with a course, never grades. */
 
+import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import { copiedIds, withActivities } from "#slices/activities/api.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
+import { activitiesByIds, copiedIds, withActivities } from "#slices/activities/api.ts";
+import { bestOf, Criterion, Level, requireSound } from "../rubrics/rubric.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { assignmentsTables } from "../tables.ts";
+import {
+  criteriaMax,
+  GradingWorkflow,
+  levelsMax,
+  regradeRequestDaysMax,
+  rubricTextLengthMax,
+  rubricTitleLengthMax,
+} from "./grading-schema.ts";
 import { putGradingRow } from "./grading-settings.ts";
 import { newPseudonymKey } from "./pseudonyms.ts";
+
+const texts = {
+  title: z.string().max(rubricTitleLengthMax),
+  description: z.string().max(rubricTextLengthMax),
+};
+const levels = z
+  .array(Level.extend({ ...texts, hundredths: z.int().min(0) }))
+  .min(1)
+  .max(levelsMax);
+const criteria = z.array(Criterion.extend({ ...texts, levels })).max(criteriaMax);
 
 /** The current rubrics. Ids of criteria and levels are only unique within an assignment, so they can stay. */
 export const rubricRows = coursePartFor<AssignmentsTables>()({
@@ -22,6 +44,29 @@ export const rubricRows = coursePartFor<AssignmentsTables>()({
       .orderBy("version")
       .execute(),
   idOf: () => null,
+  portable: {
+    name: "rubric",
+    schema: rowSchema(assignmentsTables.rubrics, {
+      criteria,
+      state: reset("current"),
+      grades: reset(0),
+      grades_done: reset(0),
+    }),
+    max: 1,
+    owners: ["assignment"],
+    ownerOf: (row) => row.assignment_id,
+    async adapt({ tx }, row) {
+      const [assignment] = await activitiesByIds(tx, [row.assignment_id]);
+      requireSound(row.criteria, assignment?.points_max_hundredths ?? 0);
+      // The assignment's settings can have a rubric too.
+      const other = await tx
+        .selectFrom("rubrics")
+        .select("version")
+        .where("assignment_id", "=", row.assignment_id)
+        .executeTakeFirst();
+      return other === undefined ? { ...row, points_max_hundredths: bestOf(row.criteria) } : null;
+    },
+  },
   async write({ tx, now, courseId, by, newIdOf }, rows) {
     for (const row of rows)
       await tx
@@ -67,6 +112,20 @@ export const gradingRows = coursePartFor<AssignmentsTables>()({
     ),
   idOf: () => null,
   notes: ({ title, graders }) => (Number(graders) > 0 ? [{ kind: "graders_dropped", title }] : []),
+  portable: {
+    name: "assignment_grading",
+    schema: z.object({
+      assignment_id: z.string(),
+      workflow: GradingWorkflow,
+      regrade_request_days: z.int().min(0).max(regradeRequestDaysMax).nullable(),
+      // The key is a secret. The file only says whether there is one.
+      pseudonym_key: reset("").nullable(),
+    }),
+    max: 1,
+    needsInstructor: true,
+    owners: ["assignment"],
+    ownerOf: (row) => row.assignment_id,
+  },
   async write({ tx, now, courseId, by, newIdOf, random }, rows) {
     for (const row of rows)
       await putGradingRow(tx, {

@@ -1,13 +1,10 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
-import { portableContent } from "#contributions/portable.ts";
-import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, archiveEntriesMax } from "#kernel/files/archive.ts";
-import { activityPositions } from "#slices/activities/api.ts";
 import { courseIdField, courseName, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import type { ExportedItem } from "./write-cartridge.ts";
+import { listItems } from "./list-items.ts";
 
 /** Characters of text in one export. They are in memory while it's sent. Files don't count. */
 const textLengthMax = 64 * 1024 ** 2;
@@ -24,18 +21,7 @@ export const exportCourse = operation({
   policy: isCourseStaff,
   refusals: { export_too_large: "failed_precondition" },
   async handle({ input: { courseId }, db, slices, now }) {
-    const positions = await activityPositions(db, courseId);
-    const items = await gather(portableContent.of(slices), async ({ kind, list }) =>
-      ((await list?.(db as never, courseId)) ?? []).map((item): ExportedItem => {
-        const position = positions.get(item.id);
-        return {
-          ...item,
-          kind,
-          order: item.order ?? position?.order,
-          moduleId: item.moduleId ?? (position?.moduleId || null),
-        };
-      }),
-    );
+    const items = await listItems(db, slices, courseId);
     const course = await courseName(db, courseId);
     const { writeCartridge } = await import("./write-cartridge.ts");
     const entries = writeCartridge({ courseId, title: course.title }, items, exactTime(now));

@@ -1,21 +1,20 @@
 /** Writes Common Cartridge 1.3: https://www.imsglobal.org/cc/ccv1p3/imscc_Implementation-v1p3.html */
 
-import type { PortableItem, PortableKindName } from "#contributions/portable.ts";
+import { replacedInJson } from "#base/json.ts";
 import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { type ArchiveEntry, textEntry } from "#kernel/files/archive.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { htmlWriter, imageIdOf } from "#slices/question-bank/formats/api.ts";
-import { type OwnItem, ownItemsPath, ownPrefix } from "../formats/cartridge/own-format.ts";
+import { filesIn } from "../carried-rows.ts";
+import { type OwnItem, ownFilePath, ownItemsPath, ownPrefix } from "../formats/cartridge/own-format.ts";
 import { keyOfId, linkPattern, linkTo } from "../formats/found-item.ts";
+import type { ExportedItem } from "./list-items.ts";
 import { writeBank } from "./write-quiz.ts";
 import { writers } from "./write-resource.ts";
 import type { Writing } from "./writing.ts";
 
-export interface ExportedItem extends PortableItem {
-  readonly kind: PortableKindName;
-  /** Its place in its module. Undefined if the outline doesn't have it. */
-  readonly order: number | undefined;
-}
+/** The standard's type for files that only one program understands. Others ignore them. */
+const ownType = "associatedcontent/imscc_xmlv1p3/learning-application-resource";
 
 const identifierOf = ({ id }: Pick<ExportedItem, "id">) => ownPrefix + keyOfId(id);
 const imageName = (image: FileReference) =>
@@ -35,7 +34,11 @@ export function writeCartridge(
   modifiedAt: number,
 ): ArchiveEntry[] {
   const byKey = new Map(listed.map((item) => [keyOfId(item.id), item]));
-  const items = listed.map((item) => ({ ...item, text: withKeys(item.text, course.courseId, byKey) }));
+  const items = listed.map((item) => ({
+    ...item,
+    text: withKeys(item.text, course.courseId, byKey),
+    settings: replacedInJson(item.settings, (json) => withKeys(json, course.courseId, byKey)),
+  }));
   const images = new Map(
     items.flatMap((item) => item.images.map((image) => [imageIdOf(image.sha256), image] as const)),
   );
@@ -50,9 +53,7 @@ export function writeCartridge(
       const html = htmlWriter((id) => `${base}/images/${imageFileName(id)}`)(markdown);
       return html.replaceAll(linkPattern, (_, key: string) => {
         const target = byKey.get(key);
-        return target === undefined || !(target.file || writers[target.kind])
-          ? "#"
-          : `${base}/${addressOf(pathOf(target))}`;
+        return target === undefined || !isStandard(target) ? "#" : `${base}/${addressOf(pathOf(target))}`;
       });
     },
   };
@@ -63,7 +64,7 @@ export function writeCartridge(
     identifier: string,
     type: string,
     path: string,
-    content: string | FileReference,
+    content: string | Pick<FileReference, "sha256" | "bytes">,
     uses: readonly FileReference[] = [],
   ) {
     entries.push(
@@ -101,26 +102,38 @@ export function writeCartridge(
     );
   for (const [id, image] of images)
     addResource(`image-${id}`, "webcontent", `images/${imageName(image)}`, image);
-  const ownItems = JSON.stringify({ items: items.map(ownItemOf) });
-  addResource(
-    "own-items",
-    "associatedcontent/imscc_xmlv1p3/learning-application-resource",
-    ownItemsPath,
-    ownItems,
-  );
+  const positions = new Map(inOutlineOrder(items).map(({ id }, at) => [id, at]));
+  const ownItems = items.map((item) => ownItemOf(item, positions.get(item.id) ?? positions.size));
+  addResource("own-items", ownType, ownItemsPath, JSON.stringify({ items: ownItems }));
+  const rowFiles = items.flatMap(({ rows }) => rows.flatMap(({ row }) => filesIn(row)));
+  for (const [sha256, bytes] of new Map(rowFiles.map((file) => [String(file.sha256), Number(file.bytes)])))
+    addResource(`own-file-${sha256}`, ownType, ownFilePath(sha256), { sha256, bytes });
   return [textEntry("imsmanifest.xml", manifestOf(course, items, resources), modifiedAt), ...entries];
 }
 
 /** Links within the course become links by key. */
 function withKeys(text: string, courseId: string, items: ReadonlyMap<string, ExportedItem>): string {
-  const ownLink = new RegExp(`(?<=\\]\\()(?:https?://[^/\\s)]+)?/courses/${courseId}([^\\s)]*)`, "g");
+  const ownLink = new RegExp(`(?<=\\]\\()(?:https?://[^/\\s)]+)?/courses/${courseId}([^\\s)"\\\\]*)`, "g");
   return text.replaceAll(ownLink, (_, rest: string) => {
     const key = keyOfId(/[0-9a-f-]{36}/.exec(rest)?.[0] ?? "");
     return linkTo(items.has(key) ? key : "");
   });
 }
 
-function ownItemOf(item: ExportedItem): OwnItem {
+/** Whether other systems get it as a resource. */
+const isStandard = (item: ExportedItem) => item.file !== null || writers[item.kind] !== undefined;
+
+/** The items that the outline has, module by module. */
+function inOutlineOrder(items: readonly ExportedItem[]): ExportedItem[] {
+  const placed = items
+    .filter(({ order }) => order !== undefined)
+    .sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
+  const byModule = Map.groupBy(placed, ({ moduleId }) => moduleId);
+  const moduleIds = items.flatMap(({ kind, id }) => (kind === "module" ? id : []));
+  return [null, ...moduleIds].flatMap((moduleId) => byModule.get(moduleId) ?? []);
+}
+
+function ownItemOf(item: ExportedItem, position: number): OwnItem {
   const settings = JSON.stringify(item.settings).replaceAll(/(?<="itemId":")[0-9a-f-]{36}/g, keyOfId);
   return {
     key: keyOfId(item.id),
@@ -131,6 +144,9 @@ function ownItemOf(item: ExportedItem): OwnItem {
     images: item.images.map((image) => `images/${imageName(image)}`),
     file: item.file && { path: pathOf(item), fileName: item.file.fileName },
     settings: JSON.parse(settings),
+    rows: [...item.rows],
+    position,
+    ...(item.order !== undefined && { moduleKey: item.moduleId && keyOfId(item.moduleId) }),
   };
 }
 
@@ -139,9 +155,7 @@ function manifestOf(
   items: readonly ExportedItem[],
   resources: Content,
 ): string {
-  const placed = items
-    .filter(({ order }) => order !== undefined)
-    .sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
+  const placed = inOutlineOrder(items).filter(isStandard);
   const entriesIn = (moduleId: string | null) =>
     placed
       .filter((item) => item.moduleId === moduleId)

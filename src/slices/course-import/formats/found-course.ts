@@ -39,6 +39,7 @@ export function newItem(key: string, kind: FoundItem["kind"], title: string): Fo
     moduleKey: undefined,
     file: null,
     settings: {},
+    rows: [],
     notes: [],
     isRefused: false,
   };
@@ -88,6 +89,7 @@ export class FoundCourse {
         images: [],
         file: null,
         settings: {},
+        rows: [],
       });
     }
     return item;
@@ -162,27 +164,32 @@ export class FoundCourse {
     return key;
   }
 
-  /** All items in the order in which to add them: questions, modules, grade categories, and then the rest. */
+  /** All items in the order in which to add them. */
   finish(): FoundItem[] {
     this.#checkEmptyCategories();
     for (const item of this.#items.values()) {
       this.#listImages(item);
       if (item.kind === "discussion" && !item.isRefused) this.#moveToForum(item);
     }
-    const needsPlace = ({ kind, moduleKey, isRefused }: FoundItem) =>
-      moduleKey === undefined && !isRefused && ["page", "link", "tool_link", "scorm_package"].includes(kind);
+    const needsPlace = ({ kind, moduleKey, position, isRefused }: FoundItem) =>
+      moduleKey === undefined &&
+      position === undefined &&
+      !isRefused &&
+      ["page", "link", "tool_link", "scorm_package"].includes(kind);
     this.#addModule("Other materials", [...this.#items.values()].filter(needsPlace));
     this.#addModule("Files", this.#wantedFiles());
-    const rank = ({ kind }: FoundItem) => ["grade_category", "module", "question"].indexOf(kind);
-    return [...this.#items.values()].sort((one, other) => rank(other) - rank(one));
+    const rank = ({ kind }: FoundItem) => addedFirst.toReversed().indexOf(kind);
+    return [...this.#items.values()].sort(
+      (one, other) => rank(other) - rank(one) || (one.position ?? 0) - (other.position ?? 0),
+    );
   }
 
   /** Many courses have empty grade categories. Only those with a weight matter. */
   #checkEmptyCategories(): void {
     const items = [...this.#items.values()];
     const used = new Set(items.map(({ column, isRefused }) => (isRefused ? null : column?.categoryKey)));
-    for (const { key, kind, settings, notes } of items) {
-      if (kind !== "grade_category" || used.has(key)) continue;
+    for (const { key, kind, settings, position, notes } of items) {
+      if (kind !== "grade_category" || position !== undefined || used.has(key)) continue;
       if (settings.weight)
         notes.push(
           "No graded work is imported into it. Until you add some, the other categories share its weight.",
@@ -200,7 +207,7 @@ export class FoundCourse {
   }
 
   #listImages(item: FoundItem): void {
-    const ids = imageIdsIn([item.text, item.settings]).filter((id) => this.#imageHashes.has(id));
+    const ids = imageIdsIn([item.text, item.settings, item.rows]).filter((id) => this.#imageHashes.has(id));
     if (ids.length > itemImagesMax) item.notes.push(`Only the first ${itemImagesMax} images are imported.`);
     item.images.push(...ids.slice(0, itemImagesMax).flatMap((id) => this.#imageHashes.get(id) ?? []));
   }
@@ -237,6 +244,19 @@ export class FoundCourse {
     }
   }
 }
+
+/** The kinds that others refer to, in the order in which to add them. */
+const addedFirst: readonly FoundItem["kind"][] = [
+  "question",
+  "section",
+  "group_set",
+  "heading",
+  "module",
+  "grading_scheme",
+  "attendance_rules",
+  "forum_settings",
+  "grade_category",
+];
 
 /** Below the limit of a module, so that there is room for more. */
 const moduleItemsMax = 400;

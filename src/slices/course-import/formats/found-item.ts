@@ -1,6 +1,8 @@
 /** What the reading process sends to the server. The server imports this file, so it loads no parser. */
+
 import type { JsonObject } from "#base/json.ts";
 import type { PortableKindName } from "#contributions/portable.ts";
+import { type CarriedRow, filesIn } from "../carried-rows.ts";
 import type { CourseFormat } from "../schema.ts";
 
 /** One piece of content in a package. */
@@ -25,6 +27,10 @@ export interface FoundItem {
   settings: JsonObject;
   /** Its column in the gradebook, if the package says anything about that. */
   column?: { readonly categoryKey: string | null; readonly counts: boolean };
+  /** What only Lyceum's own exports have. They aren't checked yet. */
+  rows: readonly CarriedRow[];
+  /** Only in Lyceum's own exports, whose items stay in this order and need no tidying. */
+  position?: number | undefined;
   /** What is different from the original. If it's refused, the reason. */
   notes: string[];
   isRefused: boolean;
@@ -49,3 +55,9 @@ export const linkPattern = /https:\/\/package\.invalid\/(\w*)/g;
 
 /** The key of an item that Lyceum has exported is its id. */
 export const keyOfId = (id: string): string => id.replaceAll("-", "");
+
+/** The hashes of the files that an item uses. Null is the uploaded package itself. */
+export function hashesOf({ images, file, rows }: FoundItem): (string | null)[] {
+  const ofRows = rows.flatMap(({ row }) => filesIn(row)).map(({ sha256 }) => String(sha256));
+  return [...images, ...(file === null ? [] : [file.sha256]), ...ofRows];
+}

@@ -4,7 +4,7 @@ import type { CourseFormat } from "../schema.ts";
 import { entriesOf, type PackedFile, scanArchive } from "./archive.ts";
 import { readCartridge } from "./cartridge/read-cartridge.ts";
 import { documentText, documentXml, FoundCourse, keyFrom, newItem } from "./found-course.ts";
-import type { Chunk, FoundItem } from "./found-item.ts";
+import { type Chunk, type FoundItem, hashesOf } from "./found-item.ts";
 import { readBackup } from "./moodle/read-backup.ts";
 
 const notesMax = 12;
@@ -25,7 +25,7 @@ export async function* readPackage(descriptor: number): AsyncGenerator<Chunk> {
     const ignored = [...course.ignored].slice(0, ignoredMax).map((part) => excerpt(part, 100));
     yield { kind: "course", format, title: excerpt(course.title, 200), ignored };
     yield* itemChunks(items);
-    const wanted = new Set(items.flatMap(({ images, file }) => [...images, file?.sha256]));
+    const wanted = new Set(items.flatMap(hashesOf));
     for (const [sha256, bytes] of course.inlineImages)
       if (wanted.delete(sha256))
         yield* [{ kind: "file", sha256, bytes: bytes.length } as const, { kind: "bytes", bytes } as const];

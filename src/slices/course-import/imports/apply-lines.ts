@@ -1,24 +1,27 @@
 /** Adds the items of a preview to the course, a few in each step. Each is added by the slice that owns its kind. */
 
-import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { type ImportStep, type PortableItem, portableContent } from "#contributions/portable.ts";
+import type { ImportStep, PortableItem } from "#contributions/portable.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { anonymous } from "#kernel/declare/actor.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
 import { kindsOf } from "#slices/activities/api.ts";
+import { announceImportedContent } from "#slices/courses/api.ts";
 import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
 import { isStaffOfImport } from "../policy.ts";
 import type { PlannedItem } from "../stored-values.ts";
 import type { CourseImportsTable, CourseImportTables, CourseImportLinesTable as Line } from "../tables.ts";
+import { contentKinds } from "./content-kinds.ts";
+import { refusalOf } from "./refusal-of.ts";
+import { type Arriving, prepareRows } from "./write-rows.ts";
 
 const stepLinesMax = 8;
-const stepImagesMax = 20;
+/** Images, and the rows of Lyceum's own exports. */
+const stepDetailsMax = 20;
 
 export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line> = {
   problem: unlessAllowed(isStaffOfImport),
@@ -27,15 +30,15 @@ export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line
   async apply(step, row, lines, slices) {
     const acting = await importStep(step, slices, row.course_id, row.applied_by);
     const results: Partial<Line>[] = [];
-    let images = 0;
+    const skippedIds = await skippedItemIds(step, row);
+    let details = 0;
     for (const line of lines) {
       const plan: PlannedItem = present(line.plan, "only lines with a plan are pending");
-      images += plan.item.images.length;
-      if (results.length > 0 && images > stepImagesMax) break;
-      results.push({
-        plan: null,
-        ...(await addLine(acting, line, { ...plan, item: asChosen(plan.item, row) })),
-      });
+      details += plan.item.images.length + (plan.rows?.rows.length ?? 0);
+      if (results.length > 0 && details > stepDetailsMax) break;
+      const result = await addLine(acting, { line, choices: row, skippedIds }, plan);
+      if (result.status !== "added") skippedIds.add(line.item_id);
+      results.push({ plan: null, ...result });
     }
     return results;
   },
@@ -43,7 +46,23 @@ export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line
     applied_to: position,
     added: row.added + done.filter(({ status }) => status === "added").length,
   }),
+  // Parts send no events for their rows.
+  finish: (step, row) => announceImportedContent(step, row.course_id),
 };
+
+async function skippedItemIds(
+  { tx }: Step<CourseImportTables>,
+  row: CourseImportsTable,
+): Promise<Set<string>> {
+  if (row.skipped === 0) return new Set();
+  const lines = await tx
+    .selectFrom("course_import_lines")
+    .select("item_id")
+    .where("import_id", "=", row.id)
+    .where("skipped", "is not", null)
+    .execute();
+  return new Set(lines.map(({ item_id }) => item_id));
+}
 
 /** The step, for the slices that own the content. `by` is the person who applied or undid the import. */
 export async function importStep(
@@ -61,7 +80,7 @@ const dateSettings = ["availableFrom", "dueAt", "untilAt", "opensAt", "closesAt"
 /** They make no sense without a due date. */
 const settingsWithDates = [...dateSettings, "latePolicy", "withdrawal"];
 
-function asChosen(item: PortableItem, row: CourseImportsTable): PortableItem {
+function asChosen(item: PortableItem, row: Arriving["choices"]): PortableItem {
   const settings = Object.entries(item.settings).filter(
     ([name]) => !row.without_dates || !settingsWithDates.includes(name),
   );
@@ -74,16 +93,21 @@ function asChosen(item: PortableItem, row: CourseImportsTable): PortableItem {
 
 async function addLine(
   step: ImportStep<CourseImportTables>,
-  line: Line,
+  arriving: Arriving,
   plan: PlannedItem,
 ): Promise<Partial<Line>> {
   const { tx, slices, courseId } = step;
-  const { item, key, fingerprint } = plan;
-  const kind = present(
-    portableContent.of(slices).find((each) => each.kind === line.kind),
-    "the preview found its kind",
-  );
-  const notAdded = await refusalOf(() => kind.add(step as never, item));
+  const { line, choices } = arriving;
+  const { key, fingerprint } = plan;
+  const kind = present(contentKinds(slices).get(line.kind), "the preview found its kind");
+  const rows = plan.rows && (await prepareRows(step, arriving, plan.rows));
+  const isPublished = plan.item.isPublished && rows?.mayPublish !== false;
+  const item = asChosen({ ...plan.item, isPublished }, choices);
+  const notes = [...line.notes];
+  const notAdded = await refusalOf(async () => {
+    await kind.add(step as never, item);
+    notes.push(...((await rows?.write(item)) ?? []));
+  });
   if (notAdded !== null) return { skipped: notAdded };
   await tx
     .insertInto("imported_items")
@@ -93,21 +117,6 @@ async function addLine(
   if (plan.column !== undefined) await addImportedColumn(step, item.id, plan.column);
   const isActivity = kindsOf(slices).has(line.kind);
   const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeInModule(step, item)) : null;
-  if (notPlaced === null) return { status: "added" };
-  return {
-    status: "added",
-    notes: [...line.notes, `It isn't in its module. ${notPlaced}`],
-  };
-}
-
-/** Why a slice has refused, or null if it hasn't. Slices refuse before they write. */
-export async function refusalOf(work: () => Promise<void>): Promise<string | null> {
-  try {
-    await work();
-    return null;
-  } catch (error) {
-    if (error instanceof Refusal) return error.message;
-    if (error instanceof z.ZodError) return `Lyceum can't store it. ${error.issues[0]?.message}`;
-    throw error;
-  }
+  if (notPlaced !== null) notes.push(`It isn't in its module. ${notPlaced}`);
+  return { status: "added", notes };
 }

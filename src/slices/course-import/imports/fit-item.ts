@@ -20,6 +20,7 @@ export function withLinks(
   courseId: string,
   notes: string[],
 ): PortableItem {
+  const pathOf = (_link: string, key: string) => targets.get(key)?.path ?? `/courses/${courseId}`;
   const text = item.text
     .replaceAll(wholeLink, (link, label: string, key: string) => {
       if (key === "" || targets.has(key)) return link;
@@ -29,15 +30,18 @@ export function withLinks(
         );
       return label;
     })
-    .replaceAll(linkPattern, (_, key: string) => targets.get(key)?.path ?? `/courses/${courseId}`);
+    .replaceAll(linkPattern, pathOf);
   let isComplete = true;
-  const settings = JSON.parse(JSON.stringify(item.settings), (name, value) => {
-    if (name === "itemId" && typeof value === "string") return targets.get(value)?.id ?? "";
-    if (name !== "slots" || !Array.isArray(value)) return value;
-    const slots = value.filter((slot) => slot?.itemId !== "");
-    isComplete &&= slots.length === value.length;
-    return slots;
-  });
+  const settings = JSON.parse(
+    JSON.stringify(item.settings).replaceAll(linkPattern, pathOf),
+    (name, value) => {
+      if (name === "itemId" && typeof value === "string") return targets.get(value)?.id ?? "";
+      if (name !== "slots" || !Array.isArray(value)) return value;
+      const slots = value.filter((slot) => slot?.itemId !== "");
+      isComplete &&= slots.length === value.length;
+      return slots;
+    },
+  );
   if (!isComplete) notes.push("Some of its questions aren't in the package, so it's a draft.");
   return { ...item, text, settings, isPublished: item.isPublished && isComplete };
 }

@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { portableContent } from "#contributions/portable.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { isStaffOfImport } from "../policy.ts";
 import { CourseImportLine, Fidelity, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { contentKinds } from "./content-kinds.ts";
 
 /** In the order of the course, first as a preview and later as a report. */
 export const listCourseImportLines = operation({
@@ -32,12 +32,13 @@ export const listCourseImportLines = operation({
       select = select.where("kind", input.questions ? "=" : "!=", "question");
     if (input.cursor !== undefined)
       select = select.where("position", ">", decodeCursor(input.cursor, ["integer"])[0]);
+    const kinds = contentKinds(slices);
     return cutPage(
       await select.limit(input.limit + 1).execute(),
       input.limit,
       (line) => [line.position],
       ({ item_id: id, notes, skipped, ...line }): CourseImportLine => {
-        const kind = portableContent.of(slices).find((each) => each.kind === line.kind);
+        const kind = kinds.get(line.kind);
         const isInCourse = line.status !== "new" && line.status !== "removed";
         return {
           ...line,

@@ -1,11 +1,7 @@
 /** Decides what each item of a package becomes: its id, its links, and what the slice that owns it accepts. */
+
 import { z } from "zod";
-import {
-  type Inspection,
-  type PortableItem,
-  type PortableKind,
-  portableContent,
-} from "#contributions/portable.ts";
+import type { Inspection, PortableItem, PortableKind } from "#contributions/portable.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
@@ -13,18 +9,20 @@ import type { NewLine } from "#kernel/imports/spec.ts";
 import { ContentKind } from "../schema.ts";
 import type { PlannedItem } from "../stored-values.ts";
 import type { CourseImportLinesTable } from "../tables.ts";
+import { contentKinds } from "./content-kinds.ts";
 import { fitted, type Targets, withLinks } from "./fit-item.ts";
+import { checkAllRows, rowPlanner } from "./plan-rows.ts";
 import { type Context, type ReceivedItem, type ReceivedPackage, receivePackage } from "./receive-package.ts";
 
 /** Lines are saved in transactions of about this many characters. */
 const savedLengthMax = 256 * 1024;
 
 export async function previewCourse(context: Context): Promise<readonly string[]> {
-  const { row, write, save, slices } = context;
-  const available = portableContent.of(slices);
-  const kinds = new Map<string, PortableKind>(available.map((each) => [each.kind, each]));
-  const received = await receivePackage(context, available);
+  const { row, write, save, services } = context;
+  const kinds = contentKinds(services.slices);
+  const received = await receivePackage(context, [...kinds.values()]);
   const { items } = received;
+  const checkedRows = await checkAllRows(context, received);
   for (const item of items) if (isNew(item)) await inspect(context, item, kinds.get(item.kind), received);
 
   for (const item of items) if (isNew(item)) holdBack(item, context.now);
@@ -42,6 +40,7 @@ export async function previewCourse(context: Context): Promise<readonly string[]
     }),
   );
 
+  const planRows = rowPlanner(row.course_id, targets, checkedRows);
   const categoriesOfEarlier = new Set(items.map(({ earlier, column }) => earlier && column?.categoryKey));
 
   function lineOf(found: ReceivedItem): NewLine<CourseImportLinesTable> {
@@ -57,12 +56,14 @@ export async function previewCourse(context: Context): Promise<readonly string[]
         row.course_id,
         notes,
       );
+      const rows = planRows(found, notes);
       plan = {
         item: fitted(linked, kind, notes),
         key,
         fingerprint,
         isPlaced: found.moduleKey !== undefined,
         ...(column && { column: { categoryId: category?.id ?? null, counts: column.counts } }),
+        ...(rows && { rows }),
       };
       if (categoriesOfEarlier.has(key)) notes.push("Work that the course already has isn't moved into it.");
     }

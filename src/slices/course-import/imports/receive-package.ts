@@ -8,7 +8,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { storeInChunks } from "#kernel/files/store-bytes.ts";
 import { type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
 import { requireStorage } from "#slices/courses/api.ts";
-import { type Chunk, type FoundItem, keyOfId } from "../formats/found-item.ts";
+import { type Chunk, type FoundItem, hashesOf, keyOfId } from "../formats/found-item.ts";
 import type { CourseImportLinesTable, CourseImportsTable, CourseImportTables } from "../tables.ts";
 
 export type Context = PreviewContext<CourseImportTables, CourseImportsTable, CourseImportLinesTable>;
@@ -16,7 +16,7 @@ export type Context = PreviewContext<CourseImportTables, CourseImportsTable, Cou
 export interface ReceivedItem extends FoundItem {
   readonly fingerprint: string;
   /** What the course already has of it. */
-  readonly earlier: Earlier | undefined;
+  earlier: Earlier | undefined;
 }
 
 interface Earlier {
@@ -42,7 +42,7 @@ export async function receivePackage(
   const earlier = await read((db) => earlierItems(db, row.course_id, kinds));
   const items: ReceivedItem[] = [];
   const files = new Map<string, FinishedUpload>();
-  const wanted = new Set<string | null | undefined>();
+  const wanted = new Set<string | null>();
   let ignored: readonly string[] = [];
   let bytesStored = 0;
   let append: Awaited<ReturnType<typeof storeInChunks>> | null = null;
@@ -61,13 +61,14 @@ export async function receivePackage(
         return save([], { format: chunk.format, title: chunk.title });
       case "items":
         for (const item of chunk.items) {
+          // Details don't count, because an earlier export of the same item had none.
+          const ownRows = item.rows.filter(({ part }) => part === item.kind);
           const fingerprint = hash(
             "sha256",
-            JSON.stringify([item.title, item.text, item.file, item.settings]),
+            JSON.stringify([item.title, item.text, item.file, item.settings, ...ownRows]),
           );
           items.push({ ...item, fingerprint, earlier: earlier.get(item.key) });
-          if (!earlier.has(item.key))
-            for (const sha256 of [...item.images, item.file?.sha256]) wanted.add(sha256);
+          if (!earlier.has(item.key)) for (const sha256 of hashesOf(item)) wanted.add(sha256);
         }
         return;
       case "file":

@@ -1,6 +1,7 @@
 /** Removes what an import has added, last first, so that quizzes go before their questions and modules after their items. */
+
 import { z } from "zod";
-import { type ImportStep, portableContent } from "#contributions/portable.ts";
+import type { ImportStep } from "#contributions/portable.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -9,7 +10,10 @@ import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
 import { isStaffOfImport } from "../policy.ts";
 import { type CourseImportLinesTable, type CourseImportTables, job } from "../tables.ts";
-import { importStep, refusalOf } from "./apply-lines.ts";
+import { importStep } from "./apply-lines.ts";
+import { contentKinds } from "./content-kinds.ts";
+import { refusalOf } from "./refusal-of.ts";
+import { removeDetails } from "./write-rows.ts";
 
 /** A page can release many images. */
 const stepLinesMax = 2;
@@ -84,10 +88,13 @@ async function whyKept(
   line: CourseImportLinesTable,
 ): Promise<string | null> {
   if (line.kind === "module" && (await hasContents(step, line))) return "It has other things in it.";
-  const kind = portableContent.of(step.slices).find((each) => each.kind === line.kind);
+  const kind = contentKinds(step.slices).get(line.kind);
   const work = { courseId: step.courseId, workId: line.item_id };
   return refusalOf(() =>
-    removeWithColumn(step.tx, work, async () => kind?.remove(step as never, line.item_id)),
+    removeWithColumn(step.tx, work, async () => {
+      await kind?.remove(step as never, line.item_id);
+      await removeDetails(step, line);
+    }),
   );
 }
 

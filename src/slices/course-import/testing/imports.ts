@@ -1,9 +1,14 @@
 /** Imports and reads packages in tests. */
+
 import { mkdtemp, open, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
 import type { JsonObject } from "#base/json.ts";
-import type { BuiltCourse } from "#slices/courses/fixtures.ts";
+import { zipStream } from "#engines/blobs/zip-stream.ts";
+import { type Archive, textEntry } from "#kernel/files/archive.ts";
+import type { TestKernel } from "#kernel/testing.ts";
+import { type OwnItem, ownItemsPath } from "../formats/cartridge/own-format.ts";
 import type { FoundItem } from "../formats/found-item.ts";
 import { readPackage } from "../formats/read-package.ts";
 import type { CourseImport } from "../schema.ts";
@@ -23,8 +28,14 @@ export async function readInProcess(bytes: Buffer): Promise<{ items: FoundItem[]
   }
 }
 
+interface Importing {
+  readonly test: TestKernel;
+  readonly people: { readonly instructor: { readonly id: string; readonly token: string } };
+  readonly course: { readonly courseId: string };
+}
+
 /** The steps of an import by the instructor. Each waits for its job. */
-export function importsInto({ test, people, course }: BuiltCourse) {
+export function importsInto({ test, people, course }: Importing) {
   const { token, id } = people.instructor;
   async function run(name: string, input: JsonObject): Promise<CourseImport> {
     const { importId } = await test.must<CourseImport>(token, `course-import.${name}`, input);
@@ -41,4 +52,21 @@ export function importsInto({ test, people, course }: BuiltCourse) {
       run("applyCourseImport", { importId, ...choices }),
     undo: ({ importId }: CourseImport) => run("undoCourseImport", { importId }),
   };
+}
+
+/** The file that exporting a course downloads. `change` can rewrite its items, as anyone could. */
+export async function exportedFile(
+  school: TestKernel,
+  token: string,
+  courseId: string,
+  change: (items: OwnItem[]) => void = () => {},
+): Promise<Buffer> {
+  const { entries } = await school.must<Archive>(token, "course-import.exportCourse", { courseId });
+  const changed = entries.map((entry) => {
+    if (entry.path !== ownItemsPath) return entry;
+    const { items } = JSON.parse(entry.text ?? "");
+    change(items);
+    return textEntry(entry.path, JSON.stringify({ items }), entry.modifiedAt);
+  });
+  return buffer(zipStream(school.kernel.services.blobs, changed).stream);
 }

@@ -17,7 +17,7 @@ export const markReadMax = 100;
 /** We count unread announcements up to this number. */
 export const unreadCountMax = 100;
 /** Files per announcement. */
-const announcementFilesMax = 5;
+export const announcementFilesMax = 5;
 export const announcementFileBytesMax = 25 * 1024 ** 2;
 
 export const announcementIdField = idField("the announcement");

@@ -2,9 +2,11 @@
 
 import { gather } from "#kernel/contributions/point.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { assignToOf, insertAssignTo } from "./save-assign-to.ts";
-import { assigneesMax } from "./schema.ts";
+import { AssignTo, assigneesMax } from "./schema.ts";
+import { assignTables } from "./tables.ts";
 
 export const assignedRows = coursePartFor<CoursesTables>()({
   choice: "sections",
@@ -16,9 +18,36 @@ export const assignedRows = coursePartFor<CoursesTables>()({
       .where("course_id", "=", courseId)
       .orderBy("id")
       .execute();
-    return gather(rows, async (row) => [{ ...row, ...(await assignToOf(db, courseId, row.id)) }]);
+    return gather(rows, async (row) => {
+      const { everyoneElse, assignees } = await assignToOf(db, courseId, row.id);
+      return [{ ...row, everyoneElse, assignees: assignees.filter(({ kind }) => kind === "section") }];
+    });
   },
   idOf: () => null,
+  portable: {
+    name: "assign_to",
+    schema: rowSchema(assignTables.assigned_activities, {})
+      .extend(AssignTo.shape)
+      .refine(
+        ({ assignees }) =>
+          new Set(assignees.flatMap(({ kind, id }) => (kind === "section" ? id : []))).size ===
+          assignees.length,
+        "It can only be assigned to sections, and to each only once.",
+      ),
+    max: 1,
+    owners: "any",
+    ownerOf: (row) => row.id,
+    adapt({ keepsDates }, row) {
+      if (keepsDates) return row;
+      const assignees = row.assignees.map((each) => ({
+        ...each,
+        opensAt: null,
+        dueAt: null,
+        closesAt: null,
+      }));
+      return { ...row, assignees };
+    },
+  },
   async write(step, rows) {
     const { courseId, newIdIfCopied, shift } = step;
     for (const { everyoneElse, ...row } of rows) {

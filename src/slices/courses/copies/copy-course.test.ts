@@ -37,6 +37,7 @@ const troublesome: Slice = {
         choice: "outline",
         read: async () => ["one"],
         idOf: () => null,
+        portable: "It only exists to fail.",
         async write() {
           if (trouble.times-- > 0) throw new Error("the disk of the test is full");
         },

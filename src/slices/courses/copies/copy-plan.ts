@@ -26,7 +26,7 @@ export async function planCopy(
   const planned: PlannedPart[] = [];
   for (const { course } of source.slices)
     for (const part of course?.parts ?? [])
-      if (wanted.includes(part.choice))
+      if (part.choice !== null && wanted.includes(part.choice))
         planned.push({ part, rows: await part.read({ db: db as never, courseId: source.courseId }) });
   return planned;
 }

@@ -22,6 +22,7 @@ export const imageRows = coursePartFor<CoursesTables>()({
       ({ id }) => only?.mentioned.includes(id) ?? true,
     ),
   idOf: (row) => row.id,
+  portable: "An image travels with each item whose texts show it.",
   async write(step, rows) {
     for (const row of rows)
       await courseImages.insert(step, { ...row, id: step.newIdOf(row.id), course_id: step.courseId });

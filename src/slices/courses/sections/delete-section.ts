@@ -20,7 +20,8 @@ export const deleteSection = operation({
   policy: managesCourseOfSection,
   async handle(context) {
     const { id, course_id: courseId } = context.found.row;
-    if (await deleteSome(context, courseId, id)) await context.enqueue(deleteSectionJob, { courseId, id });
+    if (await deleteSomeOfSection(context, courseId, id))
+      await context.enqueue(deleteSectionJob, { courseId, id });
     return {};
   },
 });
@@ -31,13 +32,13 @@ export const deleteSectionJob = jobFor<CoursesTables>()({
   inputSchema: z.object({ courseId: z.string(), id: z.string() }),
   async run({ input: { courseId, id }, write, services: { slices } }) {
     let hasMore = true;
-    while (hasMore) hasMore = await write((step) => deleteSome({ ...step, slices }, courseId, id));
+    while (hasMore) hasMore = await write((step) => deleteSomeOfSection({ ...step, slices }, courseId, id));
     return {};
   },
 });
 
 /** Takes some people out of the section, and deletes it once it's empty. Returns whether there are more. */
-async function deleteSome(
+export async function deleteSomeOfSection(
   step: Step<CoursesTables> & Pick<AssignStep, "slices">,
   courseId: string,
   id: string,

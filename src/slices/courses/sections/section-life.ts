@@ -1,7 +1,14 @@
 /** How sections are copied with their course, and exported with a person. */
+
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
+import { foldKey } from "../course/keys.ts";
 import type { CoursesTables } from "../tables.ts";
+import { coursesTables } from "../tables.ts";
+import { deleteSomeOfSection } from "./delete-section.ts";
+import { sectionNameField, sectionsMax } from "./section-schema.ts";
 
 /** A copy has the sections without their people, so that the next roster fills them by name. */
 export const sectionRows = coursePartFor<CoursesTables>()({
@@ -10,6 +17,22 @@ export const sectionRows = coursePartFor<CoursesTables>()({
   read: async ({ db, courseId }) =>
     db.selectFrom("sections").selectAll().where("course_id", "=", courseId).orderBy("id").execute(),
   idOf: (row) => row.id,
+  portable: {
+    name: "section",
+    schema: rowSchema(coursesTables.sections, { name: sectionNameField }),
+    max: sectionsMax,
+    needsInstructor: true,
+    nameOf: (row) => foldKey(row.name),
+    titleOf: (row) => row.name,
+    path: ({ courseId }) => `/courses/${courseId}/people`,
+    adapt: (_step, row) => ({ ...row, name_key: foldKey(row.name) }),
+    async remove(step, id) {
+      const members = step.tx.selectFrom("section_members").select("person_id").where("section_id", "=", id);
+      if (await members.limit(1).executeTakeFirst())
+        throw new Refusal("failed_precondition", "People have joined it.");
+      await deleteSomeOfSection(step, step.courseId, id);
+    },
+  },
   async write({ tx, courseId, newIdOf }, rows) {
     for (const row of rows)
       await tx

@@ -1,13 +1,25 @@
 /** What is copied with a course: the forum's settings, and the discussions that instructors started, without replies. */
 
+import { z } from "zod";
 import { copyChoice } from "#contributions/course-setup.ts";
 import type { CopySource } from "#kernel/declare/course-life.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import { deletedIdsIn } from "#slices/activities/api.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import { reset, rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
+import { activitiesByIds, deletedIdsIn } from "#slices/activities/api.ts";
 import { threadFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { gradedAs } from "../policy.ts";
+import {
+  attachmentBytesMax,
+  attachmentsMax,
+  Category,
+  categoriesMax,
+  categoryNameLengthMax,
+  PollInput,
+} from "../schema.ts";
 import type { ForumTables } from "../tables.ts";
+import { forumTables } from "../tables.ts";
 import { discuss } from "../thread.ts";
 import { type Db, newThreadRow } from "../threads.ts";
 import { settingsRow } from "./settings.ts";
@@ -41,6 +53,21 @@ const settings = part({
     return row === undefined ? [] : [row];
   },
   idOf: () => null,
+  portable: {
+    name: "forum_settings",
+    schema: rowSchema(forumTables.forum_settings, {
+      categories: z
+        .array(Category.extend({ name: lineField(categoryNameLengthMax, "Its name.") }))
+        .max(categoriesMax),
+    }),
+    max: 1,
+    needsInstructor: true,
+    titleOf: () => "Forum settings",
+    path: ({ courseId }) => `/courses/${courseId}/forum`,
+    async remove({ tx, courseId }) {
+      await tx.deleteFrom("forum_settings").where("course_id", "=", courseId).execute();
+    },
+  },
   async write({ tx, courseId, by, now }, rows) {
     for (const row of rows)
       await tx
@@ -56,6 +83,27 @@ const discussions = part({
   withActivity: "always",
   read: staffDiscussions,
   idOf: (row) => row.id,
+  portable: {
+    name: "discussion_settings",
+    schema: z.object({
+      id: z.string(),
+      assignment_id: z.string().nullable(),
+      category_id: z.string().max(64).nullable(),
+      pinned_at: storedInstant.nullable(),
+      poll: PollInput.nullable(),
+    }),
+    max: 1,
+    owners: ["discussion"],
+    ownerOf: (row) => row.id,
+    async complete({ tx, newIdIfCopied }, { id, assignment_id, ...row }) {
+      const [assignment] = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
+      await tx
+        .updateTable("threads")
+        .set({ ...row, assignment_id: assignment?.id ?? null })
+        .where("id", "=", id)
+        .execute();
+    },
+  },
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied, relinked }, rows) {
     for (const row of rows)
       await tx
@@ -91,6 +139,16 @@ const files = part({
     );
   },
   idOf: (row) => row.id,
+  portable: {
+    name: "discussion_files",
+    schema: rowSchema(forumTables.thread_attachments, {
+      reply_id: reset(null),
+      bytes: z.int().max(attachmentBytesMax),
+    }),
+    max: attachmentsMax,
+    owners: ["discussion"],
+    ownerOf: (row) => row.thread_id ?? "",
+  },
   async write(step, rows) {
     for (const row of rows)
       await threadFiles.insert(step, {

@@ -127,7 +127,7 @@ async function listOfKind(db: Db, courseId: string, kind: MaterialKindName) {
       id: row.id,
       title: row.title,
       ...withImages(text, new Map(images.map((image) => [image.id, fileOf(image)]))),
-      // Release rules aren't exported, so what they hold back must not arrive open.
+      // Only Lyceum's own rows have release rules, so what they hold back must not arrive open without them.
       isPublished: row.published && !(await hasReleaseRules(db, row)),
       moduleId: row.module_id || null,
       order: row.place,

@@ -30,7 +30,8 @@ import { blankPictureName } from "./upload-blank.ts";
 
 const coordinate = z.number().min(0).max(1_300);
 const sides = { left: coordinate, top: coordinate, right: coordinate, bottom: coordinate };
-const GivenBox = z
+export const GivenArea = z.strictObject({ page: z.int().min(1), ...sides }).meta({ id: "PaperAreaInput" });
+export const GivenBox = z
   .strictObject(sides)
   .meta({ id: "PaperBoxInput", description: "In points, from the page's top left." });
 
@@ -46,7 +47,7 @@ const Question = z
       .meta({ description: "What it's about, to match it with a skill." }),
     points: z.number().min(0).max(1_000).refine(hasTwoDecimals, "Use at most two decimals."),
     areas: z
-      .array(z.strictObject({ page: z.int().min(1), ...sides }).meta({ id: "PaperAreaInput" }))
+      .array(GivenArea)
       .max(areasMax)
       .default([])
       .meta({ description: "Where students answer. None for homework." }),

@@ -30,7 +30,8 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
     // A quiz that students couldn't take stays a draft, where its page says what is missing.
     const isPublished = item.isPublished && (await readinessOf(step.tx, draft)).problems.length === 0;
     const instructions = await importCourseImages(step, item);
-    await insertQuiz(step, { ...draft, instructions, published: isPublished });
+    const parts = JSON.parse(await importCourseImages(step, { ...item, text: JSON.stringify(draft.parts) }));
+    await insertQuiz(step, { ...draft, instructions, parts, published: isPublished });
   },
   remove: (step, quizId) => removeQuiz(step, { quizId, courseId: step.courseId }, "it stays."),
   existing: (db, courseId) => activitiesIn(db, [courseId], quizSubject.kind),
@@ -42,14 +43,16 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
         ...part,
         slots: slots.map(({ slotId: _, ...slot }) => slot),
       }));
+      // Each part has instructions too.
+      const [shown, shownParts] = [withImages(instructions), withImages(JSON.stringify(parts))];
       return {
         ...emptyPortableItem,
         id: row.id,
         title,
-        ...withImages(instructions),
+        text: shown.text,
+        images: [...new Set([...shown.images, ...shownParts.images])],
         isPublished: row.published,
-        // Pools have optional fields, which JSON leaves out.
-        settings: { ...settings, parts: JSON.parse(JSON.stringify(parts)) },
+        settings: { ...settings, parts: JSON.parse(shownParts.text) },
       };
     });
   },

@@ -6,6 +6,7 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import {
+  contentImported,
   courseCopied,
   courseStateChanged,
   coursesStudiedBy,
@@ -23,7 +24,15 @@ import { requestUpdate, settlingMs } from "./requests.ts";
 function contentRule(slices: Contributors) {
   const rubricChanges = learningEvidence.of(slices).flatMap(({ criteria }) => criteria?.changedBy ?? []);
   return on(
-    [outlineChanged, courseCopied, courseStateChanged, itemsChanged, ...materialChanges, ...rubricChanges],
+    [
+      outlineChanged,
+      courseCopied,
+      contentImported,
+      courseStateChanged,
+      itemsChanged,
+      ...materialChanges,
+      ...rubricChanges,
+    ],
     ({ courseId }) => courseId,
   );
 }

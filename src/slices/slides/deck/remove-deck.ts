@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { requireInstructor } from "#slices/courses/api.ts";
 import { dropExports } from "../exports/exports.ts";
@@ -17,14 +18,22 @@ export const removeDeck = operation({
   output: z.object({}),
   policy: isStaffOfDeck,
   async handle(context) {
-    const { row, courseId } = context.found;
+    const { row } = context.found;
     requireInstructor(context, row.version === 1 ? row.updated_by : null);
-    await replaceJob(context, row, null);
-    await deckRows.update(context, row, { removed_at: context.now });
-    await context.enqueue(purgeJob, { deckId: row.id }, { courseId });
+    await discardDeck(context, row);
     return {};
   },
 });
+
+/** Hides a deck, and starts the job that deletes it. */
+export async function discardDeck(
+  step: Step<SlidesTables> & { readonly actor: Actor },
+  row: SlidesTables["slide_decks"],
+): Promise<void> {
+  await replaceJob(step, row, null);
+  await deckRows.update(step, row, { removed_at: step.now });
+  await step.enqueue(purgeJob, { deckId: row.id }, { courseId: row.course_id });
+}
 
 export const purgeJob = job({
   name: "slides.purgeDeck",

@@ -9,11 +9,11 @@ import { requireStorage } from "#slices/courses/api.ts";
 import { deckIdField, isStaffOfDeck } from "../policy.ts";
 import { slidesOf } from "../slides/slides.ts";
 import { operation, type SlidesTables } from "../tables.ts";
-import { deckImages, imagesMax } from "./images.ts";
+import { deckImages, imageBytesMax, imagesMax } from "./images.ts";
 
 const rule = {
   kinds: ["png", "jpeg"],
-  bytesMax: 2 * 1024 * 1024,
+  bytesMax: imageBytesMax,
   tooLarge: "An image can have up to 2 MB.",
 } as const;
 const limit = {

@@ -6,6 +6,7 @@ import type { Slide } from "../content/slide.ts";
 import type { ImageRow, SlidesTables } from "../tables.ts";
 
 export const imagesMax = 100;
+export const imageBytesMax = 2 * 1024 * 1024;
 
 export const deckImages = attachments<SlidesTables, ImageRow>({
   table: "slide_images",

@@ -5,8 +5,11 @@ import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
+import { courseAnswerChanged } from "../events.ts";
 import type { CourseAnswersTable, TutorTables } from "../tables.ts";
+import { tutorTables } from "../tables.ts";
 
 export const answersPerCourseMax = 1_000;
 
@@ -81,6 +84,22 @@ export const copiedAnswers = coursePartFor<TutorTables>()({
       .execute();
   },
   idOf: ({ id }) => id,
+  portable: {
+    name: "course_answer",
+    schema: rowSchema(tutorTables.course_answers, {
+      question: questionField,
+      answer: answerField,
+      question_key: reset(null),
+    }),
+    max: answersPerCourseMax,
+    hasNoDrafts: true,
+    titleOf: (row) => row.question,
+    path: ({ courseId, id }) => `/courses/${courseId}/tutor/answers/${id}`,
+    async remove({ tx, emit, courseId }, id) {
+      await tx.deleteFrom("course_answers").where("id", "=", id).execute();
+      emit(courseAnswerChanged, { courseAnswerId: id, courseId });
+    },
+  },
   async write({ tx, now, courseId, by, newIdOf, relinked }, rows) {
     for (const { id, question, answer } of rows)
       await tx

@@ -1,6 +1,12 @@
 /** A copy of a course keeps its rules for the tutor. Modes go with their work. */
+
+import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { rowSchema } from "#kernel/schema/row-schema.ts";
+import { SwitchName } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
+import { tutorTables } from "../tables.ts";
+import { WorkMode } from "./schema.ts";
 
 export const copiedRules = coursePartFor<TutorTables>()({
   choice: "tutor",
@@ -8,6 +14,17 @@ export const copiedRules = coursePartFor<TutorTables>()({
     return db.selectFrom("tutor_course_rules").selectAll().where("course_id", "=", courseId).execute();
   },
   idOf: () => null,
+  portable: {
+    name: "tutor_rules",
+    schema: rowSchema(tutorTables.tutor_course_rules, { stages: z.partialRecord(SwitchName, z.boolean()) }),
+    max: 1,
+    needsInstructor: true,
+    titleOf: () => "Tutor rules",
+    path: ({ courseId }) => `/courses/${courseId}/tutor/rules`,
+    async remove({ tx, courseId }) {
+      await tx.deleteFrom("tutor_course_rules").where("course_id", "=", courseId).execute();
+    },
+  },
   async write({ tx, now, courseId, by }, rows) {
     for (const row of rows)
       await tx
@@ -30,6 +47,15 @@ export const copiedModes = coursePartFor<TutorTables>()({
       .execute();
   },
   idOf: () => null,
+  portable: {
+    name: "tutor_mode",
+    schema: rowSchema(tutorTables.tutor_work_modes, { mode: WorkMode }),
+    max: 10,
+    needsInstructor: true,
+    owners: "any",
+    ownerOf: (row) => row.id,
+    nameOf: (row) => row.id,
+  },
   async write({ tx, courseId, newIdIfCopied }, rows) {
     for (const row of rows) {
       const id = newIdIfCopied(row.id);

@@ -23,11 +23,19 @@ export const removeWebsite = operation({
   async handle({ tx, now, enqueue, actor, found, input: { websiteId } }) {
     if (found.access !== null)
       requireInstructor({ actor, found: { access: found.access } }, found.website.created_by);
-    await changeWebsite(tx, websiteId, { removed_at: now, next_run_at: null });
-    await enqueue(deleteWebsite, { websiteId });
+    await discardWebsite({ tx, now, enqueue }, websiteId);
     return {};
   },
 });
+
+/** Hides a website, and starts the job that deletes it. */
+export async function discardWebsite(
+  { tx, now, enqueue }: Pick<Step<WebsitesTables>, "tx" | "now" | "enqueue">,
+  websiteId: string,
+): Promise<void> {
+  await changeWebsite(tx, websiteId, { removed_at: now, next_run_at: null });
+  await enqueue(deleteWebsite, { websiteId });
+}
 
 export const deleteWebsite = job<{ websiteId: string }, Record<string, never>>({
   name: "websites.deleteWebsite",

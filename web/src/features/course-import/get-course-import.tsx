@@ -19,6 +19,8 @@ import { labelOf, locale, text } from "../../ui/text.ts";
 import { ImportLines } from "./list-course-import-lines.tsx";
 import "./messages.ts";
 
+const datedKinds = ["assignment", "quiz", "survey", "game", "paper_exam", "handwritten_homework"];
+
 interface Props {
   readonly one: ReadOutput<"course-import.getCourseImport">;
 }
@@ -108,7 +110,7 @@ function Decide({ one }: Props) {
           <Checkbox isSelected={asDrafts} onChange={setAsDrafts}>
             {text("course-import.asDrafts")}
           </Checkbox>
-          {kinds.some(({ kind }) => kind === "assignment" || kind === "quiz") && (
+          {kinds.some(({ kind }) => datedKinds.includes(kind)) && (
             <Checkbox isSelected={withoutDates} onChange={setWithoutDates}>
               {text("course-import.withoutDates")}
             </Checkbox>

@@ -14,7 +14,8 @@ export function ownItemsOf({ course, files }: Cartridge) {
   const items = new Map(parseItems(documentText(files.get(ownItemsPath))).map((item) => [item.key, item]));
   const findImage = course.images((path) => files.get(path));
 
-  function read(item: FoundItem, { kind, title, text, isPublished, images, file, settings }: OwnItem): void {
+  function read(item: FoundItem, own: OwnItem): void {
+    const { kind, title, text, isPublished, images, file, settings, rows, position } = own;
     item.kind = portableKinds.find((known) => known === kind) ?? "other";
     // Exports are the only way to bring a course from before 0.3, when the parts of a quiz were its sections.
     const { sections: parts, ...rest } = settings;
@@ -22,6 +23,8 @@ export function ownItemsOf({ course, files }: Cartridge) {
       title,
       text,
       isPublished,
+      rows,
+      position,
       settings: parts === undefined ? rest : { ...rest, parts },
     });
     for (const path of images) findImage(path);
@@ -40,6 +43,14 @@ export function ownItemsOf({ course, files }: Cartridge) {
     readerOf(key: string): ((item: FoundItem) => void) | undefined {
       const own = items.get(key);
       return own && ((item) => read(item, own));
+    },
+    /** Adds what the standard's outline doesn't have. */
+    addTheRest(): void {
+      for (const own of items.values())
+        if (course.get(own.key) === undefined)
+          course.add({ ...newItem(own.key, "other", own.title), moduleKey: own.moduleKey }, (item) =>
+            read(item, own),
+          );
     },
   };
 }

@@ -25,6 +25,7 @@ export function readCartridge(course: FoundCourse, files: ReadonlyMap<string, Pa
   }
 
   readOutline(cartridge, addResource, (module) => own?.readerOf(module.key)?.(module));
+  own?.addTheRest();
   // The images of a page, and the settings of a quiz, are resources too.
   const dependencies = new Set(
     [...cartridge.resources.values()].flatMap(({ path, paths }) => paths.filter((each) => each !== path)),

@@ -1,0 +1,65 @@
+/**
+ * How the rows of a copy's part travel to another school, in Lyceum's own export. Every part has to say so, so that no
+ * slice is forgotten. Anyone can write such a file: the import checks each row with `schema`, replaces every id, and
+ * only accepts files that the package has brought. Then the part writes the rows as it would in a copy.
+ */
+import type { z } from "zod";
+import type { Actor } from "../declare/actor.ts";
+import type { CopyStep } from "../declare/course-life.ts";
+import type { Slice } from "../declare/slice.ts";
+
+/** A step of an import. Unlike in a copy, the course may be running, and the rows already have their new ids. */
+export interface ArrivalStep<Tables> extends CopyStep<Tables> {
+  readonly actor: Actor;
+  readonly slices: readonly Slice[];
+  /** False if the item has to arrive as a draft. */
+  readonly mayPublish: boolean;
+  /** False if work arrives without its dates. */
+  readonly keepsDates: boolean;
+}
+
+interface PortableRows<Tables, Row, Carried> {
+  /** Stored in files, so it never changes. Only an item's is one of `portableKinds`. */
+  readonly name: string;
+  /** What the file has of a row, with the limits of the slice's operations. Make it with `rowSchema`. */
+  readonly schema: z.ZodType<Carried>;
+  /** The most items in a course, or the most details of one item. */
+  readonly max: number;
+  /** Set if teaching assistants can't make these by hand. Then they can't import them either. */
+  readonly needsInstructor?: true;
+  /** Whether this row is exported. By default, all are. */
+  isExported?(row: Row): boolean;
+  /**
+   * What no two items of a course, or details of an item, may share. Rows without an id need it, unless there can only
+   * be one.
+   */
+  nameOf?(row: Carried): string;
+  /** Fits a row into the course before it's written. Returns null to leave it out, or throws a `Refusal` that says why. */
+  adapt?(step: ArrivalStep<Tables>, row: Carried): Promise<Carried | null> | Carried | null;
+  /** Replaces the part's `write`, for rows that only complete what `portableContent` has added. */
+  complete?(step: ArrivalStep<Tables>, row: Carried): Promise<void>;
+}
+
+/** Each row is a line of the preview. Rows without ids, such as a course's settings, are one line together. */
+export interface PortableItems<Tables, Row, Carried> extends PortableRows<Tables, Row, Carried> {
+  titleOf(row: Carried): string;
+  /** Its page in the web app. By default, the course's. */
+  path?(address: { readonly courseId: string; readonly id: string }): string;
+  /** Set if students see it as soon as it exists. It's skipped if it has to arrive as a draft. */
+  readonly hasNoDrafts?: true;
+  /** Undoes the import. To keep it, for example with students' work, throw a `Refusal` before writing anything. */
+  remove(step: ArrivalStep<Tables>, id: string): Promise<void>;
+}
+
+/** Each row belongs to an item, and is written in the same transaction, so that no one sees the item without it. */
+export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tables, Row, Carried> {
+  /** The kinds of items that have such rows. With `any`, they can also belong to another detail. */
+  readonly owners: readonly string[] | "any";
+  ownerOf(row: Carried): string;
+  /** Runs after undoing has removed the item, for rows whose files would stay otherwise. */
+  remove?(step: ArrivalStep<Tables>, ownerId: string): Promise<void>;
+}
+
+export type PortablePart<Tables = never, Row = never, Carried = unknown> =
+  | PortableItems<Tables, Row, Carried>
+  | PortableDetails<Tables, Row, Carried>;

@@ -1,0 +1,142 @@
+/** How the activities of a kind travel in Lyceum's own export, with the columns that all kinds share. */
+import { z } from "zod";
+import type { Subject } from "#contributions/subject.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { lineField } from "#kernel/declare/line-field.ts";
+import type { ArrivalStep, PortablePart } from "#kernel/imports/portable-part.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
+import { activitiesByIds, moveToTrash, removeActivity, setActivity } from "../activity/rows.ts";
+import { hasWork } from "../guards/assistant-limits.ts";
+import { canBeDraft, kindOf } from "../kind.ts";
+import { type ActivityRow, activitiesTables } from "../tables.ts";
+
+interface OwnColumns {
+  /** The `rowSchema` of the kind's table, and any of the activity's columns for which the kind has other rules. */
+  readonly columns?: z.ZodObject;
+}
+
+/** For a kind that only travels as rows. */
+interface AsRows<Tables, Row> extends OwnColumns {
+  /** The most in a course, or in its parent. */
+  readonly max: number;
+  /** The kind that it belongs to, if any. */
+  readonly parent?: string;
+  readonly needsInstructor?: true;
+  readonly isSingle?: true;
+  isExported?(row: Row): boolean;
+  /** Fits it into the course, or throws a `Refusal`. */
+  adapt?(step: ArrivalStep<Tables>, row: Row): Promise<Row>;
+}
+
+/** For a kind that is `portableContent`. Its row only adds what its settings there leave out. */
+interface AsContent extends OwnColumns {
+  readonly isPortableContent: true;
+}
+
+export type PortableActivity<Tables, Row> = AsRows<Tables, Row> | AsContent;
+
+const common = rowSchema(activitiesTables.activities, {
+  title: lineField(250, "The title."),
+  parent_id: reset(null),
+  place: reset(0),
+  due_after_ms: reset(null),
+  group_set_id: reset(null),
+  time_limit_minutes: reset(null),
+  points_max_hundredths: z.int().min(0).max(10_000_000),
+  grade_release: z.enum(["after_submit", "after_close", "on_release", "never"]),
+  skips_default_category: reset(false),
+  has_old_rules: reset(false),
+  released_at: reset(null),
+  facts_cursor: reset(null),
+  deleted_at: reset(null),
+});
+
+/** The module is only there so that work whose module is refused arrives as a draft. */
+const beyondContent = common.pick({
+  id: true,
+  module_id: true,
+  is_exam: true,
+  open_materials: true,
+  category_id: true,
+  in_total: true,
+  posted: true,
+});
+
+const noDates = { opens_at: null, due_at: null, closes_at: null };
+
+/** The `portable` of an activity's part. */
+export function portableActivity<Tables, Row extends ActivityRow>(
+  about: Subject,
+  table: string | undefined,
+  spec: PortableActivity<Tables, Row>,
+): PortablePart<Tables, { readonly row: Row }, { readonly row: Row }> {
+  const name = about.kind;
+  const schemaWith = (shape: z.ZodRawShape) =>
+    z.object({ row: z.object({ ...shape, ...spec.columns?.shape }) }) as unknown as z.ZodType<{ row: Row }>;
+  if ("isPortableContent" in spec)
+    return {
+      name: `${name}_settings`,
+      schema: schemaWith(beyondContent.shape),
+      max: 1,
+      owners: [name],
+      ownerOf: ({ row }) => row.id,
+      complete: (step, { row }) => completeActivity(step, row, table),
+    };
+  const { parent, max, needsInstructor, isSingle } = spec;
+  const parent_id = parent === undefined ? reset(null) : z.string();
+  const rows = {
+    name,
+    schema: schemaWith({ ...common.shape, kind: z.literal(name), parent_id }),
+    max,
+    ...(needsInstructor && { needsInstructor }),
+    ...(isSingle && { nameOf: () => name }),
+    isExported: ({ row }: { readonly row: Row }) => spec.isExported?.(row) ?? true,
+    async adapt(step: ArrivalStep<Tables>, { row }: { readonly row: Row }) {
+      // What belongs to another activity is hidden with that.
+      const isHeldBack = !step.mayPublish && parent === undefined;
+      const hidden = canBeDraft(kindOf(step.slices, row)) ? { published: false } : { posted: false };
+      // The import puts it at the end of its module afterward.
+      const chosen = { ...row, module_id: null, ...(isHeldBack && hidden), ...(!step.keepsDates && noDates) };
+      return { row: (await spec.adapt?.(step, chosen)) ?? chosen };
+    },
+  };
+  return parent === undefined
+    ? {
+        ...rows,
+        titleOf: ({ row }) => row.title,
+        path: about.path,
+        remove: (step, id) => removeImported(step, id, table),
+      }
+    : { ...rows, owners: [parent], ownerOf: ({ row }) => row.parent_id ?? "" };
+}
+
+async function completeActivity<Tables>(
+  { tx, keepsDates, newIdIfCopied }: ArrivalStep<Tables>,
+  { id, module_id: _, ...row }: Pick<ActivityRow, "id" | "module_id"> & Partial<ActivityRow>,
+  table: string | undefined,
+): Promise<void> {
+  const { open_materials: open } = row;
+  const columns = {
+    ...row,
+    ...(!keepsDates && noDates),
+    category_id: newIdIfCopied(row.category_id ?? null),
+    group_set_id: newIdIfCopied(row.group_set_id ?? null),
+    open_materials: open
+      ? { all: open.all, ids: open.ids.flatMap((each) => newIdIfCopied(each) ?? []) }
+      : null,
+  };
+  await setActivity(tx, id, columns, table);
+}
+
+/** It goes to the trash, where its details stay with it. A mere column has none, and would block a new one from there. */
+async function removeImported<Tables>(
+  step: ArrivalStep<Tables>,
+  id: string,
+  table: string | undefined,
+): Promise<void> {
+  const [row] = await activitiesByIds(step.tx, [id]);
+  if (row === undefined) return;
+  if (await hasWork({ database: step.tx, slices: step.slices }, row))
+    throw new Refusal("failed_precondition", "Students have started to work on it.");
+  await (table === undefined ? removeActivity(step, row) : moveToTrash(step, row));
+}

@@ -1,0 +1,70 @@
+/** How release rules travel in Lyceum's own export. A material that has any is added as a draft, and they publish it. */
+
+import { z } from "zod";
+import type { PortablePart } from "#kernel/imports/portable-part.ts";
+import { rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
+import { prerequisitesMax, releaseGroupsMax } from "../schema.ts";
+import { type MaterialsTables, materialsTables } from "../tables.ts";
+import { releaseDueAt } from "./release.ts";
+
+/** The kinds of portable content that are materials. */
+const materialKinds = ["page", "file", "link"];
+
+const instant = storedInstant.nullable();
+/** The module is only there so that a material whose module is refused arrives as a draft. */
+const Release = z.object({
+  id: z.string(),
+  module_id: z.string(),
+  published: z.boolean(),
+  publish_at: instant,
+  available_from: instant,
+  available_until: instant,
+});
+
+export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<typeof Release>> = {
+  name: "material_settings",
+  schema: Release,
+  max: 1,
+  owners: materialKinds,
+  ownerOf: (row) => row.id,
+  async complete({ tx, now, mayPublish }, { id, available_from, available_until, ...row }) {
+    const published = row.published && mayPublish;
+    const publishAt = mayPublish ? row.publish_at : null;
+    const dates = { published, publishAt, availableFrom: available_from, availableUntil: available_until };
+    await tx
+      .updateTable("materials")
+      .set({
+        published,
+        publish_at: publishAt,
+        available_from,
+        available_until,
+        released_at: published && (available_from ?? 0) <= now ? now : null,
+        release_due_at: releaseDueAt(dates, false, now),
+      })
+      .where("id", "=", id)
+      .where("published", "=", false)
+      .execute();
+  },
+};
+
+type Prerequisite = MaterialsTables["material_prerequisites"];
+
+export const portablePrerequisites: PortablePart<MaterialsTables, Prerequisite, Prerequisite> = {
+  name: "material_prerequisites",
+  schema: rowSchema(materialsTables.material_prerequisites, { kind: z.enum(["material", "assignment"]) }),
+  max: prerequisitesMax,
+  owners: materialKinds,
+  ownerOf: (row) => row.material_id,
+  nameOf: (row) => row.required_id,
+};
+
+type Group = MaterialsTables["material_groups"];
+
+export const portableGroups: PortablePart<MaterialsTables, Group, Group> = {
+  name: "material_groups",
+  schema: rowSchema(materialsTables.material_groups, {}),
+  max: releaseGroupsMax,
+  owners: materialKinds,
+  ownerOf: (row) => row.material_id,
+  nameOf: (row) => row.group_id,
+};

@@ -1,0 +1,92 @@
+/** How sheets travel in Lyceum's own export, with their files and their problems. */
+import { z } from "zod";
+import { stripLimits } from "#engines/documents/cutting/cut.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { PortablePart } from "#kernel/imports/portable-part.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
+import { problemsChanged } from "../events.ts";
+import { FileRole, Mark, marksMax } from "../marks/marks.ts";
+import { courseProblemsMax, partsMax, problemsMax, SheetState, sheetsMax } from "../schema.ts";
+import { Part } from "../stored-values.ts";
+import {
+  type ProblemFilesTable,
+  type ProblemSheetsTable,
+  type ProblemsTable,
+  type ProblemsTables,
+  problemsTables,
+} from "../tables.ts";
+
+/** For the strips and each picture, which the server reads into its memory. */
+const madeFileBytesMax = 16 * 1024 ** 2;
+
+export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, ProblemSheetsTable> = {
+  name: "problem_sheet",
+  schema: rowSchema(problemsTables.problem_sheets, {
+    state: SheetState,
+    marks: z.array(Mark).max(marksMax),
+    failure: reset(""),
+    job_token: reset(null),
+    removed_at: reset(null),
+  }),
+  max: sheetsMax,
+  titleOf: (row) => row.title,
+  path: ({ courseId, id }) => `/courses/${courseId}/problems/${id}`,
+  // No job is reading or cutting it here.
+  adapt: ({ mayPublish }, row) =>
+    row.state === "confirmed" && mayPublish ? row : { ...row, state: "draft" },
+  async remove({ tx, now, emit, courseId }, sheetId) {
+    const problems = tx
+      .selectFrom("problems")
+      .select("id")
+      .where("course_id", "=", courseId)
+      .where("sheet_id", "=", sheetId);
+    const attempts = tx
+      .selectFrom("problem_attempts")
+      .select("problem_id")
+      .where("course_id", "=", courseId)
+      .where("problem_id", "in", problems);
+    if (await attempts.limit(1).executeTakeFirst())
+      throw new Refusal("failed_precondition", "Students have started to work on it.");
+    await tx.updateTable("problem_sheets").set({ removed_at: now }).where("id", "=", sheetId).execute();
+    emit(problemsChanged, { courseId, sheetId });
+  },
+};
+
+export const portableSheetFiles: PortablePart<ProblemsTables, ProblemFilesTable, ProblemFilesTable> = {
+  name: "problem_files",
+  schema: rowSchema(problemsTables.problem_files, { role: z.enum([...FileRole.options, "cuts"]) }).refine(
+    ({ name, bytes }) => bytes <= (name === "source" ? stripLimits.fileBytes : madeFileBytesMax),
+    "One of its files is too large.",
+  ),
+  max: 3 * marksMax,
+  owners: ["problem_sheet"],
+  ownerOf: (row) => row.sheet_id,
+  nameOf: ({ role, name }) => `${role} ${name}`,
+};
+
+type ProblemRow = ProblemsTable & { readonly module_id: string };
+
+export const portableProblems: PortablePart<ProblemsTables, ProblemRow, ProblemRow> = {
+  name: "problems",
+  schema: rowSchema(problemsTables.problems, {
+    text: z.string(),
+    statement: z.string(),
+    parts: z.array(Part).min(1).max(partsMax),
+  }).extend({ module_id: z.string() }),
+  max: problemsMax,
+  owners: ["problem_sheet"],
+  ownerOf: (row) => row.sheet_id,
+  async adapt({ tx, courseId, mayPublish }, row) {
+    // Students see every problem, so a draft has none until an instructor confirms its marks.
+    if (!mayPublish) return null;
+    const all = tx.selectFrom("problems").select("id").where("course_id", "=", courseId);
+    if (
+      await all
+        .limit(1)
+        .offset(courseProblemsMax - 1)
+        .executeTakeFirst()
+    )
+      throw new Refusal("failed_precondition", `A course can have at most ${courseProblemsMax} problems.`);
+    return { ...row, part_count: row.parts.length };
+  },
+};
