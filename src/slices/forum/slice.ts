@@ -164,7 +164,7 @@ export const forumSlice = {
     portableDiscussions,
     news({ kind: "answer", about: threadSubject, since: answersSince }),
     unansweredQuestions(waitingThreads),
-    lastActive(lastAsked),
+    lastActive({ kinds: ["thread"], read: lastAsked }),
     approvedAnswers(approvedForumAnswers),
   ],
 } as const satisfies Slice;

@@ -35,6 +35,7 @@ import { attendanceColumn, attendanceSubject } from "./roll-call/column.ts";
 import { getAttendanceGrading } from "./roll-call/get-attendance-grading.ts";
 import { getCheckInCode } from "./roll-call/get-check-in-code.ts";
 import { getMyAttendance } from "./roll-call/get-my-attendance.ts";
+import { lastAttended } from "./roll-call/last-attended.ts";
 import { markAttendance } from "./roll-call/mark-attendance.ts";
 import { dropAbsencesJob, recordAbsencesJob } from "./roll-call/record-absences.ts";
 import { setAttendanceGrading } from "./roll-call/set-attendance-grading.ts";
@@ -121,5 +122,5 @@ export const liveClassesSlice = {
   things: [classThing, activityThing(attendanceSubject)],
   schedules: [endForgottenClasses, syncAllMedia],
   jobs: [addClassesJob, dropAbsencesJob, dropActivityJob, syncMediaJob, recordAbsencesJob],
-  contributes: [...liveClassesContributions, moderatedQuestions, attendanceColumn],
+  contributes: [...liveClassesContributions, moderatedQuestions, attendanceColumn, lastAttended],
 } as const satisfies Slice;

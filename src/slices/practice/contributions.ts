@@ -41,14 +41,17 @@ export const practiceEvidence = learningEvidence({
   changes: [on([practiceAnswered], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] }))],
 });
 
-export const lastPracticed = lastActive(async (database, courseId) => {
-  const rows = await tablesOf<PracticeTables>(evenInView(database))
-    .selectFrom("practice_rounds")
-    .select(({ fn }) => ["person_id", fn.max("started_at").as("at")])
-    .where("course_id", "=", courseId)
-    .groupBy("person_id")
-    .execute();
-  return new Map(rows.map((row) => [row.person_id, Number(row.at)]));
+export const lastPracticed = lastActive({
+  kinds: ["practice_round"],
+  async read(database, courseId) {
+    const rows = await tablesOf<PracticeTables>(evenInView(database))
+      .selectFrom("practice_rounds")
+      .select(({ fn }) => ["person_id", fn.max("started_at").as("at")])
+      .where("course_id", "=", courseId)
+      .groupBy("person_id")
+      .execute();
+    return new Map(rows.map((row) => [row.person_id, Number(row.at)]));
+  },
 });
 
 /** "Quiz me on loops" leads to a round on the skill that is taught where the tutor found the topic. */

@@ -257,7 +257,9 @@ export const StudentProgress = z
     missing: z
       .int()
       .meta({ description: "The number of assignments that are past their due date and not submitted." }),
-    lastActiveAt: instant("When they last opened, submitted or asked something").nullable(),
+    lastActiveAt: instant(
+      "When they last opened, submitted, practiced, attended or asked something",
+    ).nullable(),
     totalPercent: z.number().nullable().meta({ description: "As in the gradebook. Null if nothing counts." }),
     reasons: z.array(HelpReason).meta({
       description: `Why they may need help: up to ${reasonsMax} things that they can change, the most important first.`,

@@ -1,5 +1,7 @@
 /** Packages as a kind of activity, and in explanations of access. */
 
+import { lastActive } from "#contributions/last-active.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { actsOn } from "#kernel/declare/things.ts";
 import { activityKind } from "#slices/activities/api.ts";
 import { packageFacts } from "./attempts/results.ts";
@@ -7,6 +9,7 @@ import { getScormPackage } from "./package/get-scorm-package.ts";
 import { updateScormPackage } from "./package/update-scorm-package.ts";
 import { packageRows } from "./policy.ts";
 import { packageSubject as about } from "./subjects.ts";
+import type { ScormTables } from "./tables.ts";
 
 export const packageActs = actsOn({
   kind: about.kind,
@@ -22,4 +25,18 @@ export const packageKind = activityKind({
   facts: packageFacts,
   isSelfReported: true,
   loadText: async (database, { id }) => (await packageRows.byIds(database, [id]))[0]?.description ?? "",
+});
+
+/** A long lesson can take weeks before it counts as submitted. */
+export const lastSaved = lastActive({
+  kinds: [about.kind],
+  async read(database, courseId) {
+    const rows = await tablesOf<ScormTables>(database)
+      .selectFrom("scorm_attempts")
+      .select(({ fn }) => ["student_id", fn.max("updated_at").as("at")])
+      .where("course_id", "=", courseId)
+      .groupBy("student_id")
+      .execute();
+    return new Map(rows.map((row) => [row.student_id, Number(row.at)]));
+  },
 });

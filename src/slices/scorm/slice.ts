@@ -6,7 +6,7 @@ import { activityThing } from "#slices/activities/api.ts";
 import { getScormAttempt } from "./attempts/get-scorm-attempt.ts";
 import { mergeAttempts } from "./attempts/merge-attempts.ts";
 import { saveScormAttempt } from "./attempts/save-scorm-attempt.ts";
-import { packageActs, packageKind } from "./contributions.ts";
+import { lastSaved, packageActs, packageKind } from "./contributions.ts";
 import { scormLife } from "./course-life.ts";
 import { migrations } from "./migrations.ts";
 import { deleteScormPackage } from "./package/delete-scorm-package.ts";
@@ -44,5 +44,5 @@ export const scormSlice = {
   person: personLifeFor<ScormTables>()({
     merge: mergeAttempts,
   }),
-  contributes: [packageActs, packageKind, portablePackages],
+  contributes: [packageActs, packageKind, lastSaved, portablePackages],
 } as const satisfies Slice;

@@ -56,13 +56,16 @@ export const launchableGames = launchable({
 });
 
 /** Playing any game counts as being active. */
-export const lastPlayed = lastActive(async (database, courseId) => {
-  const rows = await tablesOf<GamesTables>(database)
-    .selectFrom("game_players")
-    .select(({ fn }) => ["person_id", fn.max("active_at").as("at")])
-    .where("course_id", "=", courseId)
-    .where("person_id", "is not", null)
-    .groupBy("person_id")
-    .execute();
-  return new Map(rows.map((row) => [row.person_id ?? "", Number(row.at)]));
+export const lastPlayed = lastActive({
+  kinds: ["game"],
+  async read(database, courseId) {
+    const rows = await tablesOf<GamesTables>(database)
+      .selectFrom("game_players")
+      .select(({ fn }) => ["person_id", fn.max("active_at").as("at")])
+      .where("course_id", "=", courseId)
+      .where("person_id", "is not", null)
+      .groupBy("person_id")
+      .execute();
+    return new Map(rows.map((row) => [row.person_id ?? "", Number(row.at)]));
+  },
 });

@@ -110,7 +110,7 @@ async function factsOfStudents(sources: Sources, courseId: string, record: Grade
   const reading = await readingOfClass(sources, { courseId, studentIds, now });
 
   const work = await workOfClass({ database: db, slices, now }, courseId, studentIds);
-  const active = await gather(lastActive.of(slices), async (read) => [await read(db, courseId)]);
+  const active = await gather(lastActive.of(slices), async ({ read }) => [await read(db, courseId)]);
   const facts = students.map(({ personId, since }) => {
     const read = reading.of(personId);
     const done = work.of(personId);

@@ -60,12 +60,15 @@ export const quizKind = activityKind({
 });
 
 /** Practice counts as being active. */
-export const lastAttempts = lastActive(async (database, courseId) => {
-  const rows = await tablesOf<QuizzesTables>(database)
-    .selectFrom("quiz_attempts")
-    .select(({ fn }) => ["student_id", fn.max("started_at").as("at")])
-    .where("course_id", "=", courseId)
-    .groupBy("student_id")
-    .execute();
-  return new Map(rows.map((row) => [row.student_id, Number(row.at)]));
+export const lastAttempts = lastActive({
+  kinds: [quizSubject.kind],
+  async read(database, courseId) {
+    const rows = await tablesOf<QuizzesTables>(database)
+      .selectFrom("quiz_attempts")
+      .select(({ fn }) => ["student_id", fn.max("started_at").as("at")])
+      .where("course_id", "=", courseId)
+      .groupBy("student_id")
+      .execute();
+    return new Map(rows.map((row) => [row.student_id, Number(row.at)]));
+  },
 });
