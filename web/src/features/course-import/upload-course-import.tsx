@@ -1,6 +1,8 @@
 /** Where a course is imported and exported. */
+
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
+import { leftOutOfExport } from "../../../../src/shared/work-and-study.ts";
 import { command, read } from "../../client/client.ts";
 import { usePages } from "../../client/data.ts";
 import { atNode } from "../../client/nodes.ts";
@@ -54,6 +56,12 @@ function Export({ courseId }: { readonly courseId: string }) {
     <section className="section" aria-labelledby="export">
       <h2 id="export">{text("course-import.exportTitle")}</h2>
       <p className="soft prose">{text("course-import.exportLead")}</p>
+      <details className="prose import-help">
+        <summary>{text("course-import.leftOutTitle")}</summary>
+        {leftOutOfExport.map(([name]) => (
+          <p key={name}>{text(`course-import.leftOut.${name}`)}</p>
+        ))}
+      </details>
       <div className="row">
         <Button icon="download" isPending={download.isPending} onPress={() => download.mutate()}>
           {text("course-import.export")}
