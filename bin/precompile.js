@@ -4,8 +4,10 @@ import { globSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root } from "./pinned-node.js";
+import { saveStripped } from "./stripped-sources.js";
 
 const files = globSync("src/**/*.ts", { cwd: root, exclude: ["**/*.test.ts", "**/testing/**"] });
+saveStripped(files.map((file) => join(root, file)));
 const moduleOf = (source) => `data:text/javascript,${encodeURIComponent(source)}`;
 // Node compiles all imports before it runs the first one, and that one ends the process.
 const urls = [moduleOf("process.exit()"), ...files.map((file) => pathToFileURL(join(root, file)).href)];

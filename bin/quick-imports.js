@@ -1,6 +1,7 @@
 // Node looks up every import anew on the disk and in package.json, which takes half of the time to load Lyceum. Most
 // imports name the same few files, so this remembers the answers.
 import { registerHooks } from "node:module";
+import { loadStripped } from "./stripped-sources.js";
 
 const sources = new URL("../src/", import.meta.url).href;
 const known = new Map();
@@ -16,6 +17,8 @@ registerHooks({
     return known.get(key);
   },
 });
+
+if (process.permission !== undefined) registerHooks({ load: loadStripped });
 
 /** The same text for imports that must lead to the same file. Null if that isn't certain. */
 function keyOf(specifier, { parentURL, conditions }) {

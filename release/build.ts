@@ -32,6 +32,7 @@ const copied = [
   "bin/memory-settings.js",
   "bin/pinned-node.js",
   "bin/quick-imports.js",
+  "bin/stripped-sources.js",
   "deploy/systemd",
   "docs",
   "models",
