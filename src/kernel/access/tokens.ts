@@ -4,6 +4,7 @@
  */
 import { LRUCache } from "lru-cache";
 import { assert } from "#base/assert.ts";
+import { upToEntries } from "#base/cache-size.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { Random } from "#base/random.ts";
 import type { TokenSealer } from "../declare/services.ts";
@@ -34,7 +35,7 @@ export function createTokenSealer({
   readonly keyring: Keyring;
   readonly random: Random;
 }): TokenSealer {
-  const opened = new LRUCache<string, Opened>({ max: openedMax });
+  const opened = new LRUCache<string, Opened>(upToEntries(openedMax));
 
   async function decrypt(token: string): Promise<Opened | null> {
     if (token.length > tokenLengthMax) return null;

@@ -6,6 +6,7 @@
  */
 
 import { LRUCache } from "lru-cache";
+import { upToEntries } from "#base/cache-size.ts";
 import type { Clock } from "#base/clock.ts";
 import { networkOf } from "#base/net/network.ts";
 import { type Rate, takeToken } from "#base/token-bucket.ts";
@@ -18,8 +19,8 @@ const addressesMax = 20_000;
 const wrongCodeTopic = everyNode("wrong-codes");
 
 export class Guesses {
-  readonly #buckets = new LRUCache<string, { wrong: number; limited: number }>({ max: addressesMax });
-  readonly #known = new LRUCache<string, true>({ max: addressesMax });
+  readonly #buckets = new LRUCache<string, { wrong: number; limited: number }>(upToEntries(addressesMax));
+  readonly #known = new LRUCache<string, true>(upToEntries(addressesMax));
   readonly #clock: Clock;
   readonly #tellOthers: (network: string) => void;
   readonly close: () => void;

@@ -4,6 +4,7 @@
  */
 import { LRUCache } from "lru-cache";
 import { z } from "zod";
+import { upToEntries } from "#base/cache-size.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { asCaller, currentCaller } from "#engines/caller.ts";
 import { Unavailable } from "#engines/errors.ts";
@@ -33,7 +34,7 @@ export type KnownCallers = LRUCache<string, string>;
 
 /** Starts empty. */
 export function createKnownCallers(): KnownCallers {
-  return new LRUCache({ max: 50_000 });
+  return new LRUCache(upToEntries(50_000));
 }
 
 /** A request whose token and input have been checked. */
