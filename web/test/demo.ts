@@ -44,6 +44,8 @@ export interface Demo {
 
 interface DemoOptions {
   readonly withHistory?: boolean;
+  /** Puts another school than the demo into the data folder. */
+  readonly fill?: (data: string) => Promise<void>;
   readonly moreSlices?: readonly Slice[];
   /** Gets the data folder, so that another process can use it first. */
   readonly beforeStart?: (data: string) => Promise<void>;
@@ -57,12 +59,12 @@ let lastPort = 0;
 /** With an empty `environment`, it has the embedding model. The course with a history takes seconds to add. */
 export async function openDemo(
   environment: Record<string, string> = withoutModel,
-  { withHistory = false, moreSlices = [], beforeStart, ownBuild }: DemoOptions = {},
+  { withHistory = false, fill = copyDemoSchool, moreSlices = [], beforeStart, ownBuild }: DemoOptions = {},
 ): Promise<Demo> {
   const webRoot = ownBuild ?? (await builtWeb(() => {}));
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-"));
   const data = join(folder, "data");
-  await copyDemoSchool(data);
+  await fill(data);
   await beforeStart?.(data);
   const port = (await isFree(lastPort)) ? lastPort : 0;
   const flags = { data, "http-port": String(port), "grpc-port": "0" };

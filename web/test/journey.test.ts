@@ -1,12 +1,14 @@
 /** The main job once, in a real browser against a real server, with files of more than 20 MB. */
 import { after, before, test } from "node:test";
+import { createEmptySchool } from "../../src/app/testing/demo-school.ts";
+import { withoutModel } from "../../src/app/testing/environment.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 import { travel } from "./journey.ts";
 
 let demo: Demo;
 
 before(async () => {
-  demo = await openDemo();
+  demo = await openDemo(withoutModel, { fill: createEmptySchool });
 });
 after(() => demo?.close());
 

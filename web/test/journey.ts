@@ -186,8 +186,12 @@ async function walk({
     await teacher.goto("/");
     // What has waited longest comes first, so the newest question is at the end.
     const waiting = teacher.getByRole("region", { name: say("today.waiting") });
-    await waiting.getByRole("button", { name: beginningOf("today.newsAll") }).click();
-    await waiting.getByRole("link", { name: question }).click();
+    const showAll = waiting.getByRole("button", { name: beginningOf("today.newsAll") });
+    const link = waiting.getByRole("link", { name: question });
+    // In a school with other courses, the list is cut short.
+    await showAll.or(link).first().waitFor();
+    if (await showAll.isVisible()) await showAll.click();
+    await link.click();
     await teacher.getByLabel(say("thread.answerLabel")).fill("Because it is worth it.");
     await teacher.getByRole("button", { name: say("thread.answer") }).click();
     // Until it is sent, the form holds the same words.

@@ -7,15 +7,18 @@ import type { ChildNode } from "../cluster/local/child-node.ts";
 import { type LocalCluster, startLocalCluster } from "../cluster/local/local-cluster.ts";
 import { copyDemoSchoolForCluster } from "./demo-school.ts";
 
-/** It's stopped and deleted after the test. */
-export async function startDemoCluster(t: TestContext): Promise<LocalCluster> {
+/** It's stopped and deleted after the test. `fill` can put another school into the first node's folder. */
+export async function startDemoCluster(
+  t: TestContext,
+  fill?: (data: string) => Promise<void>,
+): Promise<LocalCluster> {
   const parent = await mkdtemp(join(tmpdir(), "lyceum-cluster-"));
   const children: ChildNode[] = [];
   t.after(async () => {
     await Promise.all(children.map((child) => child.stop()));
     await rm(parent, { recursive: true, force: true });
   });
-  await copyDemoSchoolForCluster(parent);
+  await copyDemoSchoolForCluster(parent, fill);
   return startLocalCluster({
     parent,
     count: 3,

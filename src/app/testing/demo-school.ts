@@ -1,13 +1,17 @@
 /**
- * The demo school for tests. Creating one takes seconds, so it's created once and copied: by `npm test` before the
- * first test, or by a single file when it needs one.
+ * The demo school for tests. Creating one takes seconds, so it's created once and copied: by the runner before the
+ * first slow test, or by a single file when it needs one.
  */
 import { rmSync } from "node:fs";
 import { cp, mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Kernel } from "#kernel/kernel.ts";
+import { markAsDemo } from "#slices/identity/api.ts";
 import { openNode } from "../compose.ts";
-import { seedDemoSchool } from "../demo/seed.ts";
+import { DemoCaller } from "../demo/demo-caller.ts";
+import { people } from "../demo/school.ts";
+import { seedDemoSchool, setUpSchool } from "../demo/seed.ts";
 import { readConfig } from "../settings/config.ts";
 import { withoutModel } from "./environment.ts";
 
@@ -24,10 +28,10 @@ export async function copyDemoSchool(data: string): Promise<void> {
   await cp(await made, data, { recursive: true });
 }
 
-/** Makes the first node of a local cluster in `parent` start with a copy, so that it creates no school. */
-export async function copyDemoSchoolForCluster(parent: string): Promise<void> {
+/** Makes the first node of a local cluster in `parent` start with the school that `fill` puts there, so that it creates none. */
+export async function copyDemoSchoolForCluster(parent: string, fill = copyDemoSchool): Promise<void> {
   const data = join(parent, "node-1");
-  await copyDemoSchool(data);
+  await fill(data);
   await writeFile(join(data, "demo-password"), demoPassword);
 }
 
@@ -40,10 +44,28 @@ async function makeDemoSchool(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-made-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
   const data = join(folder, "data");
+  await createSchool(data, (kernel) => seedDemoSchool(kernel, demoPassword));
+  return data;
+}
+
+/** Creates a school with the demo's admin, an instructor and a student, but no courses. That takes a fraction of the time, and nodes have nothing to index. */
+export function createEmptySchool(data: string): Promise<void> {
+  return createSchool(data, async (kernel) => {
+    const caller = new DemoCaller(kernel, demoPassword);
+    await setUpSchool(caller);
+    await caller.signIn(people.rowan.email);
+    const members = [people.ines, people.mira];
+    for (const person of members) await caller.addPerson(people.rowan.email, person);
+    // The sign-in page of a demo has a button for each of them.
+    const ids = members.map(({ email }) => caller.idOf(email));
+    await kernel.store.write(({ database }) => markAsDemo(database, ids));
+  });
+}
+
+async function createSchool(data: string, seed: (kernel: Kernel) => Promise<void>): Promise<void> {
   const flags = { data, "http-port": "0", "grpc-port": "0" };
   const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const node = await openNode({ config, log: () => {}, webRoot: null });
-  await seedDemoSchool(node.kernel, demoPassword);
+  await seed(node.kernel);
   await node.close();
-  return data;
 }

@@ -35,12 +35,16 @@ const checked = new Set<string>();
 /** From now on, a query on these tables that Citus would refuse makes the running test fail, on every engine. */
 export function requireCitusRules(distribution: Distribution): void {
   if (watched.size === 0) queryChannel.subscribe((query) => check(query as CompiledQuery));
+  const countBefore = watched.size;
   for (const [table, column] of distribution) watched.set(table, column);
+  // A query that has passed may use one of the new tables.
+  if (watched.size > countBefore) checked.clear();
 }
 
 function check({ sql, query }: CompiledQuery): void {
-  if (checked.has(sql) || !watched.keys().some((table) => sql.includes(table))) return;
+  if (checked.has(sql)) return;
   checked.add(sql);
+  if (!watched.keys().some((table) => sql.includes(table))) return;
   const problems = queryProblems(query, watched);
   if (problems.length > 0)
     throw new Error(
