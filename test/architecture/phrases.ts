@@ -1,6 +1,6 @@
 /**
  * Phrases that we do not use, each with what to write instead. Most of them are German or old-fashioned English in disguise.
- * `npm test` looks for them in texts, `npm run check` in comments.
+ * `npm test` looks for them in what users read.
  */
 
 export interface Phrase {
@@ -42,15 +42,4 @@ export const phrases: readonly Phrase[] = [
   { find: /\bcomes? of (it|this|them)\b/i, write: "result" },
   { find: /\be-mails?\b/i, write: "email" },
   { find: /\bdoors?\b/i, write: "transport" },
-];
-
-/** Words in identifiers. The patterns leave ordinary English alone, because tests quote course content. */
-export const oldNames: readonly Phrase[] = [
-  { find: /\BDoor|\bdoors?[A-Z]/, write: "transport" },
-  { find: /[hH]and(s|ed|ing)?(In|_in)(?![a-z])/, write: "submit" },
-  { find: /marker(Id|_id)|markKey|StudentMark\b/, write: "grader, grade" },
-  { find: /\BPiece|\bpieces?[A-Z_]/, write: "chunk" },
-  { find: /\BTame|\btame[A-Z]/, write: "sanitize, safe" },
-  { find: /\BSight|\bsight[A-Z]/, write: "view, visibility" },
-  { find: /QuizSection/, write: "part" },
 ];

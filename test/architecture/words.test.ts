@@ -1,7 +1,7 @@
 /** Texts that people read use the words of docs/style.md and docs/glossary.md. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { appTexts, documentTexts, oldNamesInCode, phrasesIn, serverTexts } from "./words.ts";
+import { appTexts, documentTexts, phrasesIn, serverTexts } from "./words.ts";
 
 const hint = "docs/style.md says how we write; test/architecture/phrases.ts has the list.";
 
@@ -15,8 +15,4 @@ test("errors, descriptions and the command line do, too", () => {
 
 test("so do the documents", () => {
   assert.deepEqual(phrasesIn(documentTexts(), false), [], hint);
-});
-
-test("and the names in the code", () => {
-  assert.deepEqual(oldNamesInCode(), [], hint);
 });

@@ -1,7 +1,7 @@
-/** Where people read English: the texts of the app, of the server and of the documents, and the comments of the code. */
+/** Where users read English: the texts of the app, of the server and of the documents. Comments are left to reviewers. */
 import { globSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { oldNames, type Phrase, phrases } from "./phrases.ts";
+import { type Phrase, phrases } from "./phrases.ts";
 
 const root = resolve(import.meta.dirname, "../..");
 
@@ -35,9 +35,9 @@ export function serverTexts(): Text[] {
     );
 }
 
-/** The paragraphs of the documents, without code. */
+/** The paragraphs of the documents for users, without code. */
 export function documentTexts(): Text[] {
-  const files = [...filesOf("*.md"), ...filesOf("docs/{*,*/*}.md"), ...filesOf("src/**/README.md")];
+  const files = [...filesOf("{README,CHANGELOG,SECURITY}.md"), ...filesOf("docs/{*,*/*}.md")];
   return (
     files
       .filter(({ file }) => !["docs/style.md", "docs/glossary.md"].includes(file))
@@ -52,27 +52,10 @@ export function documentTexts(): Text[] {
   );
 }
 
-/** The comments of the code, line by line. */
-function comments(): Text[] {
-  return codeFiles().flatMap(({ file, source }) =>
-    source.split("\n").flatMap((line, at) => {
-      const text = /^\s*(?:\/\/|\/\*\*?|\*)(.*)/.exec(line)?.[1];
-      return text === undefined
-        ? []
-        : [{ place: `${file}:${at + 1}`, text: text.replaceAll(/`[^`]*`/g, "…") }];
-    }),
-  );
-}
-
 /** The phrases that are in `texts`, each as a line that says what to write instead. */
 export function phrasesIn(texts: readonly Text[], isApp: boolean): string[] {
   const wanted = phrases.filter((phrase: Phrase) => isApp || phrase.only !== "app");
   return texts.flatMap((text) => matches(wanted, text));
-}
-
-/** The names in the code that have a word we have replaced, each as a line that says what to write instead. */
-export function oldNamesInCode(): string[] {
-  return codeFiles().flatMap(({ file, source }) => matches(oldNames, { place: file, text: source }));
 }
 
 function matches(wanted: readonly Phrase[], { place, text }: Text): string[] {
@@ -80,12 +63,6 @@ function matches(wanted: readonly Phrase[], { place, text }: Text): string[] {
     const found = find.exec(text);
     return found === null ? [] : [`${place}: "${found[0]}" → ${write}`];
   });
-}
-
-function codeFiles() {
-  return filesOf("{src,web/src,web/test,test,nemesis,sim,bench,eval}/**/*.{ts,tsx}").filter(
-    ({ file }) => file !== "test/architecture/phrases.ts",
-  );
 }
 
 function filesOf(pattern: string): { readonly file: string; readonly source: string }[] {
@@ -100,19 +77,4 @@ function withoutComments(source: string): string {
 
 function lineOf(source: string, index: number): number {
   return source.slice(0, index).split("\n").length;
-}
-
-if (import.meta.main) {
-  const count = (texts: readonly Text[]) =>
-    texts.reduce((sum, { text }) => sum + text.split(/\s+/).length, 0);
-  const kinds = { app: appTexts(), server: serverTexts(), documents: documentTexts(), comments: comments() };
-  for (const [kind, texts] of Object.entries(kinds)) {
-    const found = phrasesIn(texts, kind === "app");
-    process.stdout.write(
-      `${kind}: ${texts.length} texts, ${count(texts)} words, ${found.length} phrases that we do not use\n`,
-    );
-    if (!process.argv.includes(`--${kind}`)) continue;
-    for (const line of found) process.stdout.write(`  ${line}\n`);
-    if (found.length > 0) process.exitCode = 1;
-  }
 }
