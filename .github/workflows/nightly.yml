@@ -1,4 +1,4 @@
-# Everything that CI can run, whatever has changed, and all other proofs.
+# `.ci/run --all`, and all other proofs.
 name: Nightly
 on:
   schedule:
@@ -11,7 +11,7 @@ jobs:
   ci:
     uses: ./.github/workflows/ci.yml
 
-  # The proofs that have no sample in CI. One that can't run fails its job. test/ci/samples.test.ts checks that none is missing.
+  # The proofs that have no sample in CI. One that can't run fails its job. test/ci/choice.test.ts checks that none is missing.
   proofs:
     name: ${{ matrix.proofs }}
     strategy:
@@ -20,7 +20,7 @@ jobs:
         include:
           - proofs: balancer class-crowd cluster-local games-stranger jobs live-cluster quiz
           - proofs: grading-browser grading-injection grading-load journey-deck journey-quiz pages
-          - proofs: mutants properties
+          - proofs: mutants
           - proofs: thorough
           # CI only runs samples of these, always with the same seed.
           - proofs: archive bad-files blobs-crash fuzz store-crash

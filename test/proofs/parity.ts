@@ -1,47 +1,57 @@
 /**
  * Every operation through every transport: three schools that are identical down to the ids, one behind HTTP, one behind
  * gRPC, one behind the command line. The same people ask each of them the same, in the same order. All answers and
- * refusals must be the same. Operations with files have their own proof.
+ * refusals must be the same. So must the files that go in and come out.
  */
 import assert from "node:assert/strict";
 import type { JsonValue } from "#base/json.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { cleaned, isSame } from "./parity/alike.ts";
-import { type Asker, askers, openSchools } from "./parity/schools.ts";
+import { compareFiles } from "./parity/files.ts";
+import { type Asker, askers, openSchools, type SchoolBehindTransport } from "./parity/schools.ts";
 import type { Outcome } from "./parity/transport.ts";
 import type { ProofOptions } from "./run.ts";
 
-export async function prove({ count, print }: ProofOptions): Promise<void> {
-  const asking = count < 100 ? askers.slice(0, 1) : askers.slice(0, 4);
+export async function prove(options: ProofOptions): Promise<void> {
   const schools = await openSchools();
+  try {
+    // Files come first, because the other operations end by deleting what the school has.
+    await compareFiles(schools, options);
+    await compareAnswers(schools, options);
+  } finally {
+    for (const school of schools) await school.close();
+  }
+}
+
+async function compareAnswers(
+  schools: readonly SchoolBehindTransport[],
+  { count, print }: ProofOptions,
+): Promise<void> {
+  const asking = count < 100 ? askers.slice(0, 1) : askers.slice(0, 4);
   const differences: string[] = [];
   let calls = 0;
   const done = new Set<string>();
   const refusedWith = new Set<string>();
-  try {
-    const operations = inOrder(schools[0]?.operations ?? []);
-    for (const operation of operations)
-      for (const asker of asking) {
-        const outcomes: Outcome[] = [];
-        for (const school of schools) outcomes.push(await school.ask(operation, asker));
-        calls += outcomes.length;
-        const [first, ...others] = outcomes.map(comparable);
-        for (const [index, other] of others.entries())
-          if (!isSame(first, other))
-            differences.push(describe(operation, asker, schools[index + 1]?.transport, [first, other]));
-        const outcome = outcomes[0];
-        if (outcome !== undefined && "output" in outcome) done.add(operation.name);
-        else if (outcome !== undefined) refusedWith.add(outcome.code);
-      }
-    assert.deepEqual(differences, []);
-    print(
-      `parity: ${calls} calls of ${operations.length} operations by ${asking.length} kinds of people through HTTP, gRPC and the command ` +
-        `line: answered alike; ${done.size} operations were done, the others refused alike, for ${refusedWith.size} reasons`,
-    );
-  } finally {
-    for (const school of schools) await school.close();
-  }
+  const operations = inOrder(schools[0]?.operations ?? []);
+  for (const operation of operations)
+    for (const asker of asking) {
+      const outcomes: Outcome[] = [];
+      for (const school of schools) outcomes.push(await school.ask(operation, asker));
+      calls += outcomes.length;
+      const [first, ...others] = outcomes.map(comparable);
+      for (const [index, other] of others.entries())
+        if (!isSame(first, other))
+          differences.push(describe(operation, asker, schools[index + 1]?.transport, [first, other]));
+      const outcome = outcomes[0];
+      if (outcome !== undefined && "output" in outcome) done.add(operation.name);
+      else if (outcome !== undefined) refusedWith.add(outcome.code);
+    }
+  assert.deepEqual(differences, []);
+  print(
+    `${calls} calls of ${operations.length} operations by ${asking.length} kinds of people through HTTP, gRPC and the command ` +
+      `line: answered alike; ${done.size} operations were done, the others refused alike, for ${refusedWith.size} reasons`,
+  );
 }
 
 /** Reads first, then changes, and deletions last, so that there is always something to read. */

@@ -4,8 +4,7 @@
  *
  *   npm run prove                      everything in full (500 kills each; many hours)
  *   npm run prove -- --sample          a few of each, for CI
- *   npm run prove -- store-crash       only the proofs whose names begin like this
- *   npm run prove -- --except cluster  all others; can be repeated
+ *   npm run prove -- store-crash       this proof, or else those whose names begin like this
  *   npm run prove -- --count 50 --seed 7
  *
  * It ends with a table. The exit status is 1 if a proof failed, or else 69 if one can't run on this machine.
@@ -37,7 +36,6 @@ const { values, positionals } = parseArgs({
     sample: { type: "boolean" },
     count: { type: "string" },
     seed: { type: "string" },
-    except: { type: "string", multiple: true, default: [] },
   },
 });
 const count = Number(values.count ?? (values.sample ? 8 : 500));
@@ -49,13 +47,11 @@ if (unknown.length > 0) {
   );
   process.exit(64);
 }
-const proofs = proofFiles
-  .filter(({ name, hasSample }) =>
-    positionals.length > 0
-      ? positionals.some((prefix) => name.startsWith(prefix))
-      : hasSample || !values.sample,
-  )
-  .filter(({ name }) => !values.except.some((prefix) => name.startsWith(prefix)));
+const isNamedBy = (word: string, name: string) =>
+  proofFiles.some((proof) => proof.name === word) ? name === word : name.startsWith(word);
+const proofs = proofFiles.filter(({ name, hasSample }) =>
+  positionals.length > 0 ? positionals.some((word) => isNamedBy(word, name)) : hasSample || !values.sample,
+);
 
 type Outcome = "passed" | "failed" | "can't run";
 

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import { openCsvFile } from "./csv-file.ts";
 import { openCsvTable } from "./csv-table.ts";
 import { csvText } from "./csv-text.ts";
 
-/** `npm run prove -- properties` tries 10,000 and more. */
-const cases = Number(process.env.PROPERTY_CASES ?? 200);
+const cases = isThorough ? 10_000 : 200;
 
 const chunks = [
   ..."abcÄñ王9 ,;\t|'\"=+-@\r\n．＝",

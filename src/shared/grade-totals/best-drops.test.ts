@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import { type Cell, type Rules, totalOf } from "./total.ts";
 
-/** `npm run prove -- properties` tries 10,000 or more. */
-const cases = Number(process.env.PROPERTY_CASES ?? 500);
+const cases = isThorough ? 10_000 : 500;
 
 interface Book {
   readonly rules: Rules;

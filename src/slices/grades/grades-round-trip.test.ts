@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import { openCsvFile } from "#kernel/csv/csv-file.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { type CellValue, lineOf, outcomeOf, readBase, readCell, titleLine } from "./grades-csv.ts";
 import { knownTitles, layoutOf } from "./imports/layout.ts";
 import type { GradeColumn } from "./schema.ts";
 
-/** `npm run prove -- properties` tries 10,000 or more. */
-const cases = Number(process.env.PROPERTY_CASES ?? 100);
+const cases = isThorough ? 10_000 : 100;
 
 const words = [
   "Essay",

@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { z } from "zod";
 import { seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personToken } from "#kernel/testing.ts";
 import { recordAllFacts } from "#slices/activities/api.ts";
@@ -34,8 +35,8 @@ import { progressSlice } from "./slice.ts";
 type CourseProgress = z.output<typeof CourseProgressSchema>;
 type ObservedWork = z.output<typeof ObservedWorkSchema>;
 
-/** Pairs of a student and an assignment. `npm run prove -- properties` tries 10,000. */
-const cases = Number(process.env.PROPERTY_CASES ?? 60);
+/** Pairs of a student and an assignment. */
+const cases = isThorough ? 10_000 : 60;
 const studentCount = cases < 1_000 ? 6 : 50;
 
 const slices = [

@@ -1,5 +1,5 @@
 /**
- * Files through every transport: three identical schools, one behind HTTP, one behind gRPC, one behind the command line.
+ * Files through every transport.
  * Everyone sends a valid file to every operation that accepts one, and then every kind of wrong file. Everyone also
  * asks for files from every operation that has some, both existing and missing. The bytes must be the same, and so must
  * the refusals.
@@ -8,11 +8,11 @@ import assert from "node:assert/strict";
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
-import { cleaned, createNamer, isSame } from "./parity/alike.ts";
-import { handsOf, makeThings, preferencesOfPeople, type Things, wrongFiles } from "./parity/files-to-send.ts";
-import { type Asker, askers, openSchools, type SchoolBehindTransport } from "./parity/schools.ts";
-import type { Outcome, Sending, Taken } from "./parity/transport.ts";
-import type { ProofOptions } from "./run.ts";
+import type { ProofOptions } from "../run.ts";
+import { cleaned, createNamer, isSame } from "./alike.ts";
+import { handsOf, makeThings, preferencesOfPeople, type Things, wrongFiles } from "./files-to-send.ts";
+import { type Asker, askers, type SchoolBehindTransport } from "./schools.ts";
+import type { Outcome, Sending, Taken } from "./transport.ts";
 
 const noSuchId = "01890a5d-ac96-7000-8000-000000000000";
 
@@ -53,31 +53,30 @@ class Findings {
   }
 }
 
-export async function prove({ count, print }: ProofOptions): Promise<void> {
+/** Throws if the schools treat any file differently. */
+export async function compareFiles(
+  schools: readonly SchoolBehindTransport[],
+  { count, print }: ProofOptions,
+): Promise<void> {
   const isSample = count < 100;
   const asking: readonly Asker[] = isSample ? ["outsider"] : askers;
-  const schools = await openSchools();
-  try {
-    const sides: Side[] = [];
-    for (const school of schools) {
-      const things = await makeThings(school);
-      sides.push({ school, things, made: new Map(), versions: new Map(), say: createNamer() });
-    }
-    const operations = schools[0]?.operations ?? [];
-    const findings = new Findings();
-    const taking = operations.filter(({ accepts }) => accepts === "blob");
-    for (const operation of taking) await proveSending(findings, sides, operation, { asking, isSample });
-    const giving = operations.filter(({ returns }) => returns !== null);
-    for (const operation of giving) await proveTaking(findings, sides, operation, { asking, isSample });
-    assert.deepEqual(findings.differences, []);
-    const { calls, files, bytes, refusals } = findings;
-    print(
-      `parity-files: ${calls} calls of ${taking.length} operations that take a file and ${giving.length} that give some, through HTTP, gRPC and ` +
-        `the command line: ${files} files (${bytes} bytes) came out alike, the others were refused alike, for ${refusals.size} reasons`,
-    );
-  } finally {
-    for (const school of schools) await school.close();
+  const sides: Side[] = [];
+  for (const school of schools) {
+    const things = await makeThings(school);
+    sides.push({ school, things, made: new Map(), versions: new Map(), say: createNamer() });
   }
+  const operations = schools[0]?.operations ?? [];
+  const findings = new Findings();
+  const taking = operations.filter(({ accepts }) => accepts === "blob");
+  for (const operation of taking) await proveSending(findings, sides, operation, { asking, isSample });
+  const giving = operations.filter(({ returns }) => returns !== null);
+  for (const operation of giving) await proveTaking(findings, sides, operation, { asking, isSample });
+  assert.deepEqual(findings.differences, []);
+  const { calls, files, bytes, refusals } = findings;
+  print(
+    `${calls} calls of ${taking.length} operations that take a file and ${giving.length} that give some, through HTTP, gRPC and ` +
+      `the command line: ${files} files (${bytes} bytes) came out alike, the others were refused alike, for ${refusals.size} reasons`,
+  );
 }
 
 async function proveSending(
