@@ -1,4 +1,4 @@
-/** What the test leaves out, by reason. It fails for anything that is missing here, or no longer needs to be. */
+/** What the test leaves out, by reason. `excuses.test.ts` fails for anything that is missing here, or no longer needs to be. */
 export type Excuses = Readonly<Record<string, readonly string[]>>;
 
 /** Tables that no secret changes. */
@@ -92,7 +92,6 @@ export const uncoveredTables: Excuses = {
     "feature_exports",
     "item_use",
   ],
-  "The totals of a class's answers, which are meant to shape every student's estimates.": ["skill_courses"],
 };
 
 /** Reads that aren't called. Only admins can call them. */

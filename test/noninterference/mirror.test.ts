@@ -27,7 +27,10 @@ test("whatever a limited assistant does, another section has the same work, keys
     people,
   } = school;
   await school.addMarkedCourse(() => false);
-  for (const each of [...otherSectionSecrets, hiddenWork]) await school.add(each, true);
+  for (const each of [...otherSectionSecrets, hiddenWork]) {
+    await school.add(each, true);
+    await school.nextMinute();
+  }
   const rows = await rowsOf(
     kernel.store,
     slices.flatMap(({ tables }) => Object.keys(tables)),

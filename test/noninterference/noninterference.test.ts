@@ -1,98 +1,45 @@
 /** Two schools that differ in a secret look the same to everyone who must not know it. See the README. */
 import assert from "node:assert/strict";
-import { test } from "node:test";
-import { slices } from "#app/slices.ts";
-import { personalPage } from "#kernel/access/view.ts";
-import type { Operation } from "#kernel/declare/operation.ts";
-import type { Result } from "#kernel/testing.ts";
-import {
-  type Excuses,
-  excused,
-  refusedInViews,
-  unansweredReads,
-  uncalledReads,
-  uncoveredTables,
-} from "./excuses.ts";
-import { type Comparison, compare, type Pair } from "./pair.ts";
-import { control, pairs } from "./pairs.ts";
+import { availableParallelism } from "node:os";
+import { after, describe, test } from "node:test";
+import { present } from "#base/assert.ts";
+import { createThread } from "#base/workers/thread.ts";
+import type { PairFunctions } from "./pair-thread.ts";
+import { pairs } from "./pairs.ts";
 
-const channelOf = (question: string) => question.split(" ", 1).join();
-const reads = slices
-  .flatMap<Operation>(({ operations }) => operations)
-  .filter(({ kind }) => kind !== "command");
-const [coveredTables, answered, refusedAsPrivate] = [new Set<string>(), new Set<string>(), new Set<string>()];
+/** Each thread loads all of Lyceum and holds two schools, so more than four would need too much memory. */
+const concurrency = Math.min(availableParallelism(), 4);
+const idleThreads = Array.from({ length: concurrency }, () =>
+  createThread<PairFunctions>(new URL("./pair-thread.ts", import.meta.url)),
+);
+after(() => Promise.all(idleThreads.map((thread) => thread.end())));
 
-async function run(pair: Pair): Promise<Comparison> {
-  const comparison = await compare(pair);
-  for (const [question, answer] of comparison.seen) {
-    const result = answer as Result;
-    if ("output" in result) answered.add(channelOf(question));
-    if (!("failure" in result)) continue;
-    const { code, message } = result.failure;
-    if (message === personalPage.message) refusedAsPrivate.add(channelOf(question));
-    // These would be the same in both schools, and hide what the read really says.
-    assert(code !== "rate_limited" && (code !== "closed_book" || pair.isInExam), `${question}: ${message}`);
+/** The answers that differ between the schools of a pair, by their channel. */
+async function leaksByChannel(who: string | null): Promise<Map<string, string[]>> {
+  const thread = present(idleThreads.pop(), "there is a thread for each test that runs");
+  try {
+    return Map.groupBy(await thread.call("leaksOf", who), (line) => line.split(" ", 1).join());
+  } finally {
+    idleThreads.push(thread);
   }
-  return comparison;
 }
 
-function requireExcuses(names: readonly string[], excuses: Excuses): void {
-  const [found, listed] = [new Set(names), new Set(excused(excuses))];
-  const wrong = {
-    withoutExcuse: [...found.difference(listed)],
-    needlesslyExcused: [...listed.difference(found)],
-  };
-  assert.deepEqual(
-    wrong,
-    { withoutExcuse: [], needlesslyExcused: [] },
-    `${JSON.stringify(wrong)}: add a secret in test/noninterference/secrets that covers them, or change excuses.ts.`,
-  );
-}
-
-for (const [who, pair] of Object.entries(pairs))
-  if (new RegExp(process.env.SPY ?? "").test(who))
-    test(`${who} can't tell the schools apart`, async () => {
-      const { leaks, tables } = await run(pair);
-      for (const table of tables) coveredTables.add(table);
-      const byChannel = Map.groupBy(leaks, channelOf);
-      const examples = [...byChannel.values()].map(([first]) => first);
-      assert.deepEqual(
-        [...byChannel.keys()].sort(),
-        [],
-        `${leaks.length} answers differ, such as:\n${examples.join("\n")}`,
-      );
+describe("two schools that differ in secrets", { concurrency }, () => {
+  // This needs all secrets.
+  if (process.env.SPY === undefined && process.env.SECRET === undefined)
+    test("people who may know can tell them apart, on every channel", async () => {
+      const leaks = await leaksByChannel(null);
+      const exports = ["identity.getPersonExport", "course-import.exportCourse", "calendar.readFeed"];
+      const sent = ["notifications.listNotifications", "mail", "push", "webhook"];
+      for (const channel of ["search.search", "tutor.askLlm", "room", "topic", ...exports, ...sent])
+        assert(leaks.has(channel), `the test is blind to ${channel}`);
     });
 
-// These need all pairs and secrets.
-if (process.env.SPY === undefined && process.env.SECRET === undefined) {
-  test("people who may know can tell them apart, on every channel", async () => {
-    const channels = new Set((await run(control)).leaks.map(channelOf));
-    const exports = ["identity.getPersonExport", "course-import.exportCourse", "calendar.readFeed"];
-    const sent = ["notifications.listNotifications", "mail", "push", "webhook"];
-    for (const channel of ["search.search", "tutor.askLlm", "room", "topic", ...exports, ...sent])
-      assert(channels.has(channel), `the test is blind to ${channel}`);
-  });
-
-  test("every table differs in some pair, or has an excuse", () => {
-    const tables = slices.flatMap((slice) => Object.keys(slice.tables));
-    requireExcuses(
-      tables.filter((table) => !coveredTables.has(table)),
-      uncoveredTables,
-    );
-  });
-
-  test("every read has answered someone, or has an excuse", () => {
-    const names = reads.map(({ name }) => name).filter((name) => !answered.has(name));
-    requireExcuses(names, { ...uncalledReads, ...unansweredReads });
-  });
-
-  test("no page stops working in a view by accident", () => {
-    const refused = reads.filter(
-      ({ name, underView }) => underView !== "closed" && refusedAsPrivate.has(name),
-    );
-    requireExcuses(
-      refused.map(({ name }) => name),
-      refusedInViews,
-    );
-  });
-}
+  for (const who of Object.keys(pairs))
+    if (new RegExp(process.env.SPY ?? "").test(who))
+      test(`${who} can't tell the schools apart`, async () => {
+        const leaks = await leaksByChannel(who);
+        const examples = [...leaks.values()].map(([first]) => first);
+        assert.deepEqual([...leaks.keys()].sort(), [], `These answers differ:\n${examples.join("\n")}`);
+      });
+});

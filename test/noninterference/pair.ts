@@ -1,10 +1,12 @@
 /** Builds two schools that differ in what some people must not know, and compares what those people get. */
 
+import assert from "node:assert/strict";
 import { rowsOf } from "#app/testing/known-ids.ts";
 import { commonWord } from "#app/testing/marked-course.ts";
 import { dayMs } from "#base/time-units.ts";
+import type { Result } from "#kernel/testing.ts";
 import { type Commands, commandsFor, send } from "./act.ts";
-import { differencesOf, sharedIds, tablesThatDiffer } from "./differences.ts";
+import { differencesOf, sharedIds } from "./differences.ts";
 import { type Observations, observe, subscribe } from "./observe.ts";
 import { School } from "./school.ts";
 import type { Role, Secret } from "./secret.ts";
@@ -25,26 +27,26 @@ export interface Pair {
   readonly accomplice?: Role;
   /** For testing the test: the schools also differ in what the spies may know. */
   readonly variesAll?: true;
+  /** Does the background work once after all secrets, and not after each. That is twice as fast, but only fit for comparing tables. */
+  readonly settlesOnce?: true;
   /** The spies also look through these views: an operation that begins one, and whose it is. */
   readonly views?: readonly (readonly [operation: string, of: Role])[];
-}
-
-export interface Comparison {
-  /** One line for each answer that differs. It begins with the channel. */
-  readonly leaks: readonly string[];
-  /** The tables whose rows differ. */
-  readonly tables: readonly string[];
-  /** All that the spies got in the second school. */
-  readonly seen: Observations;
 }
 
 /** With `SECRET=ballot`, the schools only differ in secrets whose names match. The marked texts are named `texts`. */
 const isChosen = (name: string) => new RegExp(process.env.SECRET ?? "").test(name);
 
-export async function compare(pair: Pair): Promise<Comparison> {
-  await using stack = new AsyncDisposableStack();
+/** Builds both schools, which `stack` closes, and finds what to ask them. */
+export async function buildBoth(stack: AsyncDisposableStack, pair: Pair) {
   const [first, second] = [await build(stack, pair, false), await build(stack, pair, true)];
   const targets = targetsOf(first.school, [...first.rows, ...second.rows], first.feedTokens);
+  return { first, second, targets, shared: sharedIds(first.rows, second.rows) };
+}
+
+/** One line for each answer to the spies that differs between the schools. It begins with the channel. */
+export async function leaksOf(pair: Pair): Promise<string[]> {
+  await using stack = new AsyncDisposableStack();
+  const { first, second, targets, shared } = await buildBoth(stack, pair);
   const commands = pair.acts ? await commandsFor(first.school, [...first.rows, ...second.rows]) : [];
   for (const { school } of [first, second])
     for (const command of pair.accomplice === undefined ? [] : commands)
@@ -58,17 +60,20 @@ export async function compare(pair: Pair): Promise<Comparison> {
     await spy(first, pair, targets, commands),
     await spy(second, pair, targets, commands),
   ];
-  const shared = sharedIds(first.rows, second.rows);
-  return {
-    leaks: differencesOf(here, there, shared),
-    tables: tablesThatDiffer(first.rows, second.rows, shared),
-    seen: there,
-  };
+  for (const [question, answer] of there) requireRealAnswer(pair, question, answer as Result);
+  return differencesOf(here, there, shared);
+}
+
+/** These refusals would be the same in both schools, and hide what the read really says. */
+function requireRealAnswer({ isInExam }: Pair, question: string, result: Result): void {
+  if (!("failure" in result)) return;
+  const { code, message } = result.failure;
+  assert(code !== "rate_limited" && (code !== "closed_book" || isInExam), `${question}: ${message}`);
 }
 
 async function build(
   stack: AsyncDisposableStack,
-  { spies, secrets, variesTexts, variesAll, accomplice }: Pair,
+  { spies, secrets, variesTexts, variesAll, accomplice, settlesOnce }: Pair,
   isSecond: boolean,
 ) {
   const school = stack.use(await School.open());
@@ -92,7 +97,11 @@ async function build(
     feedTokens.push(new URL(link).searchParams.get("token") ?? "");
   }
   await school.nextMinute();
-  for (const each of secrets) await school.add(each, differs(each.name, each.knownTo));
+  for (const each of secrets) {
+    await school.add(each, differs(each.name, each.knownTo));
+    if (settlesOnce && each !== secrets.at(-1)) school.alignClock();
+    else await school.nextMinute();
+  }
   const tables = test.kernel.registry.slices.flatMap((slice) => Object.keys(slice.tables));
   return { school, inboxes, feedTokens, rows: await rowsOf(test.kernel.store, tables) };
 }

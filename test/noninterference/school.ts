@@ -108,13 +108,18 @@ export class School {
       throw new Error(`Couldn't set up "${name}"`, { cause });
     });
     assert(differences > 0, `"${name}" is the same in both schools`);
-    await this.nextMinute();
   }
 
-  /** Does the background work, and brings the clocks of both schools together again. */
-  async nextMinute(): Promise<void> {
-    const { clock, kernel } = this.test;
+  /** Brings the clocks of both schools together again, on the next full minute. */
+  alignClock(): void {
+    const { clock } = this.test;
     clock.advance(minuteMs - (clock.now() % minuteMs));
+  }
+
+  /** The same, and does the background work. */
+  async nextMinute(): Promise<void> {
+    const { kernel } = this.test;
+    this.alignClock();
     await kernel.rooms.settle();
     await kernel.settle();
   }

@@ -52,6 +52,22 @@ export const workSecrets = [
     const { quizId } = await teacher.does("quizzes.createQuiz", exam(itemId));
     await take(student, quizId, "xylem");
   }),
+  secret(
+    "an answer in an attempt that is still open",
+    staffAndStudent,
+    async ({ teacher, student, text }) => {
+      const { quizId } = await teacher.does("quizzes.createQuiz", exam(await question(teacher)));
+      // A closed book would keep the student out of all later secrets.
+      await teacher.does("tutor.setWorkMode", { workId: quizId, mode: "hints" });
+      const { attemptId } = await student.does("quizzes.startAttempt", { quizId });
+      await student.does("quizzes.saveAnswer", {
+        attemptId,
+        position: 0,
+        sequence: 1,
+        response: { text: text() },
+      });
+    },
+  ),
   secret("the school's networks", ["admin"], ({ admin, either }) =>
     admin.does("identity.setSchoolNetworks", { networks: [either("198.18.0.0/16", "2001:db8::/32")] }),
   ),
