@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [check, fast, postgres, system, browser, simulator, bench, cluster-proofs, other-proofs]
+        part: [check, fast, postgres, noninterference, system, browser, cluster, proofs]
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -31,10 +31,8 @@ jobs:
           node-version: 20
           cache: npm
       - run: .github/prepare-proofs.sh
-      - run: .ci/run ${{ matrix.part }}
-        env:
-          # Only pull requests skip samples. On main, the commit before may have failed them.
-          CI_BASE: ${{ github.event.pull_request.base.sha || 'none' }}
+      # Only pull requests leave tests out. They don't go by .ci/last-passed, because their authors can write anything there.
+      - run: .ci/run ${{ github.event.pull_request && format('--since {0}', github.event.pull_request.base.sha) || '--all' }} ${{ matrix.part }}
 
   start:
     name: Install and start a release

@@ -46,7 +46,7 @@ jobs:
             echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}"
           } >> "$GITHUB_ENV"
 
-      - run: npm ci && npm run release
+      - run: npm ci && npm run translations -- --complete && npm run release
       - name: List what the package contains
         uses: anchore/sbom-action@e22c389904149dbc22b58101806040fa8d37a610 # v0.24.0
         env:

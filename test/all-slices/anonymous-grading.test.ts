@@ -249,8 +249,10 @@ function inputsOf({ school, scenes }: World, { name, input }: RegisteredOperatio
   ]);
 }
 
+type Calls = "reads" | "reads, views and commands";
+
 /** What a grader sees, one line for each call. */
-async function transcript(world: World, grader: BuiltPerson): Promise<string[]> {
+async function transcript(world: World, grader: BuiltPerson, calls: Calls): Promise<string[]> {
   const { kernel, school } = world;
   const { student, classmate } = people(school);
   const lines: string[] = [];
@@ -266,6 +268,7 @@ async function transcript(world: World, grader: BuiltPerson): Promise<string[]> 
   const operations = kernel.kernel.registry.operations.filter(({ name }) => !name.startsWith("cluster."));
   const reads = operations.filter(({ kind }) => kind !== "command");
   for (const operation of reads) await ask(operation, "");
+  if (calls === "reads") return lines;
   const courseId = idIn(school, "courses.getCourse", "courseId");
   for (const { id: personId, name } of [student, classmate]) {
     const begun = await kernel.call(grader.token, "courses.viewAsStudent", { courseId, personId });
@@ -338,14 +341,19 @@ test("the audit trail names anonymous work beside nobody, however it is searched
   for (const world of [one, other]) await checkAuditTrail(world);
 });
 
-test("no answer to a grader changes when two students swap their anonymous work", async () => {
-  const told: string[] = [];
-  for (const grader of ["assistant", "teacher"]) {
-    const [here, there] = [one, other].map(({ school }) => school.people[grader]);
-    assert(here && there);
-    const [lines, swapped] = [await transcript(one, here), await transcript(other, there)];
-    for (const [at, line] of lines.entries())
-      if (line !== swapped[at]) told.push(`${grader}: ${line}\n  swapped: ${swapped[at]}`);
-  }
-  assert.deepEqual(told, []);
+/** The answers to this grader that tell the schools apart. */
+async function differencesFor(grader: string, calls: Calls): Promise<string[]> {
+  const [here, there] = [one, other].map(({ school }) => school.people[grader]);
+  assert(here && there);
+  const [lines, swapped] = [await transcript(one, here, calls), await transcript(other, there, calls)];
+  return lines.flatMap((line, at) => (line === swapped[at] ? [] : `${line}\n  swapped: ${swapped[at]}`));
+}
+
+test("nothing that an instructor reads changes when two students swap their anonymous work", async () => {
+  assert.deepEqual(await differencesFor("teacher", "reads"), []);
 });
+
+for (const grader of ["assistant", "teacher"])
+  test(`nor does any answer to the ${grader}, in a view or to a command (long)`, async () => {
+    assert.deepEqual(await differencesFor(grader, "reads, views and commands"), []);
+  });

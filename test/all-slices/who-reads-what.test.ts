@@ -211,8 +211,8 @@ function tutorInputs() {
   }));
 }
 
-/** Calls every read and stream with every input, as everyone. */
-async function readEverything(): Promise<Reached> {
+/** Calls every read and stream with every input, as each of the `readers`. */
+async function readEverything(readers = roles): Promise<Reached> {
   const { registry, store } = kernel.kernel;
   const tables = registry.slices.flatMap((slice) => Object.keys(slice.tables));
   const known = idsIn(await rowsOf(store, tables));
@@ -228,8 +228,8 @@ async function readEverything(): Promise<Reached> {
         : inputsOf(operation, known, values))
         if (operation.name === "search.search")
           // Each search waits a second for an index that is behind, so everyone waits together.
-          await Promise.all(roles.map((role) => read(operation, input, role)));
-        else for (const role of roles) await read(operation, input, role);
+          await Promise.all(readers.map((role) => read(operation, input, role)));
+        else for (const role of readers) await read(operation, input, role);
   return reached;
 }
 
@@ -292,7 +292,13 @@ async function demandNoTrace(): Promise<void> {
   }
 }
 
-test("a text reaches only the people who may read it, also in a course that is archived, or in the trash", async () => {
+test("a student reads no text of the staff or of a classmate that isn't meant for them", async () => {
+  const reached = await readEverything(["classmate"]);
+  assert(markers.filter(({ word }) => reached.has(word)).length > 20, "the student reads the course");
+  demandNoLeak(reached);
+});
+
+test("a text reaches only the people who may read it, also in a course that is archived, or in the trash (long)", async () => {
   const live = await readEverything();
   const nowhere = markers.filter(({ word, readers }) => readers.length > 0 && !live.has(word)).map(titleOf);
   assert.deepEqual(nowhere, [], "nobody reads these: the test no longer looks where they are");

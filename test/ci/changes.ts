@@ -1,37 +1,49 @@
 /**
- * Prints the samples that `.ci/run` can skip, and explains why on standard error. It prints none if it can't tell what
- * changed. Its arguments are commits that are known to be good, of which it uses the first that fits.
+ * What has changed since the last run that passed. The repository itself records that run, so that a fresh clone knows
+ * as much as the machine where it passed.
  */
 import { spawnSync } from "node:child_process";
-import { unaffectedBy } from "./samples.ts";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+/** Holds the id of the last commit on which a whole `.ci/run` passed. */
+export const recordFile = ".ci/last-passed";
+
+/** The commit in the record. Null if there is no record. */
+export function lastPassed(folder: string): string | null {
+  const path = join(folder, recordFile);
+  return existsSync(path) ? readFileSync(path, "utf8").trim() : null;
+}
+
+export function recordPassed(commit: string, folder: string): void {
+  writeFileSync(join(folder, recordFile), `${commit}\n`);
+}
+
+/** How often the record has been committed. Each time, it's the turn of other proofs. */
+export function recordedRuns(folder: string): number {
+  return Number(git(folder, "rev-list", "--count", "HEAD", "--", recordFile) ?? 0);
+}
 
 /**
- * The files in the work tree that differ from this commit. Null if Git doesn't have the commit, and if nothing differs:
- * in a fresh clone, `origin/main` is the very commit that is being tested.
+ * The files in the work tree that differ from this commit, whether they are committed or not, apart from the record. Null
+ * if Git doesn't have the commit, as in a shallow clone or after a rebase.
  */
 export function changedSince(commit: string, folder: string): string[] | null {
-  const list = (...words: string[]) => {
-    const { status, stdout } = spawnSync("git", words, { cwd: folder, encoding: "utf8" });
-    return status === 0 ? stdout.split("\0").filter(Boolean) : null;
-  };
   // A file that was moved counts in both places.
-  const changed = list("diff", "-z", "--name-only", "--no-renames", `${commit}^{commit}`, "--");
-  const added = list("ls-files", "-z", "--others", "--exclude-standard");
-  return changed === null || added === null || changed.length === 0 ? null : [...changed, ...added];
+  const changed = git(folder, "diff", "-z", "--name-only", "--no-renames", `${commit}^{commit}`, "--");
+  const added = git(folder, "ls-files", "-z", "--others", "--exclude-standard");
+  if (changed === null || added === null) return null;
+  return (changed + added).split("\0").filter((file) => file !== "" && file !== recordFile);
 }
 
-function skippedSamples(commits: readonly string[]): string[] {
-  for (const commit of commits) {
-    const files = changedSince(commit, process.cwd());
-    if (files === null) continue;
-    const skipped = unaffectedBy(files);
-    console.error(
-      `Files changed since ${commit}: ${files.length}. Skipped samples: ${skipped.join(", ") || "none"}.`,
-    );
-    return skipped;
-  }
-  console.error("There is no earlier commit to compare with, so all samples run.");
-  return [];
+/** The id of the commit that is checked out. Null if the work tree differs from it. */
+export function exactCommit(folder: string): string | null {
+  if (changedSince("HEAD", folder)?.length !== 0) return null;
+  return git(folder, "rev-parse", "HEAD")?.trim() ?? null;
 }
 
-if (import.meta.main) console.log(skippedSamples(process.argv.slice(2)).join(" "));
+/** What Git prints, or null if it fails. */
+function git(folder: string, ...words: string[]): string | null {
+  const { status, stdout } = spawnSync("git", words, { cwd: folder, encoding: "utf8" });
+  return status === 0 ? stdout : null;
+}

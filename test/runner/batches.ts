@@ -18,6 +18,8 @@ const browserFilesMax = 14;
 const roomForGarbage = ["--min-semi-space-size=32", "--no-memory-reducer"];
 /** How `eachEngine` ends the names of its suites. */
 const onPostgres = /\(postgres\)$/;
+/** How the long form of a test ends its title. `tiers.ts` also lists its file among the system tests. */
+const longForm = /\(long\)$/;
 
 /**
  * Splits sorted files into batches of neighbors, which load the same code. They get smaller toward the end, so that all
@@ -60,7 +62,7 @@ await describeFiles(...${JSON.stringify([files, log])});`,
     execArgv: roomForGarbage,
     // A file without such tests runs no hooks, so a server that it opened while loading stays open.
     ...(postgres === "only" && { testNamePatterns: onPostgres, forceExit: true }),
-    ...(postgres === "without" && { testSkipPatterns: onPostgres }),
+    ...(postgres === "without" && { testSkipPatterns: [onPostgres, longForm] }),
   });
   const unfinished = new Set(files);
   const failed: string[] = [];

@@ -80,7 +80,9 @@ export class Report {
     const costs = [...this.#costs].sort(([, a], [, b]) => b - a);
     const total = Math.round(cpuSeconds() + (countsChildren ? 0 : sum(costs.map(([, seconds]) => seconds))));
     say("\nThe most expensive files, in CPU seconds:");
-    for (const [file, seconds] of costs.filter(([file]) => file !== null).slice(0, filesListed))
+    for (const [file, seconds] of costs
+      .filter(([file]) => file !== null)
+      .slice(0, this.#listsTests ? undefined : filesListed))
       say(`${seconds.toFixed(1).padStart(7)}  ${file}`);
     const budget = budgetSeconds === null ? "" : ` (budget: ${budgetSeconds})`;
     const caveat = countsChildren ? "" : ", not counting the programs that tests start";

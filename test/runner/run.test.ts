@@ -52,7 +52,9 @@ for (const { name, text, says } of cases)
       encoding: "utf8",
     });
     assert.equal(status, says === null ? 0 : 1, stdout);
-    if (says !== null) assert.match(stdout, says);
+    if (says === null) return;
+    assert.match(stdout, says);
+    assert(stdout.includes(`To repeat it alone: npm test ${file}`), stdout);
   });
 
 test("without a browser, one line says what was skipped and what to install, and only CI fails", async () => {

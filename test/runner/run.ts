@@ -4,15 +4,17 @@
  *   npm test                             the fast tier
  *   npm test FILE…                       all tests in these files or folders, whatever their tier
  *   npm run test:all                     every tier
- *   npm run test:all -- --tier browser   only this tier; can be repeated
+ *   npm run test:all -- --tier browser   only this tier; can be repeated. With files, only their tests in it
  *
- * `--verbose` lists each test, and `--enforce-budget` fails if the fast tier costs far too much.
+ * `--verbose` lists each test and what each file costs, and `--enforce-budget` fails if the fast tier costs far too much.
  */
 import { parseArgs } from "node:util";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
 import { findBrowser, noBrowser } from "../../web/test/browser.ts";
 import { root } from "../architecture/imports.ts";
+import { repeatLabel } from "../ci/steps.ts";
 import { inBatches, runBatch } from "./batches.ts";
+import { useTemporaryFolderInMemory } from "./memory-folder.ts";
 import { Report, say } from "./report.ts";
 import {
   fastBudgetCpuSeconds,
@@ -36,25 +38,31 @@ const isFastTier = named.length === 0 && chosenTiers.join() === "fast";
 const processCount = isFastTier ? 3 : 2;
 
 process.chdir(root);
-const selections = named.length > 0 ? [namedSelection()] : tierSelections();
+const isByTier = named.length === 0 || flags.tier !== undefined;
+const selections = isByTier ? tierSelections() : [{ files: namedFiles(), postgres: "with" } as const];
 const skipped = await withoutTheirBrowser(selections.flatMap(({ files }) => files));
 const batches = selections.flatMap((each) =>
   inBatches({ ...each, files: each.files.filter((file) => !skipped.includes(file)) }),
 );
 const fileCount = batches.flatMap(({ files }) => files).length;
-const report = new Report({ fileCount, listsTests: flags.verbose ?? named.length > 0 });
+const report = new Report({ fileCount, listsTests: flags.verbose ?? !isByTier });
 
 if (isFastTier) say("Running the fast tests. For all of them, use: npm run test:all");
 // A few named files start what they need themselves.
-const postgres = named.length === 0 ? await serverForTests() : null;
+const postgres = isByTier ? await serverForTests() : null;
 if (postgres !== null) process.env.LYCEUM_TEST_DATABASE_URL = postgres.url;
-let demo = named.length === 0 ? null : Promise.resolve();
+if (isFastTier) useTemporaryFolderInMemory();
+// The fast tests do without the demo's courses.
+let demo = isByTier && !isFastTier ? null : Promise.resolve();
 const failed = await runBatches(batches);
 const isFlaky = mayRetry(failed) && (await runBatches([{ files: failed, postgres: "with" }])).length === 0;
 await postgres?.stop();
 
 const budgetUsed = report.end(isFastTier ? fastBudgetCpuSeconds : null) / fastBudgetCpuSeconds;
-if (failed.length > 0 && !isFlaky) process.exitCode = 1;
+if (failed.length > 0 && !isFlaky) {
+  for (const files of failed) say(`${repeatLabel}npm test ${files}`);
+  process.exitCode = 1;
+}
 if (isFlaky)
   for (const file of failed) say(`⚠ ${file} is flaky: it failed, and passed the second time. Please fix it.`);
 if (isFastTier && budgetUsed > 1) {
@@ -87,16 +95,16 @@ function readArguments() {
   }
 }
 
-function namedSelection(): Selection {
+function namedFiles(): string[] {
   const files = named.flatMap((name) => {
     const found = testFiles([name, `${name}/**/*.test.ts`]).filter((file) => file.endsWith(".test.ts"));
     return found.length > 0 ? found : refuse(`There are no tests in ${name}.`);
   });
-  return { files: [...new Set(files)].sort(), postgres: "with" };
+  return [...new Set(files)].sort();
 }
 
 function tierSelections(): Selection[] {
-  const byTier = selectionsByTier(testFiles());
+  const byTier = selectionsByTier(named.length > 0 ? namedFiles() : testFiles());
   return [...new Set(chosenTiers)].flatMap((name) => {
     const tier = tiers.find((each) => each === name);
     return tier === undefined
@@ -110,7 +118,7 @@ function refuse(message: string): never {
   process.exit(64);
 }
 
-/** Returns the files that failed. */
+/** Returns the files that failed. If a process failed and none of its files did, they are one entry, with spaces between them. */
 async function runBatches(waiting: readonly Selection[]): Promise<string[]> {
   const queue = waiting.values();
   const files: string[] = [];
@@ -123,7 +131,8 @@ async function runBatches(waiting: readonly Selection[]): Promise<string[]> {
       }
       const result = await runBatch(batch, report.listenTo(batch));
       report.add(batch, result);
-      files.push(...result.failed, ...result.unfinished);
+      const own = [...result.failed, ...result.unfinished].filter((file) => batch.files.includes(file));
+      files.push(...(own.length === 0 && result.failed.length > 0 ? [batch.files.join(" ")] : own));
     }
   };
   await Promise.all(Array.from({ length: processCount }, work));
@@ -138,7 +147,7 @@ function mayRetry(files: readonly string[]): boolean {
   return (
     files.length > 0 &&
     files.length <= retriedFilesMax &&
-    files.every((file) => file.endsWith(".test.ts") && usesBrowser(file))
+    files.every((file) => !file.includes(" ") && usesBrowser(file))
   );
 }
 

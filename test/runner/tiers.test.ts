@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { selectionsByTier, systemTests, testFiles } from "./tiers.ts";
+import { promises, selectionsByTier, systemTests, testFiles } from "./tiers.ts";
 
 const files = testFiles();
 const byTier = selectionsByTier(files);
@@ -12,14 +12,16 @@ const runsOf = (file: string) =>
       .map(({ postgres }) => `${tier} ${postgres} postgres`),
   );
 
-test("every test file is in exactly one tier, apart from its PostgreSQL half", () => {
+const withLongForms = ["test/all-slices/anonymous-grading.test.ts", "test/all-slices/who-reads-what.test.ts"];
+
+test("every test file is in exactly one tier, apart from its PostgreSQL half and its long form", () => {
   const { postgres: _halves, ...others } = byTier;
   assert.deepEqual(
     Object.values(others)
       .flat()
       .flatMap((each) => each.files)
       .sort(),
-    files,
+    [...files, ...withLongForms].sort(),
   );
 });
 
@@ -33,17 +35,17 @@ test("the fast tier has the store and the kernel on PostgreSQL, a failover and a
     assert.deepEqual(runsOf(file), ["fast with postgres"], file);
 });
 
-test("the tests of slices are all fast, and run on PostgreSQL in its own tier", () => {
-  for (const file of testFiles(["src/slices/**/*.test.ts", "test/all-slices/authorization-matrix.test.ts"]))
-    assert.match(runsOf(file)[0] ?? "", /^fast/, file);
+test("the tests of slices and of the main promises are all fast, and run on PostgreSQL in its own tier", () => {
+  for (const file of [...testFiles(["src/slices/**/*.test.ts"]), ...promises])
+    assert.match(runsOf(file).join(), /fast/, file);
   assert.deepEqual(runsOf("src/slices/courses/outline/outline.test.ts"), [
     "fast without postgres",
     "postgres only postgres",
   ]);
 });
 
-test("sweeps over all slices are system tests, on both databases", () => {
-  assert.deepEqual(runsOf("test/all-slices/person-erasure.test.ts"), ["system with postgres"]);
+test("other tests of all slices are system tests, on both databases", () => {
+  assert.deepEqual(runsOf("test/all-slices/person-merge.test.ts"), ["system with postgres"]);
 });
 
 test("the list of system tests names files that exist", () => {

@@ -1,10 +1,10 @@
-/** Every test is in exactly one tier. `npm test` runs the fast one, and `npm run test:all` runs them all. */
+/** Every test is in one tier. `npm test` runs the fast one, and `npm run test:all` runs them all. */
 import { globSync, readFileSync } from "node:fs";
 import { posix, resolve } from "node:path";
 import { reachableFrom, root } from "../architecture/imports.ts";
 
 /** The slowest files come first, so that no process is left working alone at the end. */
-export const tiers = ["browser", "system", "fast", "postgres"] as const;
+export const tiers = ["noninterference", "browser", "system", "fast", "postgres"] as const;
 export type Tier = (typeof tiers)[number];
 
 /**
@@ -15,6 +15,9 @@ export const fastBudgetCpuSeconds = 711;
 
 /** The only browser test in the fast tier. */
 const journey = "web/test/journey.test.ts";
+
+/** A tier of its own, because it keeps every core busy. */
+const noninterference = "test/noninterference/noninterference.test.ts";
 
 /** Tests of whole programs: they start Lyceum's commands, several nodes, many schools or many processes, or kill one again and again. */
 export const systemTests = [
@@ -36,13 +39,20 @@ export const systemTests = [
   "src/engines/blobs/local/crash.test.ts",
   "src/engines/documents/{document-reader,documents}.test.ts",
   "src/engines/peer/asking.test.ts",
-  "test/noninterference/noninterference.test.ts",
   "test/noninterference/mirror.test.ts",
   "test/runner/run.test.ts",
 ];
 
-/** These build a school with every slice, so they get slower with each. Only the two that most changes affect stay fast. */
-const sweeps = "test/all-slices/**/!(authorization-matrix|contributions).test.ts";
+/** The product's main promises. They're in the fast tier, although they need a school with every slice. */
+export const promises = [
+  "test/all-slices/anonymous-grading.test.ts",
+  "test/all-slices/authorization-matrix.test.ts",
+  "test/all-slices/contributions.test.ts",
+  "test/all-slices/exams/exam-room.test.ts",
+  "test/all-slices/person-erasure.test.ts",
+  "test/all-slices/who-reads-what.test.ts",
+  "test/all-slices/work/every-kind.test.ts",
+];
 
 /** Elsewhere, the fast tier leaves the PostgreSQL half of `eachEngine` to the tier `postgres`. */
 const fastOnBothEngines = "src/{engines/store,kernel}/**";
@@ -65,13 +75,16 @@ export function testFiles(patterns = ["{src,test,eval,sim,nemesis,web}/**/*.test
 /** Divides these files' tests among the tiers. A new file is fast unless it uses a browser. */
 export function selectionsByTier(files: readonly string[]): Record<Tier, readonly Selection[]> {
   const {
+    pairs = [],
     browser = [],
     system = [],
     onDemo = [],
     onBoth = [],
     others = [],
   } = Object.groupBy(files, (file) => {
-    if ([...systemTests, sweeps].some((pattern) => posix.matchesGlob(file, pattern))) return "system";
+    if (file === noninterference) return "pairs";
+    if (systemTests.some((pattern) => posix.matchesGlob(file, pattern))) return "system";
+    if (file.startsWith("test/all-slices/") && !promises.includes(file)) return "system";
     if (usesBrowser(file) && file !== journey) return "browser";
     if (usesDemo(file)) return "onDemo";
     return posix.matchesGlob(file, fastOnBothEngines) ? "onBoth" : "others";
@@ -83,13 +96,14 @@ export function selectionsByTier(files: readonly string[]): Record<Tier, readonl
     loads(file, "src/slices/identity/api.ts") ? "heavy" : "light",
   );
   return {
+    noninterference: [{ files: pairs, postgres: "with" }],
     browser: [{ files: browser, postgres: "with" }],
-    system: [{ files: system, postgres: "with" }],
+    system: [{ files: [...system, ...others.filter(hasLongForm)], postgres: "with" }],
     fast: [
       { files: onDemo, postgres: "with" },
       { files: heavy, postgres: "without", filesMin: Math.ceil(heavy.length / 2) },
-      { files: onBoth, postgres: "with" },
-      { files: light, postgres: "without" },
+      { files: onBoth, postgres: "with", filesMin: onBoth.length },
+      { files: light, postgres: "without", filesMin: Math.ceil(light.length / 2) },
     ],
     postgres: [{ files: withEngines, postgres: "only" }],
   };
@@ -97,6 +111,8 @@ export function selectionsByTier(files: readonly string[]): Record<Tier, readonl
 
 export const usesBrowser = (file: string) =>
   /\b(launchBrowser|openDemo)\b/.test(readFileSync(resolve(root, file), "utf8"));
+/** The fast tier leaves out tests whose titles end in "(long)", so the system tier runs their file again. */
+const hasLongForm = (file: string) => /\(long\)["`],/.test(readFileSync(resolve(root, file), "utf8"));
 export const usesDemo = (file: string) => loads(file, "src/app/testing/demo-school.ts");
 
 function loads(file: string, module: string): boolean {

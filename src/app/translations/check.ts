@@ -1,6 +1,12 @@
 /**
- * `npm run translations` counts the missing, outdated and broken texts of each language. Only broken ones fail it.
- * `-- es` lists those of one language, and `-- es --mark` records that its translations are up to date.
+ * Translations are brought up to date once for each release. These collect the server's English texts first:
+ *
+ *   npm run translations                  counts the missing, outdated and broken texts of each language
+ *   npm run translations -- es            lists those of one language
+ *   npm run translations -- es --mark     records that its translations are up to date
+ *   npm run translations -- --complete    also fails for missing and outdated texts, as a release does
+ *
+ * `npm run check` uses `-- --check`, which writes nothing and only fails for broken texts.
  */
 import { globSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -8,9 +14,15 @@ import { parseArgs } from "node:util";
 import { readCatalog, serverCatalogs, translationPath } from "#engines/translations/catalog-files.ts";
 import { baseKey, formsByKey } from "#shared/catalog.ts";
 import { isLanguage, type Language, languages } from "#shared/languages.ts";
+import { writeServerCatalogs } from "./extract.ts";
 import { type Fingerprints, findingsOf, fingerprintsOf } from "./findings.ts";
 
 const root = join(import.meta.dirname, "../../..");
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: { mark: { type: "boolean" }, complete: { type: "boolean" }, check: { type: "boolean" } },
+});
+if (!values.check) writeServerCatalogs();
 const englishPaths = [
   ...globSync("web/src/**/en/*.json", { cwd: root }).map((path) => join(root, path)),
   ...globSync("*.json", { cwd: serverCatalogs }).map((name) => join(serverCatalogs, name)),
@@ -27,7 +39,7 @@ function catalogsOf(language: Language) {
   });
 }
 
-/** Prints the counts, after all findings or only the broken texts. Returns whether any is broken. */
+/** Prints the counts, after all findings or only the broken texts. Returns whether the run must fail. */
 function report(language: Language, listed: "all" | "broken"): boolean {
   const marks = readCatalog(marksPath(language)) as unknown as Readonly<Record<string, Fingerprints>>;
   const counts = { missing: 0, outdated: 0, broken: 0, unused: 0 };
@@ -41,7 +53,7 @@ function report(language: Language, listed: "all" | "broken"): boolean {
   }
   const summary = Object.entries(counts).map(([state, count]) => `${count} ${state}`);
   print(`${language}: ${total} texts, ${summary.join(", ")}`);
-  return counts.broken > 0;
+  return counts.broken > 0 || (values.complete === true && counts.missing + counts.outdated > 0);
 }
 
 /** Also deletes the translations of texts that no longer exist. */
@@ -62,7 +74,6 @@ function writeJson(path: string, value: object): void {
   writeFileSync(path, `${JSON.stringify(value, null, 2)}\n`);
 }
 
-const { positionals, values } = parseArgs({ allowPositionals: true, options: { mark: { type: "boolean" } } });
 const translated = languages.filter((language) => language !== "en");
 const [named] = positionals;
 if (named === undefined && !values.mark) {

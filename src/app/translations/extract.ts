@@ -1,11 +1,8 @@
-/**
- * Writes the server's English catalogs from its code, as part of `npm run write`. With `--check`, it writes nothing and
- * fails if they are out of date.
- */
+/** Collects the server's English catalogs from its code. A sentence that isn't in them yet is shown in English. */
 import { hash } from "node:crypto";
-import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { readCatalog, serverCatalogs } from "#engines/translations/catalog-files.ts";
+import { serverCatalogs } from "#engines/translations/catalog-files.ts";
 import { type Catalog, placeholder } from "#shared/catalog.ts";
 import { textsInCode } from "./texts-in-code.ts";
 
@@ -60,19 +57,11 @@ function wantedCatalogs(): Map<string, Catalog> {
   return catalogs;
 }
 
-if (import.meta.main) {
+/** Makes the files in `serverCatalogs` match the code. */
+export function writeServerCatalogs(): void {
   const wanted = wantedCatalogs();
-  const names = new Set([...wanted.keys(), ...globSync("*.json", { cwd: serverCatalogs })]);
-  for (const name of names) {
-    const [path, catalog] = [join(serverCatalogs, name), wanted.get(name)];
-    if (JSON.stringify(catalog) === JSON.stringify(readCatalog(path))) continue;
-    if (process.argv.includes("--check")) {
-      process.stderr.write(`${path} is stale; run npm run write\n`);
-      process.exitCode = 1;
-    } else if (catalog === undefined) rmSync(path);
-    else {
-      mkdirSync(serverCatalogs, { recursive: true });
-      writeFileSync(path, `${JSON.stringify(catalog, null, 2)}\n`);
-    }
-  }
+  for (const name of globSync("*.json", { cwd: serverCatalogs }))
+    if (!wanted.has(name)) rmSync(join(serverCatalogs, name));
+  for (const [name, catalog] of wanted)
+    writeFileSync(join(serverCatalogs, name), `${JSON.stringify(catalog, null, 2)}\n`);
 }

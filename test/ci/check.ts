@@ -1,0 +1,25 @@
+/** `npm run check`: everything that can be known without running Lyceum. It reports all problems in one go. */
+import { failuresOf, runSteps, type Step } from "./steps.ts";
+
+const node = "node bin/node.js";
+
+/** The most common failures come first. */
+export const checks: readonly Step[] = [
+  { name: "format-and-lint", command: "npx biome check ." },
+  { name: "server-types", command: "npx tsc --checkers 1" },
+  { name: "web-types", command: "npx tsc -p web --checkers 1" },
+  { name: "service-worker-types", command: "npx tsc -p web/src/app/service-worker" },
+  { name: "generated-files", command: `${node} src/app/write.ts --check` },
+  { name: "translations", command: "npm run -s translations -- --check" },
+  { name: "emitted-events", command: `${node} test/architecture/emitted-events.ts` },
+  { name: "dependencies", command: `${node} node_modules/knip/bin/knip.js --dependencies` },
+];
+
+/** Each check of types needs several gigabytes, so more than two at a time could exhaust a laptop. */
+export const checksAtOnce = 2;
+
+if (import.meta.main) {
+  const failures = failuresOf(await runSteps(checks, checksAtOnce));
+  for (const failure of failures) console.log(failure);
+  if (failures.length > 0) process.exitCode = 1;
+}

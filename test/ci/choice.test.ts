@@ -1,0 +1,151 @@
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { reachableFrom, root } from "../architecture/imports.ts";
+import { proofFiles } from "../proofs/test-files/proof-files.ts";
+import { testFiles } from "../runner/tiers.ts";
+import { choiceFor, everything, isClusterProof } from "./choice.ts";
+import { phasesFor } from "./plan.ts";
+import { platformInBrowser, reachedSlices, slicesOfProofs } from "./subjects.ts";
+
+/** All that runs for a change besides `check` and the fast tier: files of tests, and names of proofs. */
+function chosenFor(...files: string[]): string[] {
+  const { tests, proofs, simulator } = choiceFor(files, 0);
+  return [...new Set([...Object.values(tests).flat(), ...proofs, ...(simulator ? ["simulator"] : [])])];
+}
+
+const pairs = "test/noninterference/noninterference.test.ts";
+/** A changed file, some of what must run, and some of what must not. */
+const table: Readonly<Record<string, { runs: readonly string[]; skips: readonly string[] }>> = {
+  "src/slices/surveys/policy.ts": {
+    runs: ["web/test/live-classes/participation.test.ts", "test/all-slices/person-merge.test.ts", pairs],
+    skips: ["web/test/passkeys.test.ts", "src/slices/forum/operations.test.ts", "simulator", "cluster-join"],
+  },
+  // The forum uses moderation, and the gradebook doesn't.
+  "src/slices/moderation/content.ts": {
+    runs: ["src/slices/forum/operations.test.ts", "web/test/daily.test.ts"],
+    skips: ["src/slices/grades/imports/grade-import.test.ts"],
+  },
+  "web/src/features/forum/routes.ts": {
+    runs: ["web/test/discuss/forum.test.ts", "web/test/pages.test.ts"],
+    skips: ["src/slices/forum/operations.test.ts", "web/test/integrations/admin.test.ts", pairs],
+  },
+  "web/src/ui/button.tsx": { runs: everything.tests.browser, skips: [pairs, "simulator"] },
+  "src/shared/catalog.ts": { runs: everything.tests.browser, skips: ["simulator"] },
+  "src/engines/sign-in/saml-thread.ts": {
+    runs: ["src/slices/sso/sso.test.ts", "src/app/lifecycle/serve.test.ts"],
+    skips: ["simulator", "cluster-nemesis"],
+  },
+  "src/raft/raft.ts": {
+    runs: ["simulator", "cluster-nemesis", "store-crash", "web/test/cluster.test.ts"],
+    skips: ["web/test/discuss/forum.test.ts"],
+  },
+  "src/kernel/run/call.ts": {
+    runs: ["simulator", "cluster-nemesis", "web/test/live.test.ts", pairs],
+    skips: [],
+  },
+  "src/engines/store/postgres/open.ts": { runs: ["simulator", ...everything.tests.postgres], skips: [] },
+  "test/noninterference/secrets/work.ts": { runs: [pairs], skips: ["web/test/pages.test.ts", "simulator"] },
+  "test/all-slices/matrix-school.ts": {
+    runs: ["test/all-slices/guests.test.ts", "parity"],
+    skips: ["simulator"],
+  },
+  // A program that a proof starts, and data that a test reads.
+  "test/proofs/store/child.ts": { runs: ["store-crash"], skips: ["blobs-crash"] },
+  "test/all-slices/testdata/who-reads-what.txt": {
+    runs: ["test/all-slices/who-reads-what.test.ts"],
+    skips: ["test/all-slices/guests.test.ts"],
+  },
+  "src/app/releases/testdata/a-new-release.zip": {
+    runs: ["src/app/releases/upgrade.test.ts"],
+    skips: [pairs],
+  },
+};
+
+for (const [file, { runs, skips }] of Object.entries(table))
+  test(`what a change in ${file} can break`, () => {
+    const chosen = chosenFor(file);
+    const known = [...Object.values(everything.tests).flat(), ...everything.proofs, "simulator"];
+    assert.deepEqual(
+      {
+        missing: runs.filter((each) => !chosen.includes(each)),
+        needless: skips.filter((each) => chosen.includes(each)),
+        unknown: skips.filter((each) => !known.includes(each)),
+      },
+      { missing: [], needless: [], unknown: [] },
+    );
+  });
+
+test("documents, translations and a single test choose next to nothing", () => {
+  assert.deepEqual(chosenFor(), []);
+  assert.deepEqual(
+    chosenFor("docs/start.md", "CHANGELOG.md", "src/raft/README.md", "src/raft/raft.test.ts"),
+    [],
+  );
+  assert.deepEqual(chosenFor("web/test/people.test.ts"), ["web/test/people.test.ts"]);
+  assert.deepEqual(chosenFor("web/src/features/forum/de/pages.json", "src/app/translations/marks/de.json"), [
+    "web/test/navigation/language.test.ts",
+  ]);
+});
+
+test("a change in the dependencies or in an unknown place runs everything", () => {
+  for (const file of ["package-lock.json", "bin/node.js", ".ci/run", "new/folder.ts", "src/.hidden"])
+    assert.deepEqual(choiceFor(["docs/start.md", file], 0), everything, file);
+});
+
+test("every proof has its turn, a few at a time, unless it's about the cluster", () => {
+  const turns = Array.from(
+    { length: 8 },
+    (_, turn) => choiceFor(["src/slices/surveys/slice.ts"], turn).proofs,
+  );
+  assert(turns.every(({ length }) => length > 0 && length <= 2));
+  assert.deepEqual(new Set(turns.flat()), new Set(everything.proofs.filter((name) => !isClusterProof(name))));
+});
+
+test("the simulator runs for all the code that it imports", () => {
+  const files = [...reachableFrom(["sim/run.ts"])];
+  assert(files.length > 10);
+  // One file of each folder is enough.
+  const samples = new Map(files.map((file) => [file.split("/", 3).join(), file])).values();
+  assert.deepEqual([...samples.filter((file) => !choiceFor([file], 0).simulator)], []);
+});
+
+test("checks come first, and a tier that has nothing to run isn't started, because it would run all its tests", () => {
+  const steps = phasesFor(choiceFor(["web/test/people.test.ts"], 0), 1).flatMap((parts) =>
+    parts.flatMap((part) => part.steps),
+  );
+  assert.equal(steps[0]?.name, "format-and-lint");
+  assert.deepEqual(
+    steps.slice(-2).map(({ command }) => command),
+    ["npm test -- --enforce-budget", "npm run test:all -- --tier browser web/test/people.test.ts"],
+  );
+});
+
+test("the subjects name tests, proofs and slices that exist, so that a renaming can't turn one off", () => {
+  const isFolder = (name: string) =>
+    ["src/slices", "web/src/features"].some((parent) => existsSync(join(root, parent, name)));
+  const unknown = [
+    ...[...Object.keys(reachedSlices), ...platformInBrowser].filter((each) => testFiles([each]).length === 0),
+    ...Object.keys(slicesOfProofs).filter((name) => !everything.proofs.includes(name)),
+    ...[...Object.values(reachedSlices), ...Object.values(slicesOfProofs)]
+      .flat()
+      .filter((name) => !isFolder(name)),
+  ];
+  assert.deepEqual(unknown, []);
+});
+
+test("every proof has a sample in CI, or runs every night", () => {
+  const workflow = readFileSync(join(root, ".github/workflows/nightly.yml"), "utf8");
+  const nightly = workflow.match(/(?<=- proofs: ).+/g)?.flatMap((line) => line.split(" ")) ?? [];
+  assert.deepEqual(
+    proofFiles.filter(({ name, hasSample }) => !hasSample && !nightly.includes(name)).map(({ name }) => name),
+    [],
+    "Add them to the matrix in .github/workflows/nightly.yml.",
+  );
+  assert.deepEqual(
+    nightly.filter((name) => !proofFiles.some((proof) => proof.name === name)),
+    [],
+    "These proofs don't exist.",
+  );
+});

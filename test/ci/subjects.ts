@@ -1,0 +1,111 @@
+/**
+ * Which slices the slow tests and the proofs are about. All of them load every slice, so their imports don't tell.
+ * A test that is missing here runs whenever any slice changes, which is right for those that try every operation or page.
+ */
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { root } from "../architecture/imports.ts";
+
+/**
+ * A test is about the slices of the operations that its file names, and about those listed here, which it reaches by
+ * clicking or through a helper. Slices have the names of their folders.
+ */
+export const reachedSlices: Readonly<Record<string, readonly string[]>> = {
+  "web/test/access-tokens.test.ts": ["assistants", "practice", "tutor"],
+  "web/test/assignments/assign-to.test.ts": ["activities"],
+  "web/test/assignments/{edit-assignment,notes}.test.ts": ["activities"],
+  "web/test/assignments/grading-keys.test.ts": ["activities", "progress"],
+  "web/test/assignments/paper-exams.test.ts": ["activities"],
+  "web/test/assignments/peer-review.test.ts": ["peer-reviews"],
+  "web/test/assignments/work.test.ts": ["activities", "quizzes", "surveys", "games", "forum", "progress"],
+  "web/test/away.test.ts": ["materials", "assignments", "forum", "progress"],
+  "web/test/cluster.test.ts": ["cluster"],
+  "web/test/content/*.test.ts": ["materials"],
+  "web/test/course-life.test.ts": ["courses"],
+  "web/test/daily.test.ts": ["forum", "search", "calendar", "notifications", "quizzes"],
+  "web/test/discuss/forum.test.ts": ["forum", "moderation"],
+  "web/test/editor/editor.test.ts": ["forum", "assignments"],
+  "web/test/games.test.ts": ["grades"],
+  "web/test/grading.test.ts": ["activities"],
+  "web/test/integrations/admin.test.ts": ["rosters", "webhooks"],
+  "web/test/integrations/language-models.test.ts": ["tutor"],
+  "web/test/learning/interventions.test.ts": ["progress", "recommendations", "practice"],
+  "web/test/learning/predictions.test.ts": ["consent", "skills"],
+  "web/test/learning/privacy.test.ts": ["consent", "observers"],
+  "web/test/live-classes/*.test.ts": ["live-classes", "chat", "games", "slides"],
+  "web/test/live.test.ts": ["activities"],
+  "web/test/materials.test.ts": ["assignments", "search"],
+  "web/test/{members,passkeys,people,person-data,two-step}.test.ts": ["identity", "courses"],
+  "web/test/navigation/crowd.test.ts": ["progress", "tutor", "notifications"],
+  "web/test/navigation/{language,links}.test.ts": ["courses"],
+  "web/test/observers.test.ts": ["progress", "grades", "assignments"],
+  "web/test/offline/offline.test.ts": ["offline", "materials"],
+  "web/test/practice/exam.test.ts": ["activities"],
+  "web/test/practice/{first-minutes,problems,study-guide,wrong-answer}.test.ts": [
+    "practice",
+    "problems",
+    "tutor",
+  ],
+  "web/test/progress.test.ts": ["progress", "assignments"],
+  "web/test/together/chat.test.ts": ["chat"],
+  "web/test/tutor.test.ts": ["forum"],
+  "web/test/typed-text.test.ts": ["identity", "courses", "assignments"],
+
+  "src/app/{cluster,fleet,move,processes,heavy-reads}/*.test.ts": ["cluster", "system"],
+  "src/app/{commands,encryption,lifecycle,telemetry}/*.test.ts": ["identity"],
+  "src/app/journeys/journey-{cli,grpc}.test.ts": ["materials", "assignments", "forum"],
+  "src/app/journeys/paper-scans.test.ts": ["paper-exams"],
+  "src/app/journeys/restored-copy.test.ts": ["cluster", "webhooks", "notifications"],
+  "src/app/open-embedder.test.ts": ["search"],
+  "src/app/{demo/first-start,migrations/generate}.test.ts": [],
+  "src/app/releases/term/interrupted.test.ts": ["activities"],
+  "{src/engines,test/runner}/**": [],
+
+  "test/all-slices/{assign-to,games,interventions,many-sections,quiz-rules,quizzes,sections}.test.ts": [
+    "activities",
+  ],
+  "test/all-slices/{event-stream,mail-jobs,opening-times}.test.ts": ["predictions", "notifications"],
+  "test/all-slices/html-examples.test.ts": ["course-import", "websites"],
+  "test/all-slices/mcp.test.ts": ["assistants", "search"],
+  "test/all-slices/names.test.ts": ["rosters"],
+  "test/all-slices/{practice,recommendations,writing-from-materials}.test.ts": ["practice", "question-bank"],
+};
+
+/**
+ * The browser tests of what no slice owns: sessions, uploads, live updates, rooms, streams and failover. They run for
+ * every change in the server's platform.
+ */
+export const platformInBrowser: readonly string[] = [
+  "web/test/away.test.ts",
+  "web/test/cluster.test.ts",
+  "web/test/games.test.ts",
+  "web/test/live.test.ts",
+  "web/test/resilience.test.ts",
+  "web/test/tutor.test.ts",
+];
+
+/** Proofs that run whenever one of these slices changes itself. The other proofs wait for their turn. */
+export const slicesOfProofs: Readonly<Record<string, readonly string[]>> = {
+  "cluster-join": ["cluster"],
+  games: ["games"],
+  injection: ["tutor"],
+  "journey-model": ["language-models"],
+  slides: ["slides"],
+};
+
+/** Two slices have another name in the API than their folder. */
+const foldersByName: Readonly<Record<string, string>> = {
+  reviews: "peer-reviews",
+  access: "access-explanations",
+};
+
+/** Whether a change in one of these slices can make this test fail. */
+export function isAbout(test: string, slices: ReadonlySet<string>): boolean {
+  const entries = Object.entries(reachedSlices).filter(([pattern]) => posix.matchesGlob(test, pattern));
+  if (entries.length === 0) return slices.size > 0;
+  const named = readFileSync(join(root, test), "utf8").match(/(?<=")[a-z-]+(?=\.[a-z]\w+")/g) ?? [];
+  return [
+    ...entries.flatMap(([, reached]) => reached),
+    ...named.map((name) => foldersByName[name] ?? name),
+  ].some((slice) => slices.has(slice));
+}
