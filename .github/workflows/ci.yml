@@ -31,7 +31,7 @@ jobs:
           node-version: 20
           cache: npm
       - run: .github/prepare-proofs.sh
-      # Only pull requests leave tests out. They don't go by .ci/last-passed, because their authors can write anything there.
+      # Only pull requests leave tests out. They don't go by .ci/last-passed.json, because their authors can write anything there.
       - run: .ci/run ${{ github.event.pull_request && format('--since {0}', github.event.pull_request.base.sha) || '--all' }} ${{ matrix.part }}
 
   start:

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { present } from "#base/assert.ts";
-import { changedSince, exactCommit, lastPassed, recordedRuns, recordPassed } from "./changes.ts";
+import { changedSince, exactCommit, lastPassed, recordFile, recordPassed } from "./changes.ts";
 
 /** A repository with one commit, which is deleted after the test. */
 function repositoryFor(t: TestContext) {
@@ -39,15 +39,24 @@ test("moved and new files count as changed, and nothing is known about a commit 
 
 test("a fresh clone knows what has changed since the recorded run, also in the commit of the record", (t) => {
   const { folder, git, commit } = repositoryFor(t);
-  assert.deepEqual([lastPassed(folder), recordedRuns(folder)], [null, 0]);
-  recordPassed(present(exactCommit(folder), "the work tree is clean"), folder);
+  assert.equal(lastPassed(folder), null);
+  const passed = { commit: present(exactCommit(folder), "the work tree is clean"), turn: 3 };
+  recordPassed(passed, folder);
   commit("with-the-record.ts");
   commit("later.ts");
   const clone = join(folder, "../clone");
   git("clone", folder, clone);
-  assert.deepEqual(changedSince(present(lastPassed(clone), "the record"), clone), [
-    "later.ts",
-    "with-the-record.ts",
-  ]);
-  assert.equal(recordedRuns(clone), 1);
+  assert.deepEqual(lastPassed(clone), passed);
+  assert.deepEqual(changedSince(passed.commit, clone), ["later.ts", "with-the-record.ts"]);
+});
+
+test("if the recorded commit was squashed away, or the record is damaged, the record before it counts", (t) => {
+  const { folder, commit } = repositoryFor(t);
+  const passed = { commit: present(exactCommit(folder), "the work tree is clean"), turn: 0 };
+  recordPassed(passed, folder);
+  commit();
+  recordPassed({ commit: "1".repeat(40), turn: 1 }, folder);
+  commit();
+  writeFileSync(join(folder, recordFile), "<<<<<<< HEAD");
+  assert.deepEqual(lastPassed(folder), passed);
 });

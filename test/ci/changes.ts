@@ -5,28 +5,53 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { z } from "zod";
 
-/** Holds the id of the last commit on which a whole `.ci/run` passed. */
-export const recordFile = ".ci/last-passed";
+/** Has the `PassedRun` of the last `.ci/run` that passed with all its parts. */
+export const recordFile = ".ci/last-passed.json";
 
-/** The commit in the record. Null if there is no record. */
-export function lastPassed(folder: string): string | null {
+const PassedRun = z.object({
+  commit: z.string(),
+  /** Which of the proofs that take turns are next. It counts up from 0. */
+  turn: z.int().min(0),
+});
+export type PassedRun = z.output<typeof PassedRun>;
+
+/** How far back to look for a record that is still of use. */
+const recordsMax = 20;
+
+/**
+ * The newest recorded run whose commit Git has. A squash or a rebase replaces commits, and then an earlier version of the
+ * record counts. Null if there is none, as in a shallow clone.
+ */
+export function lastPassed(folder: string): PassedRun | null {
   const path = join(folder, recordFile);
-  return existsSync(path) ? readFileSync(path, "utf8").trim() : null;
+  const revisions =
+    git(folder, "log", `-${recordsMax}`, "--format=%H", "--", recordFile)?.match(/\w+/g) ?? [];
+  const versions = [
+    existsSync(path) ? readFileSync(path, "utf8") : null,
+    ...revisions.map((revision) => git(folder, "show", `${revision}:${recordFile}`)),
+  ];
+  const runs = versions.flatMap((text) => parsedRun(text) ?? []);
+  return runs.find(({ commit }) => git(folder, "cat-file", "-e", `${commit}^{commit}`) !== null) ?? null;
 }
 
-export function recordPassed(commit: string, folder: string): void {
-  writeFileSync(join(folder, recordFile), `${commit}\n`);
+/** Null if the file is missing, or has the marks of a merge conflict. */
+function parsedRun(text: string | null): PassedRun | null {
+  try {
+    return PassedRun.parse(JSON.parse(text ?? ""));
+  } catch {
+    return null;
+  }
 }
 
-/** How often the record has been committed. Each time, it's the turn of other proofs. */
-export function recordedRuns(folder: string): number {
-  return Number(git(folder, "rev-list", "--count", "HEAD", "--", recordFile) ?? 0);
+export function recordPassed(run: PassedRun, folder: string): void {
+  writeFileSync(join(folder, recordFile), `${JSON.stringify(run, null, 2)}\n`);
 }
 
 /**
  * The files in the work tree that differ from this commit, whether they are committed or not, apart from the record. Null
- * if Git doesn't have the commit, as in a shallow clone or after a rebase.
+ * if Git doesn't have the commit.
  */
 export function changedSince(commit: string, folder: string): string[] | null {
   // A file that was moved counts in both places.

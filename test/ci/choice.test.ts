@@ -7,7 +7,7 @@ import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { testFiles } from "../runner/tiers.ts";
 import { choiceFor, everything, isClusterProof } from "./choice.ts";
 import { phasesFor } from "./plan.ts";
-import { platformInBrowser, reachedSlices, slicesOfProofs } from "./subjects.ts";
+import { foldersOfProofs, platformInBrowser, reachedSlices } from "./subjects.ts";
 
 /** All that runs for a change besides `check` and the fast tier: files of tests, and names of proofs. */
 function chosenFor(...files: string[]): string[] {
@@ -31,6 +31,15 @@ const table: Readonly<Record<string, { runs: readonly string[]; skips: readonly 
     runs: ["web/test/discuss/forum.test.ts", "web/test/pages.test.ts"],
     skips: ["src/slices/forum/operations.test.ts", "web/test/integrations/admin.test.ts", pairs],
   },
+  // One test only clicks through its pages, one only imports its helpers, and one reads its texts.
+  "web/src/features/grades/routes.ts": { runs: ["web/test/course-life.test.ts"], skips: [pairs] },
+  "src/slices/chat/slice.ts": { runs: ["test/all-slices/event-stream.test.ts"], skips: ["simulator"] },
+  "web/src/features/access-explanations/en/access.json": {
+    runs: ["test/all-slices/explain.test.ts"],
+    skips: [pairs],
+  },
+  "src/api/http/server.ts": { runs: everything.tests.browser, skips: ["simulator"] },
+  "src/kernel/reads/dependencies.ts": { runs: ["read-cache", "live-reads"], skips: ["games"] },
   "web/src/ui/button.tsx": { runs: everything.tests.browser, skips: [pairs, "simulator"] },
   "src/shared/catalog.ts": { runs: everything.tests.browser, skips: ["simulator"] },
   "src/engines/sign-in/saml-thread.ts": {
@@ -80,6 +89,10 @@ for (const [file, { runs, skips }] of Object.entries(table))
 test("documents, translations and a single test choose next to nothing", () => {
   assert.deepEqual(chosenFor(), []);
   assert.deepEqual(
+    chosenFor("Dockerfile", "deploy/compose/.env.example", "deploy/argocd/application.yaml"),
+    [],
+  );
+  assert.deepEqual(
     chosenFor("docs/start.md", "CHANGELOG.md", "src/raft/README.md", "src/raft/raft.test.ts"),
     [],
   );
@@ -89,8 +102,15 @@ test("documents, translations and a single test choose next to nothing", () => {
   ]);
 });
 
-test("a change in the dependencies or in an unknown place runs everything", () => {
-  for (const file of ["package-lock.json", "bin/node.js", ".ci/run", "new/folder.ts", "src/.hidden"])
+test("a change in the dependencies, in the runner or in an unknown place runs everything", () => {
+  for (const file of [
+    "package-lock.json",
+    "bin/node.js",
+    ".ci/run",
+    "test/runner/run.ts",
+    "new/folder.ts",
+    "src/.hidden",
+  ])
     assert.deepEqual(choiceFor(["docs/start.md", file], 0), everything, file);
 });
 
@@ -127,10 +147,13 @@ test("the subjects name tests, proofs and slices that exist, so that a renaming 
     ["src/slices", "web/src/features"].some((parent) => existsSync(join(root, parent, name)));
   const unknown = [
     ...[...Object.keys(reachedSlices), ...platformInBrowser].filter((each) => testFiles([each]).length === 0),
-    ...Object.keys(slicesOfProofs).filter((name) => !everything.proofs.includes(name)),
-    ...[...Object.values(reachedSlices), ...Object.values(slicesOfProofs)]
+    ...Object.keys(foldersOfProofs).filter((name) => !everything.proofs.includes(name)),
+    ...Object.values(reachedSlices)
       .flat()
       .filter((name) => !isFolder(name)),
+    ...Object.values(foldersOfProofs)
+      .flat()
+      .filter((folder) => !existsSync(join(root, folder))),
   ];
   assert.deepEqual(unknown, []);
 });

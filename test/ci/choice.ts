@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { selectionsByTier, type Tier, testFiles } from "../runner/tiers.ts";
-import { isAbout, platformInBrowser, slicesOfProofs } from "./subjects.ts";
+import { foldersOfProofs, isAbout, platformInBrowser } from "./subjects.ts";
 import { folderIn, foldersUsing, isTestCode, slicesImporting, testCodeUsing } from "./usage.ts";
 
 export type SlowTier = Exclude<Tier, "fast">;
@@ -18,12 +18,12 @@ export interface Choice {
 
 /** The parts of the repository. A file is in the first one that fits. One that fits none can break everything. */
 export const areas = {
-  /** `npm run check` and `npm test` read these, and no other test depends on them. */
+  /** Only `npm run check`, `npm test` and the nightly proofs read these. */
   documents: [
     "*.md",
     "**/README.md",
-    "{docs,deploy,.github}/**",
-    "{LICENSE,mkdocs.yml,biome.json,knip.jsonc}",
+    "{docs,deploy,release,.github}/**{,/.*}",
+    "{LICENSE,Dockerfile,.dockerignore,.gitignore,mkdocs.yml,biome.json,knip.jsonc}",
   ],
   translations: [
     "web/src/**/{ar,de,es,fr}/*.json",
@@ -49,7 +49,10 @@ type Area = keyof typeof areas;
 
 /** The proofs that kill nodes, cut them off or fill their disks. */
 export const isClusterProof = (name: string) => /^(?:cluster|store|blobs)-/.test(name);
-const sharedWithPages = /^src\/(?:shared|app\/(?:demo\/|input-rules|web-build))/;
+/** The server's code that any page can depend on: shared rules, what serves pages, the demo school and the build. */
+const underEveryPage = /^src\/(?:shared\/|api\/http\/|app\/(?:demo\/|input-rules|web-build))/;
+/** The code that starts the tests. The lists of tiers aren't, because they change with every new system test. */
+const runsEveryTest = /^test\/(?:runner\/(?!tiers)[\w-]+|ci\/plan)\.ts$/;
 const proofsPerTurn = 2;
 
 const byTier = selectionsByTier(testFiles());
@@ -72,12 +75,13 @@ export function choiceFor(changed: readonly string[], turn: number): Choice {
     isTestCode(file) ? "testCode" : "product",
   );
   const byArea = Map.groupBy(product, areaOf);
-  if (byArea.has(undefined)) return everything;
+  if (byArea.has(undefined) || testCode.some((file) => runsEveryTest.test(file))) return everything;
   const filesIn = (...wanted: Area[]) => wanted.flatMap((area) => byArea.get(area) ?? []);
   const has = (...wanted: Area[]) => filesIn(...wanted).length > 0;
 
   // The platform is all of the server's code that isn't a slice.
   const platform = filesIn("storage", "kernel", "server");
+  const code = [...platform, ...filesIn("slice")];
   const changedSlices = filesIn("slice").map((file) => folderIn("src/slices", file));
   const slices = foldersUsing("src/slices", changedSlices).union(new Set(slicesImporting(platform)));
   const changedPages = filesIn("pages").map((file) => folderIn("web/src/features", file));
@@ -88,15 +92,16 @@ export function choiceFor(changed: readonly string[], turn: number): Choice {
   const canBreak: Record<SlowTier, (test: string) => boolean> = {
     postgres: (test) =>
       isFoundation ||
-      (test.startsWith("src/slices/") ? slices.has(folderIn("src/slices", test)) : has("slice", "server")),
+      (test.startsWith("src/slices/") ? slices.has(folderIn("src/slices", test)) : code.length > 0),
     noninterference: () => slices.size > 0 || has("kernel"),
     system: (test) =>
       platform.length > 0 ||
       isAbout(test, slices) ||
+      (has("pages") && test === "test/all-slices/explain.test.ts") ||
       (has("contract") && test === "src/app/journeys/journey-grpc.test.ts"),
     browser: (test) =>
       has("web") ||
-      platform.some((file) => sharedWithPages.test(file)) ||
+      platform.some((file) => underEveryPage.test(file)) ||
       isAbout(test, slices.union(pages)) ||
       (platform.length > 0 && platformInBrowser.includes(test)) ||
       (has("translations") && test === "web/test/navigation/language.test.ts"),
@@ -109,12 +114,12 @@ export function choiceFor(changed: readonly string[], turn: number): Choice {
         ({ name, file }) =>
           withChangedCode.has(`test/proofs/${file}`) ||
           (isFoundation && isClusterProof(name)) ||
-          slicesOfProofs[name]?.some((slice) => changedSlices.includes(slice)) ||
+          foldersOfProofs[name]?.some((folder) => code.some((each) => each.startsWith(`${folder}/`))) ||
           inTurn.includes(name),
       )
       .map(({ name }) => name),
     simulator: isFoundation || testCode.some((file) => file.startsWith("sim/") && !file.endsWith(".test.ts")),
-    bench: withChangedCode.has("bench/run.ts"),
+    bench: ["bench/run.ts", "bench/school.ts"].some((file) => withChangedCode.has(file)),
   };
 }
 
@@ -136,7 +141,7 @@ function testsWhere(isChosen: (tier: SlowTier, test: string) => boolean): Choice
 }
 
 /** The proofs take turns in the order of their names, so each runs within a fixed number of turns. */
-function proofsInTurn(turn: number): string[] {
+export function proofsInTurn(turn: number): string[] {
   const names = everything.proofs.filter((name) => !isClusterProof(name));
   return names.filter(
     (_, at) => Math.floor(at / proofsPerTurn) === turn % Math.ceil(names.length / proofsPerTurn),

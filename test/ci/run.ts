@@ -2,14 +2,17 @@
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { root } from "../architecture/imports.ts";
-import { changedSince, exactCommit, lastPassed, recordedRuns, recordFile, recordPassed } from "./changes.ts";
-import { type Choice, choiceFor, everything } from "./choice.ts";
+import { changedSince, exactCommit, lastPassed, recordFile, recordPassed } from "./changes.ts";
+import { type Choice, choiceFor, everything, proofsInTurn } from "./choice.ts";
 import { phasesFor } from "./plan.ts";
 import { failuresOf, type Outcome, runSteps, tableOfTimes } from "./steps.ts";
 
 const { values: flags, positionals: namedParts } = readArguments();
 const commit = exactCommit(root);
-const allPhases = phasesFor(choose(), randomInt(1, 1e9));
+const passed = lastPassed(root);
+const turn = passed?.turn ?? 0;
+const choice = choose();
+const allPhases = phasesFor(choice, randomInt(1, 1e9));
 const partNames = allPhases.flat().map(({ name }) => name);
 for (const name of namedParts)
   if (!partNames.includes(name))
@@ -19,7 +22,7 @@ const phases = allPhases.map((parts) =>
 );
 
 for (const { name, steps } of phases.flat()) {
-  console.log(steps.length === 0 ? `${name}: the changes can't break it` : `${name}:`);
+  console.log(steps.length === 0 ? `${name}: not chosen for these changes` : `${name}:`);
   for (const { command } of steps) console.log(`  ${command}`);
 }
 if (!flags.plan) await run();
@@ -40,11 +43,11 @@ async function run(): Promise<void> {
 
 function choose(): Choice {
   if (flags.all) return everything;
-  const base = flags.since ?? lastPassed(root);
+  const base = flags.since ?? passed?.commit ?? null;
   const changed = base === null ? null : changedSince(base, root);
   if (changed !== null) {
     console.log(`Files that have changed since ${base}: ${changed.length}`);
-    return choiceFor(changed, recordedRuns(root));
+    return choiceFor(changed, turn);
   }
   if (flags.since !== undefined) refuse(`There is no commit named ${flags.since}.`);
   console.log(`${recordFile} names no commit of this repository, so everything runs.`);
@@ -57,7 +60,8 @@ function record(): void {
     console.log("\nThis run isn't recorded, because the files weren't those of one commit throughout.");
     return;
   }
-  recordPassed(commit, root);
+  const wasTheirTurn = proofsInTurn(turn).every((name) => choice.proofs.includes(name));
+  recordPassed({ commit, turn: wasTheirTurn ? turn + 1 : turn }, root);
   console.log(`\nCommit ${recordFile}, so that the next run only tests what changes after this one.`);
 }
 

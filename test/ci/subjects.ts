@@ -2,13 +2,13 @@
  * Which slices the slow tests and the proofs are about. All of them load every slice, so their imports don't tell.
  * A test that is missing here runs whenever any slice changes, which is right for those that try every operation or page.
  */
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { root } from "../architecture/imports.ts";
 
 /**
- * A test is about the slices of the operations that its file names, and about those listed here, which it reaches by
- * clicking or through a helper. Slices have the names of their folders.
+ * A test is about the slices whose operations, texts or files it names, and about those listed here, which it reaches in
+ * other ways, such as through a helper. Slices have the names of their folders.
  */
 export const reachedSlices: Readonly<Record<string, readonly string[]>> = {
   "web/test/access-tokens.test.ts": ["assistants", "practice", "tutor"],
@@ -79,18 +79,25 @@ export const platformInBrowser: readonly string[] = [
   "web/test/away.test.ts",
   "web/test/cluster.test.ts",
   "web/test/games.test.ts",
+  "web/test/live-classes/live-classes.test.ts",
   "web/test/live.test.ts",
   "web/test/resilience.test.ts",
   "web/test/tutor.test.ts",
 ];
 
-/** Proofs that run whenever one of these slices changes itself. The other proofs wait for their turn. */
-export const slicesOfProofs: Readonly<Record<string, readonly string[]>> = {
-  "cluster-join": ["cluster"],
-  games: ["games"],
-  injection: ["tutor"],
-  "journey-model": ["language-models"],
-  slides: ["slides"],
+/** Proofs that run whenever a file in one of these folders changes. Otherwise they wait for their turn. */
+export const foldersOfProofs: Readonly<Record<string, readonly string[]>> = {
+  "bad-files": ["src/engines/documents"],
+  "cluster-join": ["src/slices/cluster"],
+  erase: ["src/kernel/person"],
+  games: ["src/slices/games", "src/kernel/rooms"],
+  injection: ["src/slices/tutor"],
+  "journey-model": ["src/slices/language-models", "src/engines/llama"],
+  "live-reads": ["src/kernel/reads", "src/kernel/live"],
+  parity: ["src/api/grpc", "src/api/cli"],
+  "read-cache": ["src/kernel/reads"],
+  slides: ["src/slices/slides"],
+  "tutoring-server": ["src/engines/language-models"],
 };
 
 /** Two slices have another name in the API than their folder. */
@@ -101,11 +108,36 @@ const foldersByName: Readonly<Record<string, string>> = {
 
 /** Whether a change in one of these slices can make this test fail. */
 export function isAbout(test: string, slices: ReadonlySet<string>): boolean {
+  if (slices.size === 0) return false;
   const entries = Object.entries(reachedSlices).filter(([pattern]) => posix.matchesGlob(test, pattern));
-  if (entries.length === 0) return slices.size > 0;
-  const named = readFileSync(join(root, test), "utf8").match(/(?<=")[a-z-]+(?=\.[a-z]\w+")/g) ?? [];
+  if (entries.length === 0) return true;
+  return [...entries.flatMap(([, reached]) => reached), ...slicesNamedIn(test)].some((slice) =>
+    slices.has(slice),
+  );
+}
+
+/** The slices whose files, operations or texts this test names. */
+function slicesNamedIn(test: string): string[] {
+  const code = readFileSync(join(root, test), "utf8");
+  const dotted = code.match(/(?<=")[\w-]+\.[\w.]+(?=")/g) ?? [];
+  const prefixes = dotted.map((name) => name.split(".", 1).join());
   return [
-    ...entries.flatMap(([, reached]) => reached),
-    ...named.map((name) => foldersByName[name] ?? name),
-  ].some((slice) => slices.has(slice));
+    ...(code.match(/(?<=slices\/)[\w-]+(?=\/)/g) ?? []),
+    ...prefixes.map((name) => foldersByName[name] ?? name),
+    ...dotted.flatMap((key) => featuresByTextKey().get(key) ?? []),
+  ];
+}
+
+let textKeys: ReadonlyMap<string, string> | undefined;
+
+/** The feature whose English catalog has each key, without its plural ending. */
+function featuresByTextKey(): ReadonlyMap<string, string> {
+  textKeys ??= new Map(
+    globSync("*/**/en/*.json", { cwd: join(root, "web/src/features") }).flatMap((file) =>
+      Object.keys(JSON.parse(readFileSync(join(root, "web/src/features", file), "utf8"))).map(
+        (key) => [key.replace(/_(?:one|other)$/, ""), file.split(/[\\/]/, 1).join()] as const,
+      ),
+    ),
+  );
+  return textKeys;
 }
