@@ -48,7 +48,6 @@ export const portableKinds = [
   "attendance_rules",
   "forum_settings",
   "tutor_rules",
-  "practice_rules",
 ] as const;
 export type PortableKindName = (typeof portableKinds)[number];
 

@@ -132,7 +132,12 @@ const partlyExported = {
   archived_question:
     "Archived questions. A quiz that asks one arrives as a draft without it, and a game is left out.",
   unknown_tool: "External tools that the other school hasn't registered. The others arrive as drafts.",
-  chosen_people: "Who grades what, who is in a section or group, and what is assigned to students by name.",
+  chosen_people:
+    "Who grades what, who is in a section or group, and which students work is assigned to. Announcements and live classes for named students are left out whole.",
+  staff_discussion: "The files and polls of discussions that only staff can see.",
+  grading_notes: "Your notes and reference answers for grading with AI.",
+  assistants:
+    "If a teaching assistant exports the course: everything but its modules, materials, assignments, questions, quizzes, discussions and tools.",
   course_settings:
     "The course's title, description, time zone and language. The course that you import into keeps its own.",
 } as const;

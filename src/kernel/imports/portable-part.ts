@@ -6,12 +6,15 @@
 import type { z } from "zod";
 import type { Actor } from "../declare/actor.ts";
 import type { CopyStep } from "../declare/course-life.ts";
+import { Refusal } from "../declare/errors.ts";
 import type { Slice } from "../declare/slice.ts";
 
 /** A step of an import. Unlike in a copy, the course may be running, and the rows already have their new ids. */
 export interface ArrivalStep<Tables> extends CopyStep<Tables> {
   readonly actor: Actor;
   readonly slices: readonly Slice[];
+  /** False if a teaching assistant imports. */
+  readonly isInstructor: boolean;
   /** False if the item has to arrive as a draft. */
   readonly mayPublish: boolean;
   /** False if work arrives without its dates. */
@@ -56,6 +59,10 @@ export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tabl
   /** The kinds of items that have such rows. With `any`, they can also belong to another detail. */
   readonly owners: readonly string[] | "any";
   ownerOf(row: Carried): string;
+  /** The id of an item without which this row would no longer keep students out. If the file lacks it, the owner is a draft. */
+  requiredIdOf?(row: Carried): string;
+  /** Whether this row says that its owner is only for some students by name. An owner that can't be a draft is then not exported. */
+  isForNamedStudents?(row: Carried): boolean;
   /** Runs after undoing has removed the item, for rows whose files would stay otherwise. */
   remove?(step: ArrivalStep<Tables>, ownerId: string): Promise<void>;
 }
@@ -63,3 +70,9 @@ export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tabl
 export type PortablePart<Tables = never, Row = never, Carried = unknown> =
   | PortableItems<Tables, Row, Carried>
   | PortableDetails<Tables, Row, Carried>;
+
+/** For a `remove` that deletes for good. Imported rows begin at version 1, so a later one is someone's work. */
+export function requireUnchanged(row: { readonly version: number } | undefined): void {
+  if (row !== undefined && row.version > 1)
+    throw new Refusal("failed_precondition", "Someone has changed it since the import.");
+}

@@ -19,6 +19,7 @@ const assignments = activityPartFor<AssignmentsTables>()({
   portable: {
     isPortableContent: true,
     columns: z.object({ group_set_id: z.string().nullable(), allows_revision: z.boolean().nullable() }),
+    instructorColumns: ["allows_revision"],
   },
   change: ({ by, now, relinked }, { instructions }) => ({
     instructions: relinked(instructions),

@@ -44,15 +44,23 @@ export async function answersSince({
   return rows.map(({ answeredAt, ...row }) => ({ ...row, at: Number(answeredAt) }));
 }
 
-/** When each student last asked something in a course. */
-export async function lastAsked(database: Database, courseId: string): Promise<ReadonlyMap<string, number>> {
-  const rows = await tablesOf<ForumTables>(database)
+/** When each person last started a thread or replied to one in a course. */
+export async function lastPosted(database: Database, courseId: string): Promise<ReadonlyMap<string, number>> {
+  const threads = tablesOf<ForumTables>(database)
     .selectFrom("threads")
-    .select((each) => ["asker_id", each.fn.max<number>("created_at").as("at")])
-    .where("course_id", "=", courseId)
+    .where("threads.course_id", "=", courseId);
+  const started = await threads
+    .select((each) => ["asker_id as personId", each.fn.max<number>("created_at").as("at")])
     .groupBy("asker_id")
     .execute();
-  return new Map(rows.map((row) => [row.asker_id, Number(row.at)]));
+  const replied = await threads
+    .innerJoin("replies", "replies.thread_id", "threads.id")
+    .select((each) => ["replies.author_id as personId", each.fn.max<number>("replies.created_at").as("at")])
+    .groupBy("replies.author_id")
+    .execute();
+  const times = [...started, ...replied].map(({ personId, at }) => [personId, Number(at)] as const);
+  // Of two entries for a person, the map keeps the later one.
+  return new Map(times.sort(([, one], [, other]) => one - other));
 }
 
 /** The open questions of these courses, longest waiting first. For instructors. */

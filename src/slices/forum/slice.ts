@@ -36,7 +36,7 @@ import { mergeThreads } from "./merge-threads.ts";
 import { migrations } from "./migrations.ts";
 import { forumNotifications } from "./notifications.ts";
 import { forumPerson } from "./personal-data/person-life.ts";
-import { answersSince, lastAsked, waitingThreads } from "./recent.ts";
+import { answersSince, lastPosted, waitingThreads } from "./recent.ts";
 import { reopenThread } from "./reopen-thread.ts";
 import { announceAnswering } from "./replies/announce-answering.ts";
 import { approvedForumAnswers } from "./replies/approved.ts";
@@ -164,7 +164,7 @@ export const forumSlice = {
     portableDiscussions,
     news({ kind: "answer", about: threadSubject, since: answersSince }),
     unansweredQuestions(waitingThreads),
-    lastActive({ kinds: ["thread"], read: lastAsked }),
+    lastActive({ kinds: ["thread"], read: lastPosted }),
     approvedAnswers(approvedForumAnswers),
   ],
 } as const satisfies Slice;

@@ -74,7 +74,10 @@ const questions = part({
       areas: z.array(GivenArea).max(areasMax),
       boxes: z.array(GivenBox).max(boxesMax),
       correct: z.array(z.int().min(0)).max(boxesMax),
-    }),
+    }).refine(
+      ({ correct, boxes }) => correct.every((index) => index < boxes.length),
+      "A question has no such box.",
+    ),
     max: questionsMax,
     owners,
     ownerOf: (row) => row.exam_id,

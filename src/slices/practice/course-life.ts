@@ -10,34 +10,62 @@ import { practiceTables } from "./tables.ts";
 const rules = coursePartFor<PracticeTables>()({
   choice: "practice",
   rowsEach: 1,
-  read: ({ db, courseId }) =>
-    db
+  async read({ db, courseId }) {
+    const rows = await db
       .selectFrom("practice_rules")
       .selectAll()
       .where("course_id", "=", courseId)
       .orderBy("subject_id")
-      .execute(),
+      .execute();
+    const extracts = await db
+      .selectFrom("practice_extracts")
+      .select(["id", "material_id"])
+      .where("course_id", "=", courseId)
+      .execute();
+    const materialIds = new Map(extracts.map(({ id, material_id }) => [id, material_id]));
+    // In an export, a rule travels with what it's about, and a rule for an extract with that one's material.
+    return rows.map((row) => ({ ...row, owner_id: materialIds.get(row.subject_id) ?? row.subject_id }));
+  },
   idOf: () => null,
   portable: {
     name: "practice_rules",
-    schema: rowSchema(practiceTables.practice_rules, { kind: RuleKind, rule: Rule }),
-    max: 2 * termsMax,
+    schema: rowSchema(practiceTables.practice_rules, { kind: RuleKind, rule: Rule })
+      .extend({ owner_id: z.string() })
+      .refine(
+        (row) => row.kind === "extract" || row.subject_id === row.owner_id,
+        "It's about something else.",
+      ),
+    max: termsMax,
+    owners: ["skill", "question", "page", "file", "link"],
+    ownerOf: (row) => row.owner_id,
     isExported: ({ rule }) => rule !== "pinned",
     nameOf: (row) => row.subject_id,
-    titleOf: () => "Practice settings",
-    path: ({ courseId }) => `/courses/${courseId}/practice/setup`,
-    async remove({ tx, courseId }) {
-      await tx.deleteFrom("practice_rules").where("course_id", "=", courseId).execute();
+    async adapt({ tx, courseId, mayPublish }, row) {
+      // Practice shows the key of a question that is allowed.
+      if (row.rule === "allowed" && !mayPublish) return null;
+      const own = tx
+        .selectFrom("practice_rules")
+        .select("rule")
+        .where("course_id", "=", courseId)
+        .where("subject_id", "=", row.subject_id);
+      return (await own.executeTakeFirst()) === undefined ? row : null;
+    },
+    async remove({ tx, courseId }, ownerId) {
+      await tx
+        .deleteFrom("practice_rules")
+        .where("course_id", "=", courseId)
+        .where("subject_id", "=", ownerId)
+        .execute();
     },
   },
   async write({ tx, courseId, newIdIfCopied }, rows) {
     // A pin is about how one class is doing.
-    for (const row of rows.filter(({ rule }) => rule !== "pinned")) {
-      const subjectId = row.kind === "extract" ? row.subject_id : newIdIfCopied(row.subject_id);
+    for (const { kind, rule, subject_id } of rows.filter(({ rule }) => rule !== "pinned")) {
+      const subjectId = kind === "extract" ? subject_id : newIdIfCopied(subject_id);
       if (subjectId !== null)
         await tx
           .insertInto("practice_rules")
-          .values({ ...row, course_id: courseId, subject_id: subjectId })
+          .values({ kind, rule, course_id: courseId, subject_id: subjectId })
           .execute();
     }
   },

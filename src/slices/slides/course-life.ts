@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { type CopyStep, courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
+import { requireUnchanged } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { slidesMax } from "./content/slide.ts";
 import { ThemeName } from "./content/themes.ts";
@@ -37,6 +38,7 @@ const decks = part({
     path: deckSubject.path,
     async remove(step, id) {
       const row = await decksOf(step.tx, step.courseId).selectAll().where("id", "=", id).executeTakeFirst();
+      requireUnchanged(row);
       if (row !== undefined) await discardDeck(step, row);
     },
   },

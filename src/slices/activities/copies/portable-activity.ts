@@ -13,6 +13,8 @@ import { type ActivityRow, activitiesTables } from "../tables.ts";
 interface OwnColumns {
   /** The `rowSchema` of the kind's table, and any of the activity's columns for which the kind has other rules. */
   readonly columns?: z.ZodObject;
+  /** Those of `columns` that only instructors can set. They're null if a teaching assistant imports. */
+  readonly instructorColumns?: readonly string[];
 }
 
 /** For a kind that only travels as rows. */
@@ -73,6 +75,11 @@ export function portableActivity<Tables, Row extends ActivityRow>(
   const name = about.kind;
   const schemaWith = (shape: z.ZodRawShape) =>
     z.object({ row: z.object({ ...shape, ...spec.columns?.shape }) }) as unknown as z.ZodType<{ row: Row }>;
+  const unset = Object.fromEntries(
+    ["open_materials", ...(spec.instructorColumns ?? [])].map((name) => [name, null]),
+  );
+  const allowed = ({ isInstructor }: ArrivalStep<Tables>, row: Row): Row =>
+    isInstructor ? row : { ...row, ...unset };
   if ("isPortableContent" in spec)
     return {
       name: `${name}_settings`,
@@ -80,7 +87,7 @@ export function portableActivity<Tables, Row extends ActivityRow>(
       max: 1,
       owners: [name],
       ownerOf: ({ row }) => row.id,
-      complete: (step, { row }) => completeActivity(step, row, table),
+      complete: (step, { row }) => completeActivity(step, allowed(step, row), table),
     };
   const { parent, max, needsInstructor, isSingle } = spec;
   const parent_id = parent === undefined ? reset(null) : z.string();
@@ -96,7 +103,12 @@ export function portableActivity<Tables, Row extends ActivityRow>(
       const isHeldBack = !step.mayPublish && parent === undefined;
       const hidden = canBeDraft(kindOf(step.slices, row)) ? { published: false } : { posted: false };
       // The import puts it at the end of its module afterward.
-      const chosen = { ...row, module_id: null, ...(isHeldBack && hidden), ...(!step.keepsDates && noDates) };
+      const chosen = {
+        ...allowed(step, row),
+        module_id: null,
+        ...(isHeldBack && hidden),
+        ...(!step.keepsDates && noDates),
+      };
       return { row: (await spec.adapt?.(step, chosen)) ?? chosen };
     },
   };

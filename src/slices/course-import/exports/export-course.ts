@@ -2,7 +2,7 @@ import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, archiveEntriesMax } from "#kernel/files/archive.ts";
-import { courseIdField, courseName, isCourseStaff } from "#slices/courses/api.ts";
+import { courseIdField, courseName, isCourseStaff, loadCourseAccess, manages } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { listItems } from "./list-items.ts";
 
@@ -20,8 +20,9 @@ export const exportCourse = operation({
   output: Archive,
   policy: isCourseStaff,
   refusals: { export_too_large: "failed_precondition" },
-  async handle({ input: { courseId }, db, slices, now }) {
-    const items = await listItems(db, slices, courseId);
+  async handle({ input: { courseId }, db, slices, now, actor }) {
+    const isInstructor = manages(await loadCourseAccess(db, actor, courseId));
+    const items = await listItems(db, slices, { courseId, isInstructor });
     const course = await courseName(db, courseId);
     const { writeCartridge } = await import("./write-cartridge.ts");
     const entries = writeCartridge({ courseId, title: course.title }, items, exactTime(now));

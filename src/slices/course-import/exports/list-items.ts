@@ -27,24 +27,30 @@ type ListedItem = PortableItem & {
   readonly rows: CarriedRow[];
 };
 
-/** Everything to export. A detail whose item isn't exported is left out with it. */
+/**
+ * Everything to export. A detail whose item isn't exported is left out with it. Only instructors get rows, as only they
+ * can copy a course: rows have solutions, and what belongs to every section.
+ */
 export async function listItems(
   db: Database,
   slices: readonly Slice[],
-  courseId: string,
+  { courseId, isInstructor }: { readonly courseId: string; readonly isInstructor: boolean },
 ): Promise<ExportedItem[]> {
   const listed = await gather(portableContent.of(slices), async ({ kind, list }) =>
     ((await list?.(db as never, courseId)) ?? []).map((item): ListedItem => ({ ...item, kind, rows: [] })),
   );
   const items = new Map(listed.map((item) => [item.id, item]));
   const details: (CarriedRow & { readonly id: string | null; readonly ownerId: string })[] = [];
-  for (const [name, part] of travelingParts(slices)) {
+  const parts = travelingParts(isInstructor ? slices : []);
+  const forNamedStudents: string[] = [];
+  for (const [name, part] of parts) {
     const { portable } = part;
     for (const stored of await part.read({ db: db as never, courseId })) {
       if (portable.isExported?.(stored as never) === false) continue;
       const row: JsonObject = carriedOf(part, stored);
       const id = part.idOf(row as never);
       if ("ownerOf" in portable) {
+        if (portable.isForNamedStudents?.(row)) forNamedStudents.push(portable.ownerOf(row));
         details.push({ part: name, row, id, ownerId: portable.ownerOf(row) });
         continue;
       }
@@ -55,15 +61,23 @@ export async function listItems(
       item.rows.push({ part: name, row });
     }
   }
+  // Work arrives assigned to no one, but an announcement to a student is a message about them.
+  for (const id of forNamedStudents) {
+    const portable = parts.get(items.get(id)?.kind ?? "")?.portable;
+    if (portable !== undefined && "hasNoDrafts" in portable) items.delete(id);
+  }
   const ownerIds = new Map(details.map(({ id, ownerId }) => [id, ownerId]));
   for (const { part, row, ownerId } of details)
     (items.get(ownerId) ?? items.get(ownerIds.get(ownerId) ?? ownerId))?.rows.push({ part, row });
 
   const positions = await activityPositions(db, courseId);
   const withImages = await courseImageExporter(db, courseId);
+  // The other school has another address, so links within the course lose theirs.
+  const ownAddress = new RegExp(`(?<=\\]\\()https?://[^/\\s)]+(?=/courses/${courseId})`, "g");
   return [...items.values()].map((item) => {
     const position = positions.get(item.id);
-    const { text, images } = withImages(JSON.stringify(item.rows).replaceAll(courseId, anyCourseId));
+    const json = JSON.stringify(item.rows).replaceAll(ownAddress, "").replaceAll(courseId, anyCourseId);
+    const { text, images } = withImages(json);
     return {
       ...item,
       order: item.order ?? position?.order,

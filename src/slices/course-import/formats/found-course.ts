@@ -178,7 +178,9 @@ export class FoundCourse {
       ["page", "link", "tool_link", "scorm_package"].includes(kind);
     this.#addModule("Other materials", [...this.#items.values()].filter(needsPlace));
     this.#addModule("Files", this.#wantedFiles());
-    const rank = ({ kind }: FoundItem) => addedFirst.toReversed().indexOf(kind);
+    // A sheet would be open until the exam that withholds it exists.
+    const rank = ({ kind }: FoundItem) =>
+      kind === "problem_sheet" ? -2 : addedFirst.toReversed().indexOf(kind);
     return [...this.#items.values()].sort(
       (one, other) => rank(other) - rank(one) || (one.position ?? 0) - (other.position ?? 0),
     );

@@ -1,7 +1,7 @@
 /** Checks the rows that an item of a package has. Nothing in them is trusted, because anyone can write the file. */
 import { uuidPattern } from "#base/ids.ts";
 import type { JsonObject } from "#base/json.ts";
-import { type CarriedRow, filesIn, type TravelingPart } from "../carried-rows.ts";
+import { anyCourseId, type CarriedRow, filesIn, type TravelingPart } from "../carried-rows.ts";
 import { keyOfId } from "../formats/found-item.ts";
 import { itemRowsLengthMax, itemRowsMax } from "../schema.ts";
 import type { ReceivedItem, ReceivedPackage } from "./receive-package.ts";
@@ -18,11 +18,14 @@ export interface CheckedRows {
 /** A row that can't be imported. The message is a sentence for the preview. */
 class UnusableRow extends Error {}
 
-/** Keeps the rows that fit their part's schema and limits, belong to this item, and only name files of the package. */
+/**
+ * Keeps the rows that fit their part's schema and limits, belong to this item, and only name files of the package.
+ * `keys` are those of all its items.
+ */
 export function checkRows(
   item: ReceivedItem,
   parts: ReadonlyMap<string, TravelingPart>,
-  files: ReceivedPackage["files"],
+  { files, keys }: Pick<ReceivedPackage, "files"> & { readonly keys: ReadonlySet<string> },
 ): CheckedRows {
   const rows: CarriedRow[] = [];
   const detailIds = new Set<string>();
@@ -37,6 +40,7 @@ export function checkRows(
     const id = idOf(row as never);
     const isItem = (other: string) => uuidPattern.test(other) && keyOfId(other) === item.key;
     const foreign = new UnusableRow("It has settings that belong to something else.");
+    if (id === anyCourseId) throw foreign;
     if (!("ownerOf" in portable)) {
       if (portable.name !== item.kind || (id !== null && !(isItem(id) && isFirst))) throw foreign;
       return;
@@ -47,6 +51,9 @@ export function checkRows(
         ? isItem(ownerId) || detailIds.has(ownerId)
         : isItem(ownerId) && portable.owners.includes(item.kind);
     if (!isOwn) throw foreign;
+    const requiredId = portable.requiredIdOf?.(row);
+    if (requiredId !== undefined && !keys.has(keyOfId(requiredId)))
+      throw new UnusableRow("It opens after something that isn't in the package.");
     if (id === null || portable.complete !== undefined) return;
     if (!uuidPattern.test(id) || isItem(id) || detailIds.has(id)) throw foreign;
     detailIds.add(id);

@@ -31,12 +31,13 @@ export function contentKinds(slices: readonly Slice[]): ReadonlyMap<string, Port
 /** The step for a part. `knownIds` are those of its rows' ids that name something in the course. */
 export function arrivalStep<Tables>(
   step: ImportStep<Tables>,
-  { knownIds = new Set<string | null>(), mayPublish = false, keepsDates = true } = {},
+  { knownIds = new Set<string | null>(), isInstructor = false, mayPublish = false, keepsDates = true } = {},
 ): ArrivalStep<never> {
   const same = <Value>(value: Value) => value;
   return {
     ...(step as unknown as ImportStep<never>),
     by: changedBy(step.actor),
+    isInstructor,
     mayPublish,
     keepsDates,
     newIdOf: same,

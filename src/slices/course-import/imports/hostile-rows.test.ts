@@ -8,6 +8,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
+import { anyCourseId } from "../carried-rows.ts";
 import type { OwnItem } from "../formats/cartridge/own-format.ts";
 import { keyOfId } from "../formats/found-item.ts";
 import type { CourseImportLine } from "../schema.ts";
@@ -72,6 +73,14 @@ function attack(items: OwnItem[]): void {
     parent_id: victimId,
   });
   addSurvey("Takes an id", { id: victimId });
+  items.push({
+    ...survey,
+    key: keyOfId(anyCourseId),
+    title: "Takes the course's id",
+    rows: [
+      { part: "survey", row: { row: { ...surveyRow, id: anyCourseId, title: "Takes the course's id" } } },
+    ],
+  });
   addSurvey("Changes its kind", { kind: "quiz" });
   addSurvey("Has a wrong value", { grade_release: "sometimes" });
   const file = { file_name: "a.txt", media_type: "text/plain", bytes: 6, sha256: secretHash, added_at: 0 };
@@ -161,7 +170,7 @@ test("knowing the hash of a file in the school doesn't bring it into the course"
 });
 
 test("an item is refused if its own row doesn't fit", () => {
-  for (const title of ["Takes an id", "Changes its kind", "Has a wrong value"]) {
+  for (const title of ["Takes an id", "Takes the course's id", "Changes its kind", "Has a wrong value"]) {
     assert.equal(lineOf(title).outcome, "refused", title);
     assert.equal(importedWork(title), undefined, title);
   }

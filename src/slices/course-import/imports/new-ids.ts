@@ -13,9 +13,15 @@ const textOrAddress = /\s|^https?:\/\/|\]\(/;
 
 /**
  * Returns a function that gives an item's rows their ids in this course. `checked` has the rows of all items by key,
- * also of those that are refused or that the course already has.
+ * also of those that are refused or that the course already has. `madeHere` are the keys of those that it has without an
+ * import, such as a group set of the same name. Their details have other ids, so a row that names one loses it.
  */
-export function withNewIds(courseId: string, targets: Targets, checked: ReadonlyMap<string, CheckedRows>) {
+export function withNewIds(
+  courseId: string,
+  targets: Targets,
+  checked: ReadonlyMap<string, CheckedRows>,
+  madeHere: ReadonlySet<string>,
+) {
   const ownerKeys = new Map(
     [...checked].flatMap(([key, { detailIds }]) => [...detailIds].map((id) => [id, key] as const)),
   );
@@ -30,7 +36,8 @@ export function withNewIds(courseId: string, targets: Targets, checked: Readonly
       if (id === anyCourseId) return courseId;
       const isItem = !detailIds.has(id) && checked.has(keyOfId(id));
       const ownerKey = isItem ? keyOfId(id) : detailIds.has(id) ? key : ownerKeys.get(id);
-      const owner = ownerKey === undefined ? undefined : targets.get(ownerKey);
+      const owner =
+        ownerKey === undefined || (!isItem && madeHere.has(ownerKey)) ? undefined : targets.get(ownerKey);
       if (owner === undefined) {
         if (isInText) return id;
         hasLost ||= ownerKey !== undefined;

@@ -19,9 +19,10 @@ export async function checkAllRows(
   const parts = travelingParts(services.slices);
   const present = new Map<string, Awaited<ReturnType<typeof loadPresent>>>();
   const checked = new Map<string, CheckedRows>();
+  const keys = new Set(items.map(({ key }) => key));
   for (const item of items) {
     if (item.rows.length > 0) await nextTurn();
-    const own = checkRows(item, parts, files);
+    const own = checkRows(item, parts, { files, keys });
     checked.set(item.key, own);
     const part = parts.get(item.kind);
     if (part === undefined || item.earlier !== undefined || item.isRefused) continue;
@@ -39,8 +40,14 @@ export async function checkAllRows(
 }
 
 /** Returns a function that plans the rows of a new item, and adds what it loses to `notes`. */
-export function rowPlanner(courseId: string, targets: Targets, checked: ReadonlyMap<string, CheckedRows>) {
-  const renamed = withNewIds(courseId, targets, checked);
+export function rowPlanner(
+  courseId: string,
+  targets: Targets,
+  items: readonly ReceivedItem[],
+  checked: ReadonlyMap<string, CheckedRows>,
+) {
+  const madeHere = new Set(items.flatMap(({ key, earlier }) => (earlier?.fingerprint === null ? key : [])));
+  const renamed = withNewIds(courseId, targets, checked, madeHere);
   return ({ key }: ReceivedItem, notes: string[]): PlannedRows | null => {
     const own = checked.get(key);
     if (own === undefined || own.rows.length + own.problems.length === 0) return null;

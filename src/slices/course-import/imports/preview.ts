@@ -40,7 +40,7 @@ export async function previewCourse(context: Context): Promise<readonly string[]
     }),
   );
 
-  const planRows = rowPlanner(row.course_id, targets, checkedRows);
+  const planRows = rowPlanner(row.course_id, targets, items, checkedRows);
   const categoriesOfEarlier = new Set(items.map(({ earlier, column }) => earlier && column?.categoryKey));
 
   function lineOf(found: ReceivedItem): NewLine<CourseImportLinesTable> {

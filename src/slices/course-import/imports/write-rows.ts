@@ -31,7 +31,12 @@ export async function prepareRows(step: Step, { line, choices, skippedIds }: Arr
   const knownIds = new Set(mentioned.flatMap(([id, itemId]) => (skippedIds.has(itemId) ? [] : id)));
   const hasLost = allowed.length < planned.rows.length || knownIds.size < mentioned.length;
   const mayPublish = !choices.as_drafts && !planned.isIncomplete && !hasLost;
-  const arrival = arrivalStep(step, { knownIds, mayPublish, keepsDates: !choices.without_dates });
+  const arrival = arrivalStep(step, {
+    knownIds,
+    isInstructor,
+    mayPublish,
+    keepsDates: !choices.without_dates,
+  });
 
   /** Throws a `Refusal` before anything is written, if the item is a row itself and the course can't take it. */
   async function write({ images }: PortableItem): Promise<string[]> {

@@ -37,6 +37,7 @@ export const assignedRows = coursePartFor<CoursesTables>()({
     max: 1,
     owners: "any",
     ownerOf: (row) => row.id,
+    isForNamedStudents: (row) => !row.everyoneElse && row.assignees.length === 0,
     adapt({ keepsDates }, row) {
       if (keepsDates) return row;
       const assignees = row.assignees.map((each) => ({

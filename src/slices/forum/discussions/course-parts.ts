@@ -5,6 +5,7 @@ import { copyChoice } from "#contributions/course-setup.ts";
 import type { CopySource } from "#kernel/declare/course-life.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { requireUnchanged } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
 import { activitiesByIds, deletedIdsIn } from "#slices/activities/api.ts";
 import { threadFiles } from "../attachments/attachments.ts";
@@ -65,6 +66,7 @@ const settings = part({
     titleOf: () => "Forum settings",
     path: ({ courseId }) => `/courses/${courseId}/forum`,
     async remove({ tx, courseId }) {
+      requireUnchanged(await settingsRow(tx, courseId));
       await tx.deleteFrom("forum_settings").where("course_id", "=", courseId).execute();
     },
   },

@@ -3,10 +3,12 @@
 import { emptyPortableItem, portableKindFor } from "#contributions/portable.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { deletedIdsIn } from "#slices/activities/api.ts";
 import { courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
 import { threadFiles } from "../attachments/attachments.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { discussionStarted, threadChanged } from "../events.ts";
+import { gradedAs } from "../policy.ts";
 import { bodyLengthMax } from "../schema.ts";
 import { threadSubject } from "../subjects.ts";
 import type { ForumTables } from "../tables.ts";
@@ -50,6 +52,13 @@ export const portableDiscussions = portableKindFor<ForumTables>()({
       .executeTakeFirst();
     if (row === undefined) return;
     if (row.reply_count > 0) throw new Refusal("failed_precondition", "People have replied to it.");
+    const ballots = tx
+      .selectFrom("forum_ballots")
+      .select("id")
+      .where("course_id", "=", courseId)
+      .where("post_id", "=", threadId);
+    if (await ballots.limit(1).executeTakeFirst())
+      throw new Refusal("failed_precondition", "People have voted in its poll.");
     await threadFiles.drop(step, { thread_id: threadId });
     await tx.deleteFrom("thread_revisions").where("thread_id", "=", threadId).execute();
     await tx.deleteFrom("threads").where("id", "=", threadId).execute();
@@ -58,12 +67,17 @@ export const portableDiscussions = portableKindFor<ForumTables>()({
   existing: (db, courseId) => byStaff(db, courseId).select("id").execute(),
   async list(db, courseId) {
     const withImages = await courseImageExporter(db, courseId);
-    return (await byStaff(db, courseId).selectAll().execute()).map((row) => ({
-      ...emptyPortableItem,
-      id: row.id,
-      title: row.title,
-      ...withImages(row.body),
-      isPublished: row.visibility === "class",
-    }));
+    // A graded discussion is in the trash with its assignment.
+    const deletedIds = await deletedIdsIn(db, courseId);
+    const rows = await byStaff(db, courseId).selectAll().execute();
+    return rows
+      .filter((row) => !deletedIds.includes(gradedAs(row) ?? ""))
+      .map((row) => ({
+        ...emptyPortableItem,
+        id: row.id,
+        title: row.title,
+        ...withImages(row.body),
+        isPublished: row.visibility === "class",
+      }));
   },
 });

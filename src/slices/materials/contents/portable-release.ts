@@ -56,6 +56,7 @@ export const portablePrerequisites: PortablePart<MaterialsTables, Prerequisite, 
   owners: materialKinds,
   ownerOf: (row) => row.material_id,
   nameOf: (row) => row.required_id,
+  requiredIdOf: (row) => row.required_id,
 };
 
 type Group = MaterialsTables["material_groups"];

@@ -46,6 +46,17 @@ eachCourse("being active", used, (built) => {
       await call("student", "scorm.saveScormAttempt", { packageId, part: 0, values });
     }));
 
+  test("replying in the forum counts", () =>
+    assertCounts(async (courseId) => {
+      const discussion = { courseId, title: "Tides", body: "Why two a day?" };
+      const { threadId } = await call<{ threadId: string }>(
+        "instructor",
+        "forum.startDiscussion",
+        discussion,
+      );
+      await call("student", "forum.replyToThread", { threadId, body: "The Moon." });
+    }));
+
   test("attending a class counts, and being marked absent doesn't", () =>
     assertCounts(async () => {
       const { student, classmate } = built().people;

@@ -5,6 +5,7 @@ import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { requireUnchanged } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { courseRow, idField, onlyStaff } from "#slices/courses/api.ts";
 import { courseAnswerChanged } from "../events.ts";
@@ -96,6 +97,9 @@ export const copiedAnswers = coursePartFor<TutorTables>()({
     titleOf: (row) => row.question,
     path: ({ courseId, id }) => `/courses/${courseId}/tutor/answers/${id}`,
     async remove({ tx, emit, courseId }, id) {
+      requireUnchanged(
+        await tx.selectFrom("course_answers").select("version").where("id", "=", id).executeTakeFirst(),
+      );
       await tx.deleteFrom("course_answers").where("id", "=", id).execute();
       emit(courseAnswerChanged, { courseAnswerId: id, courseId });
     },

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { requireUnchanged } from "#kernel/imports/portable-part.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { SwitchName } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
@@ -22,6 +23,8 @@ export const copiedRules = coursePartFor<TutorTables>()({
     titleOf: () => "Tutor rules",
     path: ({ courseId }) => `/courses/${courseId}/tutor/rules`,
     async remove({ tx, courseId }) {
+      const rules = tx.selectFrom("tutor_course_rules").select("version").where("course_id", "=", courseId);
+      requireUnchanged(await rules.executeTakeFirst());
       await tx.deleteFrom("tutor_course_rules").where("course_id", "=", courseId).execute();
     },
   },

@@ -20,8 +20,8 @@ import { exportedFile, importsInto } from "#slices/course-import/testing/imports
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { toolAt } from "#slices/lti/fixtures.ts";
-import { fillEveryPart } from "./matrix/every-part.ts";
-import { buildMatrixSchool, type MatrixSchool } from "./matrix-school.ts";
+import { buildMatrixSchool, type MatrixSchool } from "../matrix-school.ts";
+import { fillEveryPart } from "./every-part.ts";
 
 const slices: readonly Slice[] = product;
 type Rows = Map<string, JsonObject[]>;
@@ -145,7 +145,7 @@ test("the course has something for every part, and the file has all of them", as
   const missing = (await countsOf(from, sourceId))
     .map(([{ name }]) => name)
     .filter((name) => !exported.has(name));
-  assert.deepEqual(missing, [], "Add an example in matrix/every-part.ts.");
+  assert.deepEqual(missing, [], "Add an example in every-part.ts.");
 });
 
 test("the file names no one, and has none of the school's secrets", async () => {

@@ -9,7 +9,7 @@ import type { BuiltPerson } from "#slices/identity/fixtures.ts";
 import { sampleManifest } from "#slices/scorm/fixtures.ts";
 import type { MatrixSchool } from "../matrix-school.ts";
 
-const demoFile = (path: string) =>
+export const demoFile = (path: string) =>
   readFileSync(new URL(`../../../src/app/demo/content/${path}`, import.meta.url));
 
 export async function fillEveryPart(
