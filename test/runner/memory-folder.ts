@@ -6,7 +6,7 @@ const sharedMemory = "/dev/shm";
 const freeBytesMin = 4e9;
 
 /** Gives the processes that this one starts a temporary folder in memory, if Linux has room for one and no other is set. */
-export function useTemporaryFolderInMemory(): void {
+export function keepTemporaryFilesInMemory(): void {
   if (process.env.TMPDIR !== undefined || !existsSync(sharedMemory)) return;
   const { bavail, bsize } = statfsSync(sharedMemory);
   if (bavail * bsize < freeBytesMin) return;

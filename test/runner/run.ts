@@ -14,7 +14,7 @@ import { findBrowser, noBrowser } from "../../web/test/browser.ts";
 import { root } from "../architecture/imports.ts";
 import { repeatLabel } from "../ci/steps.ts";
 import { inBatches, runBatch } from "./batches.ts";
-import { useTemporaryFolderInMemory } from "./memory-folder.ts";
+import { keepTemporaryFilesInMemory } from "./memory-folder.ts";
 import { Report, say } from "./report.ts";
 import {
   fastBudgetCpuSeconds,
@@ -51,7 +51,7 @@ if (isFastTier) say("Running the fast tests. For all of them, use: npm run test:
 // A few named files start what they need themselves.
 const postgres = isByTier ? await serverForTests() : null;
 if (postgres !== null) process.env.LYCEUM_TEST_DATABASE_URL = postgres.url;
-if (isFastTier) useTemporaryFolderInMemory();
+if (isFastTier) keepTemporaryFilesInMemory();
 // The fast tests do without the demo's courses.
 let demo = isByTier && !isFastTier ? null : Promise.resolve();
 const failed = await runBatches(batches);
