@@ -73,14 +73,17 @@ eachCourse("the monitor of an exam", [materialsSlice, questionBankSlice, quizzes
       );
     const proctor = await join("instructor");
     await kernel.settle();
-    const { position } = kernel.store.status();
+    // On PostgreSQL, the store's position also moves when another test writes to the same server.
+    let changes = 0;
+    const stopCounting = kernel.store.onChange(() => changes++);
     const student = await join("student");
     await proctor.until(() => proctor.me.onlineIds.length > 0);
     assert.deepEqual([proctor.me.onlineIds, student.me ?? null], [[people.student.id], null]);
     assert.equal((await join("classmate")).ended?.code, "forbidden");
     student.close();
     await proctor.until(() => proctor.me.onlineIds.length === 0);
-    assert.equal(kernel.store.status().position, position);
+    stopCounting();
+    assert.equal(changes, 0);
     proctor.close();
   });
 
