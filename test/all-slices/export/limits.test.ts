@@ -113,7 +113,7 @@ test("a material whose lock names something that didn't arrive is a draft, and i
   for (const title of ["After the notes", "For one team"]) {
     assert.equal((await lineOf(title)).outcome, "degraded", title);
     const material = await teach("materials.getMaterial", { materialId: await idOf(title) });
-    assert.partialDeepStrictEqual(material, { published: false }, title);
+    assert.partialDeepStrictEqual(material, { state: "draft" }, title);
   }
 });
 
