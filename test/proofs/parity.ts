@@ -14,13 +14,14 @@ import type { Outcome } from "./parity/transport.ts";
 import type { ProofOptions } from "./run.ts";
 
 export async function prove(options: ProofOptions): Promise<void> {
-  const schools = await openSchools();
-  try {
-    // Files come first, because the other operations end by deleting what the school has.
-    await compareFiles(schools, options);
-    await compareAnswers(schools, options);
-  } finally {
-    for (const school of schools) await school.close();
+  // Each part gets new schools, because the unfinished uploads that files leave behind differ by transport.
+  for (const compare of [compareAnswers, compareFiles]) {
+    const schools = await openSchools();
+    try {
+      await compare(schools, options);
+    } finally {
+      for (const school of schools) await school.close();
+    }
   }
 }
 
