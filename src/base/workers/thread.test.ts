@@ -21,3 +21,26 @@ test("calls fail when their thread is stopped or crashes, and the next call star
   assert.equal(thread.hasAnswered(), false);
   assert.equal(await thread.call("double", 1), 2);
 });
+
+test("a released thread serves one later caller, and tells the earlier one nothing", async () => {
+  const progress: string[] = [];
+  const threadOf = (name: string) =>
+    createThread<SampleFunctions>(program, { onProgress: () => progress.push(name) });
+  await using first = threadOf("first");
+  await using second = threadOf("second");
+  const id = await first.call("id");
+  await first.release();
+  assert.equal(first.isRunning(), false);
+  assert.equal(await second.call("id"), id);
+  assert.notEqual(await first.call("id"), id);
+  await first.end();
+  assert.equal(await second.call("double", 2), 4);
+  assert.deepEqual(progress, ["second"]);
+});
+
+test("a thread that is released in the middle of a call is stopped", async () => {
+  await using thread = createThread<SampleFunctions>(program);
+  const id = await thread.call("id");
+  await Promise.all([assert.rejects(thread.call("spin"), ThreadEnded), thread.release()]);
+  assert.notEqual(await thread.call("id"), id);
+});

@@ -1,6 +1,7 @@
 /** Calls functions that run in a worker thread. `process.ts` is for work that must not share this process. */
 import { parentPort, Worker } from "node:worker_threads";
-import { present } from "../assert.ts";
+import { assert, present } from "../assert.ts";
+import { keepSpare, takeSpare } from "./spare-workers.ts";
 
 /** What a thread offers. Arguments and results must survive a structured clone. */
 export type ThreadFunctions<Functions> = Record<keyof Functions, (...args: never[]) => unknown>;
@@ -19,6 +20,11 @@ export interface Thread<Functions extends ThreadFunctions<Functions>> {
   hasAnswered(): boolean;
   /** Stops the thread, even in the middle of a call. The next call starts a new one. */
   end(): Promise<void>;
+  /**
+   * Like `end`, but an idle thread is left to whoever calls the same program in the next seconds. Only for a program
+   * that has no `data`, and that holds nothing of this caller's any longer.
+   */
+  release(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
 
@@ -65,7 +71,7 @@ export function createThread<Functions extends ThreadFunctions<Functions>>(
 
   function start(): Worker {
     const resourceLimits = heapMebibytesMax === undefined ? {} : { maxOldGenerationSizeMb: heapMebibytesMax };
-    const worker = new Worker(program, { workerData: data, resourceLimits });
+    const worker = takeSpare(program) ?? new Worker(program, { workerData: data, resourceLimits });
     worker.on("message", (reply: Reply) => {
       if (worker !== current) return;
       if ("progress" in reply) return onProgress?.(reply.progress);
@@ -88,6 +94,13 @@ export function createThread<Functions extends ThreadFunctions<Functions>>(
     await ending.terminate();
   }
 
+  async function release(): Promise<void> {
+    assert(data === undefined, "a thread with data can't serve anyone else");
+    if (current === null || waiting.size > 0) return end();
+    keepSpare(program, current);
+    forget(current);
+  }
+
   return {
     async call(name, ...args): Promise<never> {
       current ??= start();
@@ -101,6 +114,7 @@ export function createThread<Functions extends ThreadFunctions<Functions>>(
     isRunning: () => current !== null,
     hasAnswered: () => hasAnswered,
     end,
+    release,
     [Symbol.asyncDispose]: end,
   };
 }

@@ -144,7 +144,7 @@ export function createCrawler({ outbound, contactUrl, takeTurn, signal }: Crawle
       if (read === null) throw new FetchFailure("not_a_page");
       return { ...read, outage };
     },
-    [Symbol.asyncDispose]: thread.end,
+    [Symbol.asyncDispose]: thread.release,
   };
 }
 

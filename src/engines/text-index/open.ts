@@ -46,6 +46,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
   });
   let throwingAway: Promise<void> | null = null;
   let timesThrownAway = 0;
+  let isSearching = false;
   let closed = false;
 
   const writer = indexThread<IndexWriter>({ file, does: "writes" });
@@ -61,7 +62,10 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
     return limiter.take(currentCaller(), async () => {
       // The index is empty until it has been rebuilt, so a search that was waiting would wrongly find nothing.
       if (timesThrownAway !== before) throw beingBuiltAgain();
-      return guarded(() => answer(name, values));
+      isSearching = true;
+      return guarded(() => answer(name, values)).finally(() => {
+        isSearching = false;
+      });
     });
   };
 
@@ -178,15 +182,16 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
       if (closed) return;
       closed = true;
       await throwingAway;
-      await reader.end();
       try {
-        if (writer.isRunning()) await writer.call("close", []);
+        // A running search is stopped, so that it delays no stop of the node.
+        await (isSearching ? reader.end() : reader.close());
+        await writer.close();
       } catch (error) {
         // The index can be rebuilt, so this delays no stop. The next start continues without the broken file.
         if (error instanceof BrokenFile) await throwAway();
         else if (!(error instanceof Unavailable)) throw error;
       } finally {
-        await writer.end();
+        await Promise.all([reader.end(), writer.end()]);
       }
     },
   };
@@ -221,12 +226,19 @@ function failed(error: IndexError | ThreadEnded): Error {
 
 /** A thread that has answered has opened its file. */
 function indexThread<Side extends Calls>(task: ThreadTask) {
-  const thread = createThread<IndexFunctions>(new URL("./thread.ts", import.meta.url), { data: task });
+  const thread = createThread<IndexFunctions>(new URL("./thread.ts", import.meta.url));
+  const run = (name: string, values: readonly unknown[]) =>
+    thread.call("run", task, name, values).catch((error) => {
+      throw failed(error);
+    });
   return {
     ...thread,
     call: <Name extends keyof Side & string>(name: Name, values: Parameters<Side[Name]>) =>
-      thread.call("run", name, values).catch((error) => {
-        throw failed(error);
-      }) as Promise<ReturnType<Side[Name]>>,
+      run(name, values) as Promise<ReturnType<Side[Name]>>,
+    /** Closes the file. The thread can then serve another index. */
+    async close(): Promise<void> {
+      if (thread.isRunning()) await run("close", []);
+      await thread.release();
+    },
   };
 }

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { present } from "#base/assert.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
+import { takeSpare } from "#base/workers/spare-workers.ts";
 import { Unavailable } from "../errors.ts";
 import { indexFileName } from "./index-file.ts";
 import { openTextIndex } from "./open.ts";
@@ -314,6 +315,9 @@ test("a search's time only begins once its thread has started", async (t) => {
   const index = openTextIndex({ folder: await folderFor(t), clock: { ...systemClock, after } });
   t.after(() => index.close());
   await index.startOver(1);
+  // Earlier tests have left threads that are running already.
+  const program = new URL("./thread.ts", import.meta.url);
+  for (let spare = takeSpare(program); spare !== null; spare = takeSpare(program)) await spare.terminate();
   process.once("worker", (worker) => worker.once("online", () => events.push("thread")));
   await index.search(ask("moon"));
   assert.deepEqual(events, ["thread", "timer"]);

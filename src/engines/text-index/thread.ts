@@ -2,7 +2,6 @@
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { workerData } from "node:worker_threads";
 import { present } from "#base/assert.ts";
 import { serveThread } from "#base/workers/thread.ts";
 import { type FileFailure, fileFailureOf } from "./file-failures.ts";
@@ -10,7 +9,7 @@ import { removeIndexFile } from "./index-file.ts";
 import { createIndexReader } from "./index-reader.ts";
 import { createIndexWriter } from "./index-writer.ts";
 
-/** Sent to the thread when it starts. */
+/** Sent with every call. It only changes after `close`, when the thread serves another index. */
 export interface ThreadTask {
   readonly file: string;
   readonly does: "writes" | "reads";
@@ -24,14 +23,15 @@ export interface IndexError extends Error {
 
 type Calls = Readonly<Record<string, (...values: readonly unknown[]) => unknown>>;
 
-const { file, does } = workerData as ThreadTask;
 let calls: Calls | null = null;
 
-function run(name: string, values: readonly unknown[]): unknown {
+function run({ file, does }: ThreadTask, name: string, values: readonly unknown[]): unknown {
   try {
     // Opened in a call, so that errors are reported like all others. The next call tries again.
-    calls ??= (does === "writes" ? openWriter() : openReader()) as unknown as Calls;
-    return present(calls[name], `the index has a call ${name}`)(...values);
+    calls ??= (does === "writes" ? openWriter(file) : openReader(file)) as unknown as Calls;
+    const result = present(calls[name], `the index has a call ${name}`)(...values);
+    if (name === "close") calls = null;
+    return result;
   } catch (error) {
     const failure = error instanceof NotAnIndex ? "broken" : fileFailureOf(error);
     throw Object.assign(new Error(String(error)), { failure }) satisfies IndexError;
@@ -46,12 +46,12 @@ serveThread(functions);
 /** SQLite can read the file, but it doesn't have the tables of an index. */
 class NotAnIndex extends Error {}
 
-function openReader() {
+function openReader(file: string) {
   return opened(new DatabaseSync(file, { readOnly: true, timeout: 1_000 }), createIndexReader);
 }
 
 /** Deletes an unreadable file. Everything in it can be rebuilt. */
-function openWriter() {
+function openWriter(file: string) {
   mkdirSync(dirname(file), { recursive: true });
   const open = () => opened(new DatabaseSync(file, { timeout: 5_000 }), createIndexWriter);
   try {

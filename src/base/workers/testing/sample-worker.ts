@@ -1,4 +1,5 @@
 /** A thread for tests. */
+import { threadId } from "node:worker_threads";
 import { reportProgress, serveThread } from "../thread.ts";
 
 const functions = {
@@ -6,6 +7,7 @@ const functions = {
     reportProgress(1);
     return value * 2;
   },
+  id: () => threadId,
   fail() {
     throw Object.assign(new Error("The disk is full."), { code: "ENOSPC", retry() {} });
   },
