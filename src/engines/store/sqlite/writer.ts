@@ -342,7 +342,8 @@ export class Writer {
 
   #schemaChanged(): void {
     this.#generation.forgetStatements();
-    this.#options.schema.changed(this.#generation.connection.database);
+    // Any other connection would have to parse the whole schema again, after each of hundreds of migrations.
+    this.#options.schema.changed(this.#generation.applyConnection.database);
   }
 
   #readState(): void {
