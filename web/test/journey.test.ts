@@ -1,6 +1,6 @@
 /** The main job once, in a real browser against a real server, with files of more than 20 MB. */
 import { after, before, test } from "node:test";
-import { createEmptySchool } from "../../src/app/testing/demo-school.ts";
+import { copyEmptySchool } from "../../src/app/testing/demo-school.ts";
 import { withoutModel } from "../../src/app/testing/environment.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 import { travel } from "./journey.ts";
@@ -8,7 +8,7 @@ import { travel } from "./journey.ts";
 let demo: Demo;
 
 before(async () => {
-  demo = await openDemo(withoutModel, { fill: createEmptySchool });
+  demo = await openDemo(withoutModel, { fill: copyEmptySchool });
 });
 after(() => demo?.close());
 

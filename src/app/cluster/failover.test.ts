@@ -4,13 +4,13 @@ import { test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { OutputOf } from "../client-types.ts";
 import { startDemoCluster } from "../testing/demo-cluster.ts";
-import { createEmptySchool } from "../testing/demo-school.ts";
+import { copyEmptySchool } from "../testing/demo-school.ts";
 import { schoolClient } from "./school-client.ts";
 
 const term = "Winter 2030";
 
 test("when the leader is killed, the other two nodes carry on, and no command is lost or done twice", async (t) => {
-  const { nodes, adminToken } = await startDemoCluster(t, createEmptySchool);
+  const { nodes, adminToken } = await startDemoCluster(t, copyEmptySchool);
   const ask = schoolClient(nodes.map(({ child }) => child.url) as [string, ...string[]], adminToken);
   const view = (await ask("cluster.getCluster", {})) as OutputOf<"cluster.getCluster">;
   const leaderId = view.nodes.find(({ isLeader }) => isLeader)?.id;

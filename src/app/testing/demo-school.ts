@@ -21,6 +21,7 @@ export const demoPassword = "seven quiet otters";
 /** Tells the processes of a test run where the shared demo school is. */
 const madeForRun = "LYCEUM_TEST_DEMO_SCHOOL";
 let made: Promise<string> | null = null;
+let madeEmpty: Promise<string> | null = null;
 
 /** Copies a data folder with the demo school to `data`, which must not exist yet. */
 export async function copyDemoSchool(data: string): Promise<void> {
@@ -40,17 +41,21 @@ export async function demoSchoolForRun(): Promise<void> {
   process.env[madeForRun] = await makeDemoSchool();
 }
 
-async function makeDemoSchool(): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-made-"));
-  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  const data = join(folder, "data");
-  await createSchool(data, (kernel) => seedDemoSchool(kernel, demoPassword));
-  return data;
+function makeDemoSchool(): Promise<string> {
+  return makeSchool((kernel) => seedDemoSchool(kernel, demoPassword));
 }
 
-/** Creates a school with the demo's admin, an instructor and a student, but no courses. That takes a fraction of the time, and nodes have nothing to index. */
-export function createEmptySchool(data: string): Promise<void> {
-  return createSchool(data, async (kernel) => {
+/**
+ * Like `copyDemoSchool`, for a school with the demo's admin, an instructor and a student, but no courses. Creating that
+ * takes a fraction of the time, and nodes have nothing to index.
+ */
+export async function copyEmptySchool(data: string): Promise<void> {
+  madeEmpty ??= makeEmptySchool();
+  await cp(await madeEmpty, data, { recursive: true });
+}
+
+function makeEmptySchool(): Promise<string> {
+  return makeSchool(async (kernel) => {
     const caller = new DemoCaller(kernel, demoPassword);
     await setUpSchool(caller);
     await caller.signIn(people.rowan.email);
@@ -62,10 +67,15 @@ export function createEmptySchool(data: string): Promise<void> {
   });
 }
 
-async function createSchool(data: string, seed: (kernel: Kernel) => Promise<void>): Promise<void> {
+/** Returns the school's data folder, which is deleted when this process ends. */
+async function makeSchool(seed: (kernel: Kernel) => Promise<void>): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-demo-made-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const data = join(folder, "data");
   const flags = { data, "http-port": "0", "grpc-port": "0" };
   const { config } = readConfig({ flags, environment: withoutModel, file: null });
   const node = await openNode({ config, log: () => {}, webRoot: null });
   await seed(node.kernel);
   await node.close();
+  return data;
 }

@@ -8,8 +8,11 @@ import type { Migration, Store } from "../port.ts";
 import { openSqliteStore } from "../sqlite/open.ts";
 import { isPartOf, partsOf, type SchemaParts } from "./schema-parts.ts";
 
-/** Filling, copying and scanning log files of the usual size takes longer than most tests. */
-const limits = { segmentBytes: 1 << 19 };
+/**
+ * Filling, copying and scanning log files of the usual size takes longer than most tests. So does starting a thread for
+ * checkpoints, so the store makes them between its batches.
+ */
+const limits = { segmentBytes: 1 << 19, walWorkerBytes: Number.POSITIVE_INFINITY };
 
 interface Template {
   readonly folder: string;
