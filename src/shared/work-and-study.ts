@@ -130,16 +130,16 @@ const partlyExported = {
   live_class_notes:
     "The notes of live classes, because they quote students, and links to meetings, because students still have them.",
   archived_question:
-    "Archived questions. A quiz that asks one arrives as a draft without it, and a game is left out.",
-  unknown_tool: "External tools that the other school hasn't registered. The others arrive as drafts.",
+    "Archived questions, and games that ask one. A quiz that asks one arrives as a draft without it.",
+  unknown_tool: "Links to external tools that the other school hasn't registered.",
   chosen_people:
-    "Who grades what, who is in a section or group, and which students work is assigned to. Announcements and live classes for named students are left out whole.",
+    "Who grades what, who is in a section or group, and which students work is assigned to. Announcements, discussions and live classes for named students are left out whole.",
   staff_discussion: "The files and polls of discussions that only staff can see.",
   grading_notes: "Your notes and reference answers for grading with AI.",
   assistants:
-    "If a teaching assistant exports the course: everything but its modules, materials, assignments, questions, quizzes, discussions and tools.",
+    "Whatever only instructors can copy, if a teaching assistant exports the course. That file only has modules, materials, assignments, questions, quizzes, discussions and tools, all as drafts.",
   course_settings:
-    "The course's title, description, time zone and language. The course that you import into keeps its own.",
+    "The course's title, description, time zone, language and place in the catalog. The course that you import into keeps its own.",
 } as const;
 
 type Kinds = typeof workAndStudy;

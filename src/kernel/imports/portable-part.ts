@@ -50,6 +50,8 @@ export interface PortableItems<Tables, Row, Carried> extends PortableRows<Tables
   path?(address: { readonly courseId: string; readonly id: string }): string;
   /** Set if students see it as soon as it exists. It's skipped if it has to arrive as a draft. */
   readonly hasNoDrafts?: true;
+  /** Set if it belongs to its day, like an announcement. It's skipped if the import removes the dates. */
+  readonly needsDates?: true;
   /** Undoes the import. To keep it, for example with students' work, throw a `Refusal` before writing anything. */
   remove(step: ArrivalStep<Tables>, id: string): Promise<void>;
 }
@@ -61,7 +63,7 @@ export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tabl
   ownerOf(row: Carried): string;
   /** The id of an item without which this row would no longer keep students out. If the file lacks it, the owner is a draft. */
   requiredIdOf?(row: Carried): string;
-  /** Whether this row says that its owner is only for some students by name. An owner that can't be a draft is then not exported. */
+  /** Whether this row says that its owner is only for some students by name. A discussion, or an owner that can't be a draft, is then not exported. */
   isForNamedStudents?(row: Carried): boolean;
   /** Runs after undoing has removed the item, for rows whose files would stay otherwise. */
   remove?(step: ArrivalStep<Tables>, ownerId: string): Promise<void>;

@@ -46,6 +46,7 @@ const eventRows = coursePartFor<CalendarTables>()({
     ),
     max: eventsMax,
     hasNoDrafts: true,
+    needsDates: true,
     titleOf: (row) => row.title,
     path: () => "/calendar",
     async remove({ tx, now, emit, courseId }, id) {

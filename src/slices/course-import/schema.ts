@@ -66,7 +66,16 @@ export const CourseImport = z
     refused: z.int(),
     present: z.int().meta({ description: "How many the course already has, from an earlier import." }),
     kinds: z
-      .array(z.object({ kind: ContentKind, count: z.int() }).meta({ id: "CourseImportKindCount" }))
+      .array(
+        z
+          .object({
+            kind: ContentKind,
+            count: z.int(),
+            hasNoDrafts: z.boolean().optional().meta({ description: "If true, `asDrafts` skips these." }),
+            needsDates: z.boolean().optional().meta({ description: "If true, `withoutDates` skips these." }),
+          })
+          .meta({ id: "CourseImportKindCount" }),
+      )
       .meta({ description: "What applying it adds." }),
     hasStudents: z.boolean().meta({ description: "Whether anyone would be notified of what is published." }),
     added: z.int(),

@@ -19,6 +19,9 @@ import {
 import type { GradesTables } from "./tables.ts";
 import { courseLife, coursePart, gradesTables } from "./tables.ts";
 
+const isSameLetter = (one: z.output<typeof Letter>, other: z.output<typeof Letter>) =>
+  one.from === other.from || one.letter.trim() === other.letter.trim();
+
 /** Another scheme would change the totals of what the course has. */
 async function requireEmptyGradebook({ tx, courseId }: ArrivalStep<GradesTables>): Promise<void> {
   if ((await activitiesIn(tx, [courseId])).some(({ graded }) => graded))
@@ -40,7 +43,11 @@ const schemes = coursePart({
       missing: MissingPolicy,
       letters: z
         .array(z.object({ letter: Letter.shape.letter, from: z.int().min(0).max(10_000) }))
-        .max(charactersMax),
+        .max(charactersMax)
+        .refine(
+          (all) => all.every((one, at) => all.findIndex((other) => isSameLetter(one, other)) === at),
+          "Two of its letters are the same, or start at the same percentage.",
+        ),
       late_days: lateDaysField,
       late_days_each: lateDaysEachField,
     }),

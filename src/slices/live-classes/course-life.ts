@@ -49,6 +49,7 @@ const scheduledClasses = part({
       ),
     max: classesMax,
     hasNoDrafts: true,
+    needsDates: true,
     titleOf: (row) => row.title,
     path: classSubject.path,
     async remove(step, classId) {

@@ -13,6 +13,7 @@ const surveys = activityPartFor<SurveysTables>()({
   portable: {
     max: surveysMax,
     columns: rowSchema(surveysTables.surveys, { description: descriptionField, questions: questionsField }),
+    adapt: async (_step, row) => (row.questions.length > 0 ? row : { ...row, published: false }),
   },
 });
 

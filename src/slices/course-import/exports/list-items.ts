@@ -29,7 +29,8 @@ type ListedItem = PortableItem & {
 
 /**
  * Everything to export. A detail whose item isn't exported is left out with it. Only instructors get rows, as only they
- * can copy a course: rows have solutions, and what belongs to every section.
+ * can copy a course: rows have solutions, and what belongs to every section. Rows also say who may see an item and
+ * when, so without them everything is a draft.
  */
 export async function listItems(
   db: Database,
@@ -41,17 +42,18 @@ export async function listItems(
   );
   const items = new Map(listed.map((item) => [item.id, item]));
   const details: (CarriedRow & { readonly id: string | null; readonly ownerId: string })[] = [];
-  const parts = travelingParts(isInstructor ? slices : []);
+  const parts = travelingParts(slices);
   const forNamedStudents: string[] = [];
   for (const [name, part] of parts) {
     const { portable } = part;
+    if (!isInstructor && !("isForNamedStudents" in portable)) continue;
     for (const stored of await part.read({ db: db as never, courseId })) {
       if (portable.isExported?.(stored as never) === false) continue;
       const row: JsonObject = carriedOf(part, stored);
       const id = part.idOf(row as never);
       if ("ownerOf" in portable) {
         if (portable.isForNamedStudents?.(row)) forNamedStudents.push(portable.ownerOf(row));
-        details.push({ part: name, row, id, ownerId: portable.ownerOf(row) });
+        if (isInstructor) details.push({ part: name, row, id, ownerId: portable.ownerOf(row) });
         continue;
       }
       // Settings have no id, so their key is made from their name.
@@ -61,10 +63,10 @@ export async function listItems(
       item.rows.push({ part: name, row });
     }
   }
-  // Work arrives assigned to no one, but an announcement to a student is a message about them.
+  // Work arrives assigned to no one, but an announcement to a student or a discussion with one is about them.
   for (const id of forNamedStudents) {
-    const portable = parts.get(items.get(id)?.kind ?? "")?.portable;
-    if (portable !== undefined && "hasNoDrafts" in portable) items.delete(id);
+    const kind = items.get(id)?.kind ?? "";
+    if (kind === "discussion" || "hasNoDrafts" in (parts.get(kind)?.portable ?? {})) items.delete(id);
   }
   const ownerIds = new Map(details.map(({ id, ownerId }) => [id, ownerId]));
   for (const { part, row, ownerId } of details)
@@ -80,6 +82,7 @@ export async function listItems(
     const { text, images } = withImages(json);
     return {
       ...item,
+      isPublished: item.isPublished && isInstructor,
       order: item.order ?? position?.order,
       moduleId: item.moduleId ?? (position?.moduleId || null),
       images: [...new Map([...item.images, ...images].map((image) => [image.sha256, image])).values()],

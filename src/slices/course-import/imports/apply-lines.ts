@@ -42,10 +42,18 @@ export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line
     }
     return results;
   },
-  advance: (row, position, done) => ({
-    applied_to: position,
-    added: row.added + done.filter(({ status }) => status === "added").length,
-  }),
+  advance(row, position, done) {
+    // The preview counted a skipped line as degraded if it has notes, and otherwise as exact.
+    const skipped = done.filter((line) => line.skipped !== null);
+    const withNotes = skipped.filter(({ notes }) => notes.length > 0).length;
+    return {
+      applied_to: position,
+      added: row.added + done.length - skipped.length,
+      exact: row.exact - (skipped.length - withNotes),
+      degraded: row.degraded - withNotes,
+      refused: row.refused + skipped.length,
+    };
+  },
   // Parts send no events for their rows.
   finish: (step, row) => announceImportedContent(step, row.course_id),
 };
@@ -108,7 +116,7 @@ async function addLine(
     await kind.add(step as never, item);
     notes.push(...((await rows?.write(item)) ?? []));
   });
-  if (notAdded !== null) return { skipped: notAdded };
+  if (notAdded !== null) return { outcome: "refused", skipped: notAdded };
   await tx
     .insertInto("imported_items")
     .values({ id: `${courseId}:${key}`, course_id: courseId, item_id: item.id, fingerprint })

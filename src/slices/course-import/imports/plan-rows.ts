@@ -1,5 +1,6 @@
 /** Decides for the preview what becomes of the rows of a package's items. */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { kindsOf } from "#slices/activities/api.ts";
 import { travelingParts } from "../carried-rows.ts";
 import type { PlannedRows } from "../stored-values.ts";
 import { type CheckedRows, checkRows } from "./check-rows.ts";
@@ -41,21 +42,35 @@ export async function checkAllRows(
 
 /** Returns a function that plans the rows of a new item, and adds what it loses to `notes`. */
 export function rowPlanner(
-  courseId: string,
+  { row, services }: Context,
   targets: Targets,
   items: readonly ReceivedItem[],
   checked: ReadonlyMap<string, CheckedRows>,
 ) {
   const madeHere = new Set(items.flatMap(({ key, earlier }) => (earlier?.fingerprint === null ? key : [])));
-  const renamed = withNewIds(courseId, targets, checked, madeHere);
-  return ({ key }: ReceivedItem, notes: string[]): PlannedRows | null => {
+  const renamed = withNewIds(row.course_id, targets, checked, madeHere);
+  // What the course already has stays as it is, so it isn't linked to new items, even if the package says so.
+  const unlinkedTitles = new Map(
+    items.flatMap(({ key, earlier, title }) => {
+      const own = earlier && checked.get(key);
+      return Object.values(own ? renamed(key, own).itemIds : {}).map((id) => [id, title] as const);
+    }),
+  );
+  const kindsOfWork = kindsOf(services.slices);
+  return ({ key, kind }: ReceivedItem, notes: string[]): PlannedRows | null => {
     const own = checked.get(key);
     if (own === undefined || own.rows.length + own.problems.length === 0) return null;
     const { hasLost, ...planned } = renamed(key, own);
     // What is missing may have kept students out.
     const isIncomplete = hasLost || own.problems.length > 0;
     if (isIncomplete) notes.push(incompleteNote, ...own.problems);
-    return { ...planned, isIncomplete };
+    // For example, a problem sheet that isn't linked to its homework would show the solutions.
+    const unlinked = kindsOfWork.has(kind) ? unlinkedTitles.get(targets.get(key)?.id ?? "") : undefined;
+    if (unlinked !== undefined)
+      notes.push(
+        `It's a draft, because “${unlinked}” is already in the course and isn't linked to it as in the original.`,
+      );
+    return { ...planned, isIncomplete: isIncomplete || unlinked !== undefined };
   };
 }
 

@@ -6,6 +6,7 @@ import { UnreadableFile } from "#engines/documents/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { NewLine } from "#kernel/imports/spec.ts";
+import { travelingParts } from "../carried-rows.ts";
 import { ContentKind } from "../schema.ts";
 import type { PlannedItem } from "../stored-values.ts";
 import type { CourseImportLinesTable } from "../tables.ts";
@@ -40,7 +41,7 @@ export async function previewCourse(context: Context): Promise<readonly string[]
     }),
   );
 
-  const planRows = rowPlanner(row.course_id, targets, items, checkedRows);
+  const planRows = rowPlanner(context, targets, items, checkedRows);
   const categoriesOfEarlier = new Set(items.map(({ earlier, column }) => earlier && column?.categoryKey));
 
   function lineOf(found: ReceivedItem): NewLine<CourseImportLinesTable> {
@@ -96,10 +97,16 @@ export async function previewCourse(context: Context): Promise<readonly string[]
     }
     await save(lines);
   }
-  const counts = ContentKind.options.map((kind) => ({
-    kind,
-    count: items.filter((each) => isNew(each) && each.kind === kind).length,
-  }));
+  const parts = travelingParts(services.slices);
+  const counts = ContentKind.options.map((kind) => {
+    const portable = parts.get(kind)?.portable ?? {};
+    return {
+      kind,
+      count: items.filter((each) => isNew(each) && each.kind === kind).length,
+      ...("hasNoDrafts" in portable && { hasNoDrafts: true }),
+      ...("needsDates" in portable && { needsDates: true }),
+    };
+  });
   await save([], {
     present: items.filter(({ earlier }) => earlier !== undefined).length,
     kinds: counts.filter(({ count }) => count > 0),

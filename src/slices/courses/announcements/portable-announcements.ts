@@ -25,6 +25,7 @@ export const portableAnnouncements: PortablePart<CoursesTables, AnnouncementRow,
   }),
   max: announcementsMax,
   hasNoDrafts: true,
+  needsDates: true,
   titleOf: (row) => row.title,
   path: announcementSubject.path,
   async remove({ tx, now, emit, courseId }, id) {

@@ -4,6 +4,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import type { CoursesTables } from "../tables.ts";
+import { areInOrder } from "./checks.ts";
 import { assignToOf, insertAssignTo } from "./save-assign-to.ts";
 import { AssignTo, assigneesMax } from "./schema.ts";
 import { assignTables } from "./tables.ts";
@@ -33,7 +34,8 @@ export const assignedRows = coursePartFor<CoursesTables>()({
           new Set(assignees.flatMap(({ kind, id }) => (kind === "section" ? id : []))).size ===
           assignees.length,
         "It can only be assigned to sections, and to each only once.",
-      ),
+      )
+      .refine(({ assignees }) => assignees.every(areInOrder), "The dates of a section are out of order."),
     max: 1,
     owners: "any",
     ownerOf: (row) => row.id,

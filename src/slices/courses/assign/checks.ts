@@ -79,12 +79,16 @@ export async function requireDates(
     );
     if (field !== undefined)
       throw invalidField("assignTo", `Sections and students can't have their own ${field} here.`);
-    const { opensAt, dueAt, closesAt } = decideDates(activity, [own]);
-    if ((opensAt ?? 0) < (dueAt ?? closesAt ?? Infinity) && (dueAt ?? 0) <= (closesAt ?? Infinity)) continue;
+    if (areInOrder(decideDates(activity, [own]))) continue;
     const name = (await assigneeNames(tx, courseId, assignTo)).get(own.id) ?? own.id;
     throw invalidField(
       "assignTo",
       `The dates for “${name}” are out of order. It must open first and close last.`,
     );
   }
+}
+
+/** Whether it opens first and closes last. */
+export function areInOrder({ opensAt, dueAt, closesAt }: Dates): boolean {
+  return (opensAt ?? 0) < (dueAt ?? closesAt ?? Infinity) && (dueAt ?? 0) <= (closesAt ?? Infinity);
 }

@@ -27,6 +27,12 @@ export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<ty
   max: 1,
   owners: materialKinds,
   ownerOf: (row) => row.id,
+  adapt({ keepsDates }, row) {
+    if (keepsDates) return row;
+    // Its date may have kept solutions back until after an exam, which is now open again.
+    const published = row.published && row.available_from === null;
+    return { ...row, published, publish_at: null, available_from: null, available_until: null };
+  },
   async complete({ tx, now, mayPublish }, { id, available_from, available_until, ...row }) {
     const published = row.published && mayPublish;
     const publishAt = mayPublish ? row.publish_at : null;

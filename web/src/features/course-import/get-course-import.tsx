@@ -86,10 +86,10 @@ function Decide({ one }: Props) {
   // In a running course, students would get a notification for each item.
   const [asDrafts, setAsDrafts] = useState(hasStudents);
   const [withoutDates, setWithoutDates] = useState(false);
-  const count = kinds.reduce((sum, each) => sum + each.count, 0);
-  const list = new Intl.ListFormat(locale).format(
-    kinds.map((each) => text(`course-import.count.${each.kind}`, { count: each.count })),
-  );
+  const skipped = kinds.filter((each) => (asDrafts && each.hasNoDrafts) || (withoutDates && each.needsDates));
+  const added = kinds.filter((each) => !skipped.includes(each));
+  const count = added.reduce((sum, each) => sum + each.count, 0);
+  const list = listOf(added);
   return (
     <ImportPreview
       apply={["course-import.applyCourseImport", { importId, asDrafts, withoutDates }]}
@@ -105,20 +105,30 @@ function Decide({ one }: Props) {
             : text("import.counts", { exact, degraded, refused })}
         </p>
       </div>
-      {count > 0 && (
+      {kinds.length > 0 && (
         <div className="stack-tight">
           <Checkbox isSelected={asDrafts} onChange={setAsDrafts}>
             {text("course-import.asDrafts")}
           </Checkbox>
-          {kinds.some(({ kind }) => datedKinds.includes(kind)) && (
+          {kinds.some(({ kind, needsDates }) => needsDates || datedKinds.includes(kind)) && (
             <Checkbox isSelected={withoutDates} onChange={setWithoutDates}>
               {text("course-import.withoutDates")}
             </Checkbox>
+          )}
+          {withoutDates && !asDrafts && <p className="soft">{text("course-import.withoutDatesEffect")}</p>}
+          {skipped.length > 0 && (
+            <Notice tone="warm">{text("course-import.skips", { list: listOf(skipped) })}</Notice>
           )}
           {hasStudents && !asDrafts && <Notice tone="warm">{text("course-import.notifies")}</Notice>}
         </div>
       )}
     </ImportPreview>
+  );
+}
+
+function listOf(kinds: Props["one"]["kinds"]): string {
+  return new Intl.ListFormat(locale).format(
+    kinds.map(({ kind, count }) => text(`course-import.count.${kind}`, { count })),
   );
 }
 

@@ -34,6 +34,7 @@ export function CourseImportsPage() {
             <ImportUpload accept={accepted} hint={text("course-import.dropHint")} onUploaded={start} />
             <details className="prose import-help">
               <summary>{text("course-import.how")}</summary>
+              <p>{text("course-import.howLyceum")}</p>
               <p>{text("course-import.howCanvas")}</p>
               <p>{text("course-import.howMoodle")}</p>
               <p>{text("course-import.howOthers")}</p>
@@ -58,9 +59,11 @@ function Export({ courseId }: { readonly courseId: string }) {
       <p className="soft prose">{text("course-import.exportLead")}</p>
       <details className="prose import-help">
         <summary>{text("course-import.leftOutTitle")}</summary>
-        {leftOutOfExport.map(([name]) => (
-          <p key={name}>{text(`course-import.leftOut.${name}`)}</p>
-        ))}
+        <ul>
+          {leftOutOfExport.map(([name]) => (
+            <li key={name}>{text(`course-import.leftOut.${name}`)}</li>
+          ))}
+        </ul>
       </details>
       <div className="row">
         <Button icon="download" isPending={download.isPending} onPress={() => download.mutate()}>

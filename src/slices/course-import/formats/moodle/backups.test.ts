@@ -134,3 +134,18 @@ test("a question that was deleted or a draft isn't drawn, but a quiz that names 
     assert.deepEqual(titled("The quiz")?.notes, []);
   }
 });
+
+test("a quiz keeps the attempt that counts, which Moodle numbers from 1", async () => {
+  // The constants in Moodle's mod/quiz/lib.php, from QUIZ_GRADEHIGHEST to QUIZ_ATTEMPTLAST.
+  for (const [number, gradeMethod] of Object.entries({
+    1: "highest",
+    2: "average",
+    3: "first",
+    4: "latest",
+  })) {
+    const { titled } = await read(
+      edited("quiz/quiz.xml", "<quiz>", `<quiz><grademethod>${number}</grademethod>`),
+    );
+    assert.partialDeepStrictEqual(titled("The quiz")?.settings, { gradeMethod });
+  }
+});

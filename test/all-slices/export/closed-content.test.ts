@@ -1,0 +1,151 @@
+/** What students couldn't see in the original stays closed, whoever exports it and however it's imported. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import type { OwnItem } from "#slices/course-import/formats/cartridge/own-format.ts";
+import type { CourseImportLine } from "#slices/course-import/schema.ts";
+import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
+import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { demoFile } from "./every-part.ts";
+
+type Ids = Record<`${"course" | "section" | "material" | "assignment" | "sheet"}Id`, string>;
+
+let built: BuiltCourse;
+let courseCount = 0;
+before(async () => {
+  built = await buildCourse(await openTestKernel({ slices }));
+});
+after(() => built.test.close());
+
+async function teach<Output = Ids>(name: string, input: JsonObject): Promise<Output> {
+  const output = await built.test.must<Output>(built.people.instructor.token, name, input);
+  await built.test.kernel.settle();
+  return output;
+}
+
+async function newCourse(): Promise<string> {
+  const course = { code: `NEW-${++courseCount}`, term: "Autumn 2026", title: "New", published: true };
+  const { courseId } = await teach("courses.createCourse", course);
+  const { student, assistant } = built.people;
+  await teach("courses.enrollPerson", { courseId, email: student.email, role: "student" });
+  await teach("courses.enrollPerson", { courseId, email: assistant.email, role: "teaching_assistant" });
+  return courseId;
+}
+
+const exportOf = (courseId: string, who: Persona = "instructor", change?: (items: OwnItem[]) => void) =>
+  exportedFile(built.test, built.people[who].token, courseId, change);
+
+async function importInto(courseId: string, file: Buffer, choices: JsonObject = {}) {
+  const imports = importsInto({ ...built, course: { courseId } });
+  const report = await imports.apply(await imports.preview(file), choices);
+  const { items } = await teach<{ items: CourseImportLine[] }>("course-import.listCourseImportLines", {
+    importId: report.importId,
+  });
+  return { report, lineOf: (title: string) => items.find((line) => line.title === title) };
+}
+
+async function titlesForStudent(courseId: string, name: string): Promise<string[]> {
+  type Listed = { items: { title: string }[] };
+  const { items } = await built.test.must<Listed>(built.people.student.token, name, { courseId });
+  return items.map(({ title }) => title);
+}
+
+const addAssignment = (courseId: string, title: string, more: JsonObject = {}) =>
+  teach("assignments.createAssignment", {
+    courseId,
+    title,
+    pointsMax: 10,
+    dueAt: built.test.clock.now() + dayMs,
+    published: true,
+    ...more,
+  });
+
+test("what is only for one student reaches no one else, and a discussion with them isn't exported", async () => {
+  const courseId = await newCourse();
+  const assignTo = { everyoneElse: false, assignees: [{ kind: "student", id: built.people.student.id }] };
+  await addAssignment(courseId, "Make-up exam", { assignTo });
+  await teach("forum.startDiscussion", { courseId, title: "Your case", body: "Let's talk.", assignTo });
+  for (const who of ["instructor", "assistant"] as const) {
+    const targetId = await newCourse();
+    const { lineOf } = await importInto(targetId, await exportOf(courseId, who));
+    assert.equal(lineOf("Make-up exam")?.status, "added", who);
+    assert.equal(lineOf("Your case"), undefined, who);
+    assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), [], who);
+  }
+});
+
+test("removing the dates opens no solutions that were scheduled for after an exam", async () => {
+  const courseId = await newCourse();
+  const later = built.test.clock.now() + hourMs;
+  await teach("courses.postAnnouncement", { courseId, title: "The key", body: "It's B.", publishAt: later });
+  const page = { courseId, title: "Solutions", text: "It's B.", published: true };
+  const { materialId } = await teach("materials.createPage", page);
+  await teach("materials.setMaterialRelease", { materialId, version: 1, availableFrom: later });
+  const file = await exportOf(courseId);
+  built.test.clock.advance(2 * hourMs);
+
+  const targetId = await newCourse();
+  const { report, lineOf } = await importInto(targetId, file, { withoutDates: true });
+  assert.deepEqual(await titlesForStudent(targetId, "courses.listAnnouncements"), []);
+  assert.equal(lineOf("The key")?.outcome, "refused");
+  assert.deepEqual([report.refused, report.exact + report.degraded], [1, report.added]);
+  assert.partialDeepStrictEqual(report.kinds, [{ kind: "announcement", needsDates: true }]);
+  const arrived = { materialId: lineOf("Solutions")?.path?.split("/").at(-1) ?? "" };
+  assert.partialDeepStrictEqual(await teach("materials.getMaterial", arrived), { state: "draft" });
+});
+
+test("homework that is imported again is a draft, because its problem sheet no longer withholds the solutions", async () => {
+  const courseId = await newCourse();
+  const owner = `person:${built.people.instructor.id}`;
+  const uploadId = await built.test.upload(owner, "Sheet.pdf", demoFile("motion/problems.pdf"));
+  const { sheetId } = await teach("problems.uploadSheet", { courseId, uploadId });
+  const { assignmentId: activityId } = await addAssignment(courseId, "Homework");
+  type Sheet = { version: number; title: string; marks: JsonObject[] };
+  const { version, title, marks } = await teach<Sheet>("problems.getSheet", { sheetId });
+  await teach("problems.saveSheet", { sheetId, version, title, marks, isConfirmed: true, activityId });
+  const file = await exportOf(courseId);
+
+  const targetId = await newCourse();
+  const first = await importInto(targetId, file);
+  assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), ["Homework"]);
+  const firstId = first.lineOf("Homework")?.path?.split("/").at(-1) ?? "";
+  await teach("activities.deleteActivity", { activityId: firstId });
+  const { lineOf } = await importInto(targetId, file);
+  assert.match(String(lineOf("Homework")?.notes), /It's a draft, because .* isn't linked to it/);
+  assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), []);
+});
+
+test("a package can't have letters, a section's dates or a survey that the operations refuse", async () => {
+  const courseId = await newCourse();
+  const now = built.test.clock.now();
+  const scheme = {
+    courseId,
+    version: 1,
+    method: "points",
+    missing: "zero",
+    showsTotal: true,
+    categories: [],
+  };
+  await teach("grades.updateGradingScheme", { ...scheme, letters: [{ letter: "A", from: 90 }] });
+  await teach("surveys.createSurvey", { courseId, title: "Feedback", isAnonymous: true });
+  const { sectionId: id } = await teach("courses.createSection", { courseId, name: "Evening" });
+  const section = { kind: "section", id, dueAt: now + 2 * dayMs };
+  await addAssignment(courseId, "Essay", { assignTo: { everyoneElse: true, assignees: [section] } });
+  const file = await exportOf(courseId, "instructor", (items) => {
+    for (const { part, row } of items.flatMap(({ rows }) => rows)) {
+      if (part === "grading_scheme") row.letters = ["A", "B"].map((letter) => ({ letter, from: 9_000 }));
+      if (part === "survey") Object.assign(row.row ?? {}, { published: true });
+      if (part === "assign_to") row.assignees = [{ ...section, opensAt: now + 3 * dayMs }];
+    }
+  });
+
+  const targetId = await newCourse();
+  const { lineOf } = await importInto(targetId, file);
+  assert.match(String(lineOf("Grading scheme")?.notes), /same percentage/);
+  assert.match(String(lineOf("Essay")?.notes), /out of order/);
+  const surveyId = lineOf("Feedback")?.path?.split("/").at(-1) ?? "";
+  assert.partialDeepStrictEqual(await teach("surveys.getSurvey", { surveyId }), { state: "draft" });
+});
