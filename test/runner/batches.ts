@@ -16,6 +16,10 @@ const usualFilesMin = 24;
 const browserFilesMax = 14;
 /** V8 then collects garbage less often, which saves a quarter of the time to load Lyceum. */
 const roomForGarbage = ["--min-semi-space-size=32", "--no-memory-reducer"];
+/** A test that waits for something that never comes must fail, and not stop the run. A test can set its own limit. */
+const testMsMax = 180_000;
+/** For batches that can have browser tests, system tests or long forms. */
+const longTestMsMax = 900_000;
 /** How `eachEngine` ends the names of its suites. */
 const onPostgres = /\(postgres\)$/;
 /** How the long form of a test ends its title. `tiers.ts` also lists its file among the system tests. */
@@ -59,7 +63,7 @@ await describeFiles(...${JSON.stringify([files, log])});`,
   );
   const events: AsyncIterable<TestEvent> = run({
     files: [program],
-    execArgv: roomForGarbage,
+    execArgv: [...roomForGarbage, `--test-timeout=${postgres === "with" ? longTestMsMax : testMsMax}`],
     // A file without such tests runs no hooks, so a server that it opened while loading stays open.
     ...(postgres === "only" && { testNamePatterns: onPostgres, forceExit: true }),
     ...(postgres === "without" && { testSkipPatterns: [onPostgres, longForm] }),
