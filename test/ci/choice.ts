@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { selectionsByTier, type Tier, testFiles } from "../runner/tiers.ts";
-import { foldersOfProofs, isAbout, platformInBrowser } from "./subjects.ts";
+import { copiesEveryTable, foldersOfProofs, isAbout, platformInBrowser } from "./subjects.ts";
 import { folderIn, foldersUsing, isTestCode, slicesImporting, testCodeUsing } from "./usage.ts";
 
 export type SlowTier = Exclude<Tier, "fast">;
@@ -53,6 +53,7 @@ export const isClusterProof = (name: string) => /^(?:cluster|store|blobs)-/.test
 const underEveryPage = /^src\/(?:shared\/|api\/http\/|app\/(?:demo\/|input-rules|web-build))/;
 /** The code that starts the tests. The lists of tiers aren't, because they change with every new system test. */
 const runsEveryTest = /^test\/(?:runner\/(?!tiers)[\w-]+|ci\/plan)\.ts$/;
+const definesTables = /(?:tables|migrations)\.ts$|\/migrations\//;
 const proofsPerTurn = 2;
 
 const byTier = selectionsByTier(testFiles());
@@ -71,11 +72,11 @@ export const everything: Choice = {
  * deleted files. `turn` counts up from run to run, and decides which of the remaining proofs run.
  */
 export function choiceFor(changed: readonly string[], turn: number): Choice {
+  if (changed.some(canBreakEverything)) return everything;
   const { testCode = [], product = [] } = Object.groupBy(changed, (file) =>
     isTestCode(file) ? "testCode" : "product",
   );
   const byArea = Map.groupBy(product, areaOf);
-  if (byArea.has(undefined) || testCode.some((file) => runsEveryTest.test(file))) return everything;
   const filesIn = (...wanted: Area[]) => wanted.flatMap((area) => byArea.get(area) ?? []);
   const has = (...wanted: Area[]) => filesIn(...wanted).length > 0;
 
@@ -97,6 +98,7 @@ export function choiceFor(changed: readonly string[], turn: number): Choice {
     system: (test) =>
       platform.length > 0 ||
       isAbout(test, slices) ||
+      (code.some((file) => definesTables.test(file)) && copiesEveryTable.includes(test)) ||
       (has("pages") && test === "test/all-slices/explain.test.ts") ||
       (has("contract") && test === "src/app/journeys/journey-grpc.test.ts"),
     browser: (test) =>
@@ -121,6 +123,11 @@ export function choiceFor(changed: readonly string[], turn: number): Choice {
     simulator: isFoundation || testCode.some((file) => file.startsWith("sim/") && !file.endsWith(".test.ts")),
     bench: ["bench/run.ts", "bench/school.ts"].some((file) => withChangedCode.has(file)),
   };
+}
+
+/** Whether a change in this file chooses everything: it starts the tests, or it's in none of the `areas`. */
+export function canBreakEverything(file: string): boolean {
+  return isTestCode(file) ? runsEveryTest.test(file) : areaOf(file) === undefined;
 }
 
 function areaOf(file: string): Area | undefined {

@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { root } from "../architecture/imports.ts";
 import { changedSince, exactCommit, lastPassed, recordFile, recordPassed } from "./changes.ts";
-import { type Choice, choiceFor, everything, proofsInTurn } from "./choice.ts";
+import { type Choice, canBreakEverything, choiceFor, everything, proofsInTurn } from "./choice.ts";
 import { phasesFor } from "./plan.ts";
 import { failuresOf, type Outcome, runSteps, tableOfTimes } from "./steps.ts";
 
@@ -47,6 +47,8 @@ function choose(): Choice {
   const changed = base === null ? null : changedSince(base, root);
   if (changed !== null) {
     console.log(`Files that have changed since ${base}: ${changed.length}`);
+    const reason = changed.find(canBreakEverything);
+    if (reason !== undefined) console.log(`Everything runs, because any test may depend on ${reason}.`);
     return choiceFor(changed, turn);
   }
   if (flags.since !== undefined) refuse(`There is no commit named ${flags.since}.`);

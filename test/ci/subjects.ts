@@ -85,6 +85,12 @@ export const platformInBrowser: readonly string[] = [
   "web/test/tutor.test.ts",
 ];
 
+/** System tests that run whenever the tables of any slice change. */
+export const copiesEveryTable: readonly string[] = [
+  "src/app/commands/restore.test.ts",
+  "src/app/move/move.test.ts",
+];
+
 /** Proofs that run whenever a file in one of these folders changes. Otherwise they wait for their turn. */
 export const foldersOfProofs: Readonly<Record<string, readonly string[]>> = {
   "bad-files": ["src/engines/documents"],
