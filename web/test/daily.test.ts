@@ -5,6 +5,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
+import { dayMs } from "../../src/base/time-units.ts";
 import { beginningOf, say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { goTo, placeLink } from "./navigation/go-to.ts";
@@ -208,4 +209,35 @@ test("a quiz from the bank keeps the order of its questions, and isn't published
   await page.getByRole("alertdialog").getByText("2099").waitFor();
   await press(say("quiz.publish"));
   await page.getByText(say("quiz.publish.done")).waitFor();
+});
+
+test("editing an event keeps what wasn't changed", async () => {
+  const tomorrow = new Date(Date.now() + dayMs).toISOString().slice(0, 10);
+  const page = await demo.openAs("ines", `/calendar?view=agenda&day=${tomorrow}`);
+  const dialog = page.getByRole("dialog");
+  const field = (key: string) => dialog.getByLabel(say(key));
+  const save = async (confirmation: string) => {
+    await field("title").press("Enter");
+    await page.getByText(say(confirmation)).waitFor();
+  };
+  const edit = async (name: string) => {
+    await page
+      .getByRole("button", { name: say("actionsFor", { name }) })
+      .first()
+      .click();
+    await page.getByRole("menuitem", { name: say("edit") }).click();
+  };
+  const typed = { "calendar.place": "The roof", "calendar.note": "Bring a coat." };
+  await page.getByRole("button", { name: say("calendar.add") }).click();
+  await field("title").fill("Night watch");
+  await field("calendar.starts").fill(`${tomorrow}T12:00`);
+  await field("calendar.ends").fill(`${tomorrow}T13:00`);
+  for (const [key, value] of Object.entries(typed)) await field(key).fill(value);
+  await save("calendar.added");
+
+  await edit("Night watch");
+  await field("title").fill("Noon watch");
+  await save("calendar.changed");
+  await edit("Noon watch");
+  for (const [key, value] of Object.entries(typed)) assert.equal(await field(key).inputValue(), value);
 });

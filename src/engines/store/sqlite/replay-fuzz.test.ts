@@ -70,9 +70,15 @@ for (let seed = 1; seed <= seeds; seed++) {
     const replica = new Connection(file, "apply", 64);
     const applier = new Applier(replica);
     const entriesMax = 1 + dice.below(20);
+    const reported: Uint8Array[] = [];
     for (let applied = 0; applied < log.last.index; ) {
-      applied = applier.apply(log.entriesAfter(applied), { entriesMax }).meta.index;
+      const { meta, changesets } = applier.apply(log.entriesAfter(applied), { entriesMax });
+      applied = meta.index;
+      reported.push(...changesets);
     }
+    // Caches and live pages only learn of the changes that are reported.
+    const written = [...log.entriesAfter(0)].filter(({ kind }) => kind === "changeset");
+    assert.equal(reported.length, written.length);
     await log.close();
     assert.equal(readMeta(replica.database).index, index);
     assert.ok(index > rounds / 2, "the commands wrote something");
