@@ -99,11 +99,10 @@ function Decide({ one }: Props) {
     >
       <div className="stack-tight">
         <p>{count > 0 ? text("course-import.adds", { list }) : text("course-import.addsNothing")}</p>
-        <p className="soft">
-          {present > 0
-            ? text("course-import.present", { count: present })
-            : text("import.counts", { exact, degraded, refused })}
-        </p>
+        {present > 0 && <p className="soft">{text("course-import.present", { count: present })}</p>}
+        {present === 0 && skipped.length === 0 && (
+          <p className="soft">{text("import.counts", { exact, degraded, refused })}</p>
+        )}
       </div>
       {kinds.length > 0 && (
         <div className="stack-tight">
