@@ -133,7 +133,7 @@ const partlyExported = {
     "Archived questions, and games that ask one. A quiz that asks one arrives as a draft without it.",
   unknown_tool: "Links to external tools that the other school hasn't registered.",
   chosen_people:
-    "Who grades what, who is in a section or group, and which students work is assigned to. Announcements, discussions and live classes for named students are left out whole.",
+    "Who grades what, who is in a section or group, and which students work is assigned to. Announcements, live classes and ungraded discussions for named students are left out whole.",
   staff_discussion: "The files and polls of discussions that only staff can see.",
   grading_notes: "Your notes and reference answers for grading with AI.",
   assistants:

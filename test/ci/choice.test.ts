@@ -7,7 +7,7 @@ import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { testFiles } from "../runner/tiers.ts";
 import { choiceFor, everything, isClusterProof } from "./choice.ts";
 import { phasesFor } from "./plan.ts";
-import { foldersOfProofs, platformInBrowser, reachedSlices } from "./subjects.ts";
+import { copiesEveryTable, foldersOfProofs, platformInBrowser, reachedSlices } from "./subjects.ts";
 
 /** All that runs for a change besides `check` and the fast tier: files of tests, and names of proofs. */
 function chosenFor(...files: string[]): string[] {
@@ -100,6 +100,11 @@ test("documents, translations and a single test choose next to nothing", () => {
   assert.deepEqual(chosenFor("web/src/features/forum/de/pages.json", "src/app/translations/marks/de.json"), [
     "web/test/navigation/language.test.ts",
   ]);
+});
+
+test("a change in a slice's tables also moves and restores a school", () => {
+  assert(!chosenFor("src/slices/surveys/create-survey.ts").includes("src/app/move/move.test.ts"));
+  for (const test of copiesEveryTable) assert(chosenFor("src/slices/surveys/tables.ts").includes(test), test);
 });
 
 test("a change in the dependencies, in the runner or in an unknown place runs everything", () => {

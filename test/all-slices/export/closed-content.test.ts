@@ -81,9 +81,12 @@ test("removing the dates opens no solutions that were scheduled for after an exa
   const courseId = await newCourse();
   const later = built.test.clock.now() + hourMs;
   await teach("courses.postAnnouncement", { courseId, title: "The key", body: "It's B.", publishAt: later });
-  const page = { courseId, title: "Solutions", text: "It's B.", published: true };
-  const { materialId } = await teach("materials.createPage", page);
-  await teach("materials.setMaterialRelease", { materialId, version: 1, availableFrom: later });
+  const pages = { "From then on": { availableFrom: later }, "Until then": { availableUntil: later } };
+  for (const [title, dates] of Object.entries(pages)) {
+    const page = { courseId, title, text: "It's B.", published: true };
+    const { materialId } = await teach("materials.createPage", page);
+    await teach("materials.setMaterialRelease", { materialId, version: 1, ...dates });
+  }
   const file = await exportOf(courseId);
   built.test.clock.advance(2 * hourMs);
 
@@ -93,8 +96,10 @@ test("removing the dates opens no solutions that were scheduled for after an exa
   assert.equal(lineOf("The key")?.outcome, "refused");
   assert.deepEqual([report.refused, report.exact + report.degraded], [1, report.added]);
   assert.partialDeepStrictEqual(report.kinds, [{ kind: "announcement", needsDates: true }]);
-  const arrived = { materialId: lineOf("Solutions")?.path?.split("/").at(-1) ?? "" };
-  assert.partialDeepStrictEqual(await teach("materials.getMaterial", arrived), { state: "draft" });
+  for (const title of Object.keys(pages)) {
+    const arrived = { materialId: lineOf(title)?.path?.split("/").at(-1) ?? "" };
+    assert.partialDeepStrictEqual(await teach("materials.getMaterial", arrived), { state: "draft" }, title);
+  }
 });
 
 test("homework that is imported again is a draft, because its problem sheet no longer withholds the solutions", async () => {

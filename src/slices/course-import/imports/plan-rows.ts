@@ -68,7 +68,7 @@ export function rowPlanner(
     const unlinked = kindsOfWork.has(kind) ? unlinkedTitles.get(targets.get(key)?.id ?? "") : undefined;
     if (unlinked !== undefined)
       notes.push(
-        `It's a draft, because “${unlinked}” is already in the course and isn't linked to it as in the original.`,
+        `It's a draft, because “${unlinked}” is already in the course and isn't linked to it as in the original. Before you publish it, check that no solutions are open.`,
       );
     return { ...planned, isIncomplete: isIncomplete || unlinked !== undefined };
   };

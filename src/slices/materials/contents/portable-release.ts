@@ -29,8 +29,8 @@ export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<ty
   ownerOf: (row) => row.id,
   adapt({ keepsDates }, row) {
     if (keepsDates) return row;
-    // Its date may have kept solutions back until after an exam, which is now open again.
-    const published = row.published && row.available_from === null;
+    // Its dates may have kept solutions closed during an exam, which is now open again.
+    const published = row.published && row.available_from === null && row.available_until === null;
     return { ...row, published, publish_at: null, available_from: null, available_until: null };
   },
   async complete({ tx, now, mayPublish }, { id, available_from, available_until, ...row }) {
