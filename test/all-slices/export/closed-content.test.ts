@@ -1,4 +1,4 @@
-/** What students couldn't see in the original stays closed, whoever exports it and however it's imported. */
+/** Exporting and importing a course must not show students anything that was hidden from them in the original. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
@@ -102,7 +102,7 @@ test("removing the dates opens no solutions that were scheduled for after an exa
   }
 });
 
-test("homework that is imported again is a draft, because its problem sheet no longer withholds the solutions", async () => {
+test("removing homework and importing it again doesn't open the solutions on its problem sheet", async () => {
   const courseId = await newCourse();
   const owner = `person:${built.people.instructor.id}`;
   const uploadId = await built.test.upload(owner, "Sheet.pdf", demoFile("motion/problems.pdf"));
@@ -120,6 +120,8 @@ test("homework that is imported again is a draft, because its problem sheet no l
   await teach("activities.deleteActivity", { activityId: firstId });
   const { lineOf } = await importInto(targetId, file);
   assert.match(String(lineOf("Homework")?.notes), /It's a draft, because .* isn't linked to it/);
+  const { sheets } = await teach<{ sheets: JsonObject[] }>("problems.listSheets", { courseId: targetId });
+  assert.partialDeepStrictEqual(sheets, [{ withheldFor: ["Homework"], withheld: sheets[0]?.problems }]);
   assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), []);
 });
 

@@ -11,7 +11,13 @@ import { sharedCount, shinglesOf } from "#engines/text-analysis/wording.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { Activity } from "#slices/activities/api.ts";
-import { isTask, loadDatesOfAll, workInCourse, workOpenTo } from "#slices/activities/api.ts";
+import {
+  anyActivitiesById,
+  isTask,
+  loadDatesOfAll,
+  workInCourse,
+  workOpenTo,
+} from "#slices/activities/api.ts";
 import { loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
 import { sheetFiles } from "../sheets/files.ts";
@@ -113,8 +119,15 @@ export async function courseProblems(asking: Asking, courseId: string) {
       .map((row) => row.sheet_id);
     return [{ work, sheetIds, runs: runsOf(await loadText()) }];
   });
+  const chosen = await anyActivitiesById(
+    database,
+    problems.flatMap(({ sheet }) => sheet.activity_id ?? []),
+  );
   return problems.map((problem) => {
     const { sheet } = problem;
+    // Work in the trash can be restored or imported again, so its solutions stay closed.
+    const gradedAs = chosen.get(sheet.activity_id ?? "");
+    if (gradedAs?.graded && gradedAs.deleted_at !== null) return { ...problem, withheldFor: gradedAs.title };
     const asking = tasks.find(({ work, sheetIds, runs }) => {
       if (sheet.activity_id === work.id || sheetIds.includes(sheet.id)) return true;
       const own = runs.size === 0 ? runs : runsOf(problem.text);
