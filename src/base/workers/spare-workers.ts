@@ -1,6 +1,6 @@
 /**
  * Starting a worker and loading its program takes 0.1 to 1 s of CPU, which is often more than its work. So a worker that
- * is no longer needed waits a little for the next one who needs the same program, such as the next crawl in a queue.
+ * is no longer needed is kept for a few seconds, in case the same program is needed again, as for the next crawl.
  */
 import type { Worker } from "node:worker_threads";
 

@@ -21,8 +21,8 @@ export interface Thread<Functions extends ThreadFunctions<Functions>> {
   /** Stops the thread, even in the middle of a call. The next call starts a new one. */
   end(): Promise<void>;
   /**
-   * Like `end`, but an idle thread is left to whoever calls the same program in the next seconds. Only for a program
-   * that has no `data`, and that holds nothing of this caller's any longer.
+   * Keeps an idle thread running for a few seconds, so that another caller of the same program can reuse it. A busy
+   * thread is stopped. Only call this if the thread was started without `data` and has no state left from your calls.
    */
   release(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;

@@ -183,7 +183,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
       closed = true;
       await throwingAway;
       try {
-        // A running search is stopped, so that it delays no stop of the node.
+        // A running search is stopped, so that the node doesn't have to wait for it.
         await (isSearching ? reader.end() : reader.close());
         await writer.close();
       } catch (error) {

@@ -50,7 +50,7 @@ export interface PortableItems<Tables, Row, Carried> extends PortableRows<Tables
   path?(address: { readonly courseId: string; readonly id: string }): string;
   /** Set if students see it as soon as it exists. It's skipped if it has to arrive as a draft. */
   readonly hasNoDrafts?: true;
-  /** Set if it belongs to its day, like an announcement. It's skipped if the import removes the dates. */
+  /** Set if it makes no sense without its date, like an event. It's skipped if the import removes the dates. */
   readonly needsDates?: true;
   /** Undoes the import. To keep it, for example with students' work, throw a `Refusal` before writing anything. */
   remove(step: ArrivalStep<Tables>, id: string): Promise<void>;

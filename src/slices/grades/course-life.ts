@@ -18,9 +18,7 @@ import {
 } from "./schema.ts";
 import type { GradesTables } from "./tables.ts";
 import { courseLife, coursePart, gradesTables } from "./tables.ts";
-
-const isSameLetter = (one: z.output<typeof Letter>, other: z.output<typeof Letter>) =>
-  one.from === other.from || one.letter.trim() === other.letter.trim();
+import { problemOfLetters } from "./update-grading-scheme.ts";
 
 /** Another scheme would change the totals of what the course has. */
 async function requireEmptyGradebook({ tx, courseId }: ArrivalStep<GradesTables>): Promise<void> {
@@ -45,7 +43,7 @@ const schemes = coursePart({
         .array(z.object({ letter: Letter.shape.letter, from: z.int().min(0).max(10_000) }))
         .max(charactersMax)
         .refine(
-          (all) => all.every((one, at) => all.findIndex((other) => isSameLetter(one, other)) === at),
+          (letters) => problemOfLetters(letters) === null,
           "Two of its letters are the same, or start at the same percentage.",
         ),
       late_days: lateDaysField,

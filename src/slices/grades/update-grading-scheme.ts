@@ -124,6 +124,15 @@ function defaultOf(
   return chosen;
 }
 
+/** Why these letters can't be used together, or null if they can. */
+export function problemOfLetters(letters: readonly z.output<typeof Letter>[]): string | null {
+  const froms = letters.map(({ from }) => from);
+  if (new Set(froms).size < froms.length)
+    return "Two letters start at the same percentage. Change one of them.";
+  const names = letters.map(({ letter }) => letter.trim());
+  return new Set(names).size < names.length ? "The same letter is listed twice." : null;
+}
+
 function requireDistinct({
   method,
   letters,
@@ -133,11 +142,8 @@ function requireDistinct({
   readonly letters: readonly z.output<typeof Letter>[];
   readonly categories: readonly z.output<typeof CategoryInput>[];
 }): void {
-  const froms = letters.map(({ from }) => from);
-  if (new Set(froms).size < froms.length)
-    throw invalidField("letters", "Two letters start at the same percentage. Change one of them.");
-  const names = letters.map(({ letter }) => letter.trim());
-  if (new Set(names).size < names.length) throw invalidField("letters", "The same letter is listed twice.");
+  const problem = problemOfLetters(letters);
+  if (problem !== null) throw invalidField("letters", problem);
   const titles = categories.map(({ title }) => title.trim().toLowerCase());
   if (new Set(titles).size < titles.length)
     throw invalidField("categories", "Two categories have the same name. Rename one of them.");

@@ -64,7 +64,7 @@ async function requireRoom(step: ArrivalStep<never>, part: TravelingPart, [row]:
   const refusal = (message: string) => new Refusal("failed_precondition", message);
   if (row === undefined) throw refusal("Only an instructor can import this.");
   if ("needsDates" in portable && !step.keepsDates)
-    throw refusal("It belongs to its date. To add it, import the file again without removing the dates.");
+    throw refusal("It needs a date. To add it, import the file again without removing the dates.");
   if ("hasNoDrafts" in portable && !step.mayPublish)
     throw refusal(
       "It can't be a draft. To add it, import the file again without keeping everything as a draft.",
