@@ -38,6 +38,12 @@ const table: Readonly<Record<string, { runs: readonly string[]; skips: readonly 
     runs: ["test/all-slices/explain.test.ts"],
     skips: [pairs],
   },
+  // The home page shows it.
+  "web/src/features/calendar/coming-up.tsx": { runs: everything.tests.browser, skips: [pairs] },
+  "web/src/features/calendar/event-dialog.tsx": {
+    runs: ["web/test/daily.test.ts"],
+    skips: ["web/test/integrations/admin.test.ts"],
+  },
   "src/api/http/server.ts": { runs: everything.tests.browser, skips: ["simulator"] },
   "src/kernel/reads/dependencies.ts": { runs: ["read-cache", "live-reads"], skips: ["games"] },
   "web/src/ui/button.tsx": { runs: everything.tests.browser, skips: [pairs, "simulator"] },

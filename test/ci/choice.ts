@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { selectionsByTier, type Tier, testFiles } from "../runner/tiers.ts";
 import { copiesEveryTable, foldersOfProofs, isAbout, platformInBrowser } from "./subjects.ts";
-import { folderIn, foldersUsing, isTestCode, slicesImporting, testCodeUsing } from "./usage.ts";
+import { folderIn, foldersUsing, isInFrame, isTestCode, slicesImporting, testCodeUsing } from "./usage.ts";
 
 export type SlowTier = Exclude<Tier, "fast">;
 
@@ -131,6 +131,7 @@ export function canBreakEverything(file: string): boolean {
 }
 
 function areaOf(file: string): Area | undefined {
+  if (isInFrame(file)) return "web";
   return (Object.keys(areas) as Area[]).find((area) =>
     areas[area].some((pattern) => posix.matchesGlob(file, pattern)),
   );

@@ -64,6 +64,24 @@ export function foldersUsing(parent: string, names: readonly string[]): Set<stri
   return withUsers(names, groupedByUsed(uses));
 }
 
+/**
+ * Whether the app's frame or home page shows this file of a feature, or uses it through other files. Nearly every browser
+ * test passes through those. What they load later, such as a route's page, doesn't count.
+ */
+export function isInFrame(file: string): boolean {
+  if (!file.startsWith("web/src/features/")) return false;
+  if (inFrame === undefined) {
+    const found = new Set(filesUnder("web/src/app"));
+    for (const user of found)
+      for (const { to, line } of importsOf(user))
+        if (/^web\/src\/features\/.*(?<!routes)\.tsx?$/.test(to) && !/^import(?:\(| type )/.test(line))
+          found.add(to);
+    inFrame = found;
+  }
+  return inFrame.has(file);
+}
+let inFrame: ReadonlySet<string> | undefined;
+
 /** The slices that import from a module with one of these files. A module is an entry of a layer: `src/kernel/rooms`. */
 export function slicesImporting(files: readonly string[]): string[] {
   if (files.length === 0) return [];
