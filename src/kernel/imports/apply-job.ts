@@ -47,7 +47,8 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
     }
     const { position } = present(done.at(-1), "a step applies at least one line");
     const skipped = row.skipped + done.filter((line) => line.skipped !== null).length;
-    await tables.update(tx, importId, { ...applier.advance(row, position, done), skipped });
+    const advanced = applier.advance(row, position, done, lines.slice(0, done.length));
+    await tables.update(tx, importId, { ...advanced, skipped });
     return position + 1;
   }
 

@@ -19,6 +19,8 @@ export interface ArrivalStep<Tables> extends CopyStep<Tables> {
   readonly mayPublish: boolean;
   /** False if work arrives without its dates. */
   readonly keepsDates: boolean;
+  /** Tells the person who imports how this item differs from the original. */
+  note(sentence: string): void;
 }
 
 interface PortableRows<Tables, Row, Carried> {
@@ -52,6 +54,8 @@ export interface PortableItems<Tables, Row, Carried> extends PortableRows<Tables
   readonly hasNoDrafts?: true;
   /** Set if it makes no sense without its date, like an event. It's skipped if the import removes the dates. */
   readonly needsDates?: true;
+  /** The ids of the items that need it. Undoing keeps it, unless it has removed them all. */
+  usedBy?(step: ArrivalStep<Tables>, id: string): Promise<readonly string[]>;
   /** Undoes the import. To keep it, for example with students' work, throw a `Refusal` before writing anything. */
   remove(step: ArrivalStep<Tables>, id: string): Promise<void>;
 }
@@ -61,6 +65,8 @@ export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tabl
   /** The kinds of items that have such rows. With `any`, they can also belong to another detail. */
   readonly owners: readonly string[] | "any";
   ownerOf(row: Carried): string;
+  /** Set if it has nothing that teaching assistants can't see. Their exports have no other rows. */
+  readonly isForAssistants?: true;
   /** The id of an item without which this row would no longer keep students out. If the file lacks it, the owner is a draft. */
   requiredIdOf?(row: Carried): string;
   /** Whether this row says that its owner is only for some students by name. A discussion, or an owner that can't be a draft, is then not exported. */

@@ -49,8 +49,16 @@ export interface Applier<Tables, Row, Line> {
    * preview. If the step gets too large, it can stop after any line.
    */
   apply(step: Step<Tables>, row: Row, lines: readonly Line[], slices: Contributors): Promise<Partial<Line>[]>;
-  /** What to save with the import after these lines, so that `pending` continues after `position`. */
-  advance(row: Row, position: number, done: readonly Line[]): Partial<OwnColumns<Row>>;
+  /**
+   * What to save with the import after the lines in `done`, so that `pending` continues after `position`. `previewed` has
+   * the same lines as they were before.
+   */
+  advance(
+    row: Row,
+    position: number,
+    done: readonly Line[],
+    previewed: readonly Line[],
+  ): Partial<OwnColumns<Row>>;
   /** Runs once, when all lines are applied. */
   finish?(step: Step<Tables>, row: Row): void;
 }

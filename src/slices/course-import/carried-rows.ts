@@ -16,16 +16,20 @@ export type TravelingPart = CoursePart & { readonly portable: PortablePart };
 /** What rows in a file have instead of their course's id. */
 export const anyCourseId = "00000000-0000-0000-0000-000000000000";
 
-/** The parts whose rows travel, by name, in the order in which they are written. */
+/**
+ * The parts whose rows travel, by name, in the order in which they are written. Details that can belong to anything come
+ * last, because their owner can be a detail of any slice, such as a paper exam's question.
+ */
 export function travelingParts(
   slices: readonly Pick<Slice, "name" | "course">[],
 ): Map<string, TravelingPart> {
+  const rank = ({ portable }: TravelingPart) => Number("owners" in portable && portable.owners === "any");
   return new Map(
     slices
       .flatMap(({ course }) => course?.parts ?? [])
-      .flatMap(({ portable, ...part }) =>
-        typeof portable === "string" ? [] : [[portable.name, { ...part, portable }] as const],
-      ),
+      .flatMap(({ portable, ...part }) => (typeof portable === "string" ? [] : { ...part, portable }))
+      .toSorted((one, other) => rank(one) - rank(other))
+      .map((part) => [part.portable.name, part]),
   );
 }
 

@@ -25,7 +25,7 @@ export {
 export { requireInstructor } from "./access/irreversible.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
 export { everyoneElse, loadAssigned } from "./assign/assigned.ts";
-export { loadIsOwn } from "./assign/checks.ts";
+export { areInOrder, loadIsOwn } from "./assign/checks.ts";
 export { decideDates } from "./assign/dates.ts";
 export { keepGroupWork } from "./assign/keep-work.ts";
 export {

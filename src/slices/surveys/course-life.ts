@@ -1,6 +1,6 @@
 /** Copies and exports surveys with their questions, and never with responses. */
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
-import { rowSchema } from "#kernel/schema/row-schema.ts";
+import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
 import { descriptionField, questionsField, surveysMax } from "./schema.ts";
 import { surveySubject } from "./surveys.ts";
@@ -12,8 +12,15 @@ const surveys = activityPartFor<SurveysTables>()({
   table: "surveys",
   portable: {
     max: surveysMax,
-    columns: rowSchema(surveysTables.surveys, { description: descriptionField, questions: questionsField }),
-    adapt: async (_step, row) => (row.questions.length > 0 ? row : { ...row, published: false }),
+    columns: rowSchema(surveysTables.surveys, {
+      description: descriptionField,
+      questions: questionsField,
+    }).extend({ due_at: reset(null) }),
+    adapt: async (_step, row) => ({
+      ...row,
+      published: row.published && row.questions.length > 0,
+      graded: row.points_max_hundredths > 0,
+    }),
   },
 });
 

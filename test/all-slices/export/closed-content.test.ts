@@ -44,7 +44,7 @@ async function importInto(courseId: string, file: Buffer, choices: JsonObject = 
   const { items } = await teach<{ items: CourseImportLine[] }>("course-import.listCourseImportLines", {
     importId: report.importId,
   });
-  return { report, lineOf: (title: string) => items.find((line) => line.title === title) };
+  return { report, items, lineOf: (title: string) => items.find((line) => line.title === title) };
 }
 
 async function titlesForStudent(courseId: string, name: string): Promise<string[]> {
@@ -99,7 +99,9 @@ test("removing the dates opens no solutions that were scheduled for after an exa
   for (const title of Object.keys(pages)) {
     const arrived = { materialId: lineOf(title)?.path?.split("/").at(-1) ?? "" };
     assert.partialDeepStrictEqual(await teach("materials.getMaterial", arrived), { state: "draft" }, title);
+    assert.equal(lineOf(title)?.outcome, "degraded", title);
   }
+  assert.equal(report.degraded, 2);
 });
 
 test("removing homework and importing it again doesn't open the solutions on its problem sheet", async () => {
@@ -125,6 +127,31 @@ test("removing homework and importing it again doesn't open the solutions on its
   assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), []);
 });
 
+test("a graded discussion arrives with its assignment, from an assistant too, and again after both were removed", async () => {
+  const courseId = await newCourse();
+  await teach("forum.startDiscussion", {
+    courseId,
+    title: "Debate",
+    body: "Is it?",
+    grading: { pointsMax: 5 },
+  });
+  const file = await exportOf(courseId, "assistant");
+  const targetId = await newCourse();
+  for (const time of ["first", "second"]) {
+    const { items } = await importInto(targetId, file);
+    const added = items.filter(({ title, status }) => title === "Debate" && status === "added");
+    const [activityId = "", threadId = ""] = ["assignment", "discussion"].map((wanted) =>
+      added
+        .find(({ kind }) => kind === wanted)
+        ?.path?.split("/")
+        .at(-1),
+    );
+    assert.equal(added.length, 2, time);
+    assert.match(JSON.stringify(await teach("forum.getThread", { threadId })), new RegExp(activityId), time);
+    await teach("activities.deleteActivity", { activityId });
+  }
+});
+
 test("a package can't have letters, a section's dates or a survey that the operations refuse", async () => {
   const courseId = await newCourse();
   const now = built.test.clock.now();
@@ -138,13 +165,16 @@ test("a package can't have letters, a section's dates or a survey that the opera
   };
   await teach("grades.updateGradingScheme", { ...scheme, letters: [{ letter: "A", from: 90 }] });
   await teach("surveys.createSurvey", { courseId, title: "Feedback", isAnonymous: true });
+  await teach("surveys.createSurvey", { courseId, title: "Backwards", isAnonymous: true });
   const { sectionId: id } = await teach("courses.createSection", { courseId, name: "Evening" });
   const section = { kind: "section", id, dueAt: now + 2 * dayMs };
   await addAssignment(courseId, "Essay", { assignTo: { everyoneElse: true, assignees: [section] } });
   const file = await exportOf(courseId, "instructor", (items) => {
     for (const { part, row } of items.flatMap(({ rows }) => rows)) {
       if (part === "grading_scheme") row.letters = ["A", "B"].map((letter) => ({ letter, from: 9_000 }));
-      if (part === "survey") Object.assign(row.row ?? {}, { published: true });
+      if (part === "survey") Object.assign(row.row ?? {}, { published: true, is_exam: true, graded: true });
+      if (JSON.stringify(row).includes("Backwards"))
+        Object.assign(row.row ?? {}, { opens_at: now, closes_at: 1 });
       if (part === "assign_to") row.assignees = [{ ...section, opensAt: now + 3 * dayMs }];
     }
   });
@@ -155,4 +185,9 @@ test("a package can't have letters, a section's dates or a survey that the opera
   assert.match(String(lineOf("Essay")?.notes), /out of order/);
   const surveyId = lineOf("Feedback")?.path?.split("/").at(-1) ?? "";
   assert.partialDeepStrictEqual(await teach("surveys.getSurvey", { surveyId }), { state: "draft" });
+  assert.partialDeepStrictEqual(await teach("activities.getActivity", { activityId: surveyId }), {
+    isExam: false,
+    isGraded: false,
+  });
+  assert.match(String(lineOf("Backwards")?.reason), /out of order/);
 });

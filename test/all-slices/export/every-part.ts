@@ -93,6 +93,7 @@ export async function fillEveryPart(
   const deduction = { title: "No units", points: 0.5 };
   const { quizId = "", itemId: partId = "" } = inputOf("quizzes.getAnswerToGrade");
   await call("assignments.addDeduction", { ...deduction, activityId: quizId, partId });
+  const taskIds = [itemId];
   for (const name of ["paper-exams.getPaperExam", "paper-exams.uploadHomeworkPages"]) {
     const { examId = "" } = inputOf(name);
     const { questions } = await call<{ questions: JsonObject[] }>("paper-exams.getPaperExam", { examId });
@@ -101,8 +102,10 @@ export async function fillEveryPart(
       activityId: examId,
       partId: questions[0]?.questionId ?? "",
     });
+    taskIds.push(String(questions[0]?.questionId));
   }
-  await call("skills.setTaskSkill", { ...inputOf("skills.setTaskSkill"), taskId: itemId });
+  for (const taskId of taskIds)
+    await call("skills.setTaskSkill", { ...inputOf("skills.setTaskSkill"), taskId });
   await call("forum.updateForumSettings", inputOf("forum.updateForumSettings"));
   await call("live-classes.setAttendanceGrading", {
     ...inputOf("live-classes.setAttendanceGrading"),

@@ -63,6 +63,7 @@ async function fillSource(): Promise<void> {
   await add("problems.uploadSheet", { uploadId });
   await built.test.kernel.settle();
   await add("paper-exams.createPaperExam", { title: "Final" });
+  await add("courses.createSection", { name: "Evening" });
   const { materialId } = await add("materials.createPage", {
     title: "Notes",
     text: "Notes",
@@ -95,12 +96,12 @@ test("an announcement to one student isn't exported", () => {
   assert.doesNotMatch(JSON.stringify(exported), /make-up|Get well/);
 });
 
-test("a teaching assistant gets no rows, which have solutions", async () => {
+test("a teaching assistant gets only the rows of discussions, because others have solutions", async () => {
   assert(exported.some(({ kind }) => kind === "problem_sheet"));
   await exportBy("assistant", (items) =>
     assert.deepEqual(
-      items.flatMap(({ rows }) => rows),
-      [],
+      items.flatMap(({ rows }) => rows.map(({ part }) => part)),
+      ["discussion_settings"],
     ),
   );
 });
@@ -123,7 +124,12 @@ test("problem sheets are added last, after any exam that withholds them", async 
   assert.equal(items.at(-1)?.kind, "problem_sheet");
 });
 
-test("undoing keeps a poll with votes, and an answer that someone has rewritten", async () => {
+test("undoing keeps a poll with votes, an answer that someone has rewritten, and a section that has work", async () => {
+  const { items } = await teach<{ items: { sectionId: string }[] }>("courses.listSections", {
+    courseId: targetId,
+  });
+  const assignTo = { everyoneElse: false, assignees: [{ kind: "section", id: items[0]?.sectionId ?? "" }] };
+  await teach("assignments.createAssignment", { courseId: targetId, title: "Later", pointsMax: 5, assignTo });
   const { email, token } = built.people.student;
   await teach("courses.enrollPerson", { courseId: targetId, email, role: "student" });
   await built.test.must(token, "forum.voteInPoll", { threadId: await idOf("Vote"), choices: [0] });
@@ -132,4 +138,5 @@ test("undoing keeps a poll with votes, and an answer that someone has rewritten"
   await imports().undo(imported);
   assert.match((await lineOf("Vote")).reason ?? "", /voted/);
   assert.match((await lineOf("Where is the plan?")).reason ?? "", /changed it/);
+  assert.match((await lineOf("Evening")).reason ?? "", /use it/);
 });

@@ -5,6 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import type { ArrivalStep, PortablePart } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
+import { areInOrder } from "#slices/courses/api.ts";
 import { activitiesByIds, moveToTrash, removeActivity, setActivity } from "../activity/rows.ts";
 import { hasWork } from "../guards/assistant-limits.ts";
 import { canBeDraft, kindOf } from "../kind.ts";
@@ -44,6 +45,7 @@ const common = rowSchema(activitiesTables.activities, {
   due_after_ms: reset(null),
   group_set_id: reset(null),
   time_limit_minutes: reset(null),
+  is_exam: reset(false),
   points_max_hundredths: z.int().min(0).max(10_000_000),
   grade_release: z.enum(["after_submit", "after_close", "on_release", "never"]),
   skips_default_category: reset(false),
@@ -54,15 +56,9 @@ const common = rowSchema(activitiesTables.activities, {
 });
 
 /** The module is only there so that work whose module is refused arrives as a draft. */
-const beyondContent = common.pick({
-  id: true,
-  module_id: true,
-  is_exam: true,
-  open_materials: true,
-  category_id: true,
-  in_total: true,
-  posted: true,
-});
+const beyondContent = common
+  .pick({ id: true, module_id: true, open_materials: true, category_id: true, in_total: true, posted: true })
+  .extend({ is_exam: z.boolean() });
 
 const noDates = { opens_at: null, due_at: null, closes_at: null };
 
@@ -109,6 +105,8 @@ export function portableActivity<Tables, Row extends ActivityRow>(
         ...(isHeldBack && hidden),
         ...(!step.keepsDates && noDates),
       };
+      if (!areInOrder({ opensAt: chosen.opens_at, dueAt: chosen.due_at, closesAt: chosen.closes_at }))
+        throw new Refusal("failed_precondition", "Its dates are out of order.");
       return { row: (await spec.adapt?.(step, chosen)) ?? chosen };
     },
   };

@@ -28,9 +28,9 @@ type ListedItem = PortableItem & {
 };
 
 /**
- * Everything to export. A detail whose item isn't exported is left out with it. Only instructors get rows, as only they
- * can copy a course: rows have solutions, and what belongs to every section. Rows also say who may see an item and
- * when, so without them everything is a draft.
+ * Everything to export. A detail whose item isn't exported is left out with it. Most rows are only for instructors, as only
+ * they can copy a course: rows have solutions, and what belongs to every section. Rows also say who may see an item and
+ * when, so everything in a teaching assistant's export is a draft.
  */
 export async function listItems(
   db: Database,
@@ -46,14 +46,15 @@ export async function listItems(
   const forNamedStudents: string[] = [];
   for (const [name, part] of parts) {
     const { portable } = part;
-    if (!isInstructor && !("isForNamedStudents" in portable)) continue;
+    const isGiven = isInstructor || "isForAssistants" in portable;
+    if (!isGiven && !("isForNamedStudents" in portable)) continue;
     for (const stored of await part.read({ db: db as never, courseId })) {
       if (portable.isExported?.(stored as never) === false) continue;
       const row: JsonObject = carriedOf(part, stored);
       const id = part.idOf(row as never);
       if ("ownerOf" in portable) {
         if (portable.isForNamedStudents?.(row)) forNamedStudents.push(portable.ownerOf(row));
-        if (isInstructor) details.push({ part: name, row, id, ownerId: portable.ownerOf(row) });
+        if (isGiven) details.push({ part: name, row, id, ownerId: portable.ownerOf(row) });
         continue;
       }
       // Settings have no id, so their key is made from their name.

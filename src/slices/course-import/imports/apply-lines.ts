@@ -42,16 +42,18 @@ export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line
     }
     return results;
   },
-  advance(row, position, done) {
-    // The preview counted a skipped line as degraded if it has notes, and otherwise as exact.
-    const skipped = done.filter((line) => line.skipped !== null);
-    const withNotes = skipped.filter(({ notes }) => notes.length > 0).length;
+  advance(row, position, done, previewed) {
+    // A line can turn out worse than the preview said, because of the choices or a change in the course.
+    const recounted = (outcome: Line["outcome"]) => {
+      const countIn = (lines: readonly Line[]) => lines.filter((line) => line.outcome === outcome).length;
+      return row[outcome] - countIn(previewed) + countIn(done);
+    };
     return {
       applied_to: position,
-      added: row.added + done.length - skipped.length,
-      exact: row.exact - (skipped.length - withNotes),
-      degraded: row.degraded - withNotes,
-      refused: row.refused + skipped.length,
+      added: row.added + done.filter((line) => line.skipped === null).length,
+      exact: recounted("exact"),
+      degraded: recounted("degraded"),
+      refused: recounted("refused"),
     };
   },
   // Parts send no events for their rows.
@@ -126,5 +128,5 @@ async function addLine(
   const isActivity = kindsOf(slices).has(line.kind);
   const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeInModule(step, item)) : null;
   if (notPlaced !== null) notes.push(`It isn't in its module. ${notPlaced}`);
-  return { status: "added", notes };
+  return { status: "added", outcome: notes.length > 0 ? "degraded" : "exact", notes };
 }

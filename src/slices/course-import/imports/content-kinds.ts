@@ -28,10 +28,16 @@ export function contentKinds(slices: readonly Slice[]): ReadonlyMap<string, Port
   return new Map([...portableContent.of(slices), ...ofParts].map((kind) => [kind.kind, kind]));
 }
 
-/** The step for a part. `knownIds` are those of its rows' ids that name something in the course. */
+/** The step for a part. `knownIds` are those of its rows' ids that name something in the course. It adds to `notes`. */
 export function arrivalStep<Tables>(
   step: ImportStep<Tables>,
-  { knownIds = new Set<string | null>(), isInstructor = false, mayPublish = false, keepsDates = true } = {},
+  {
+    knownIds = new Set<string | null>(),
+    isInstructor = false,
+    mayPublish = false,
+    keepsDates = true,
+    notes = [] as string[],
+  } = {},
 ): ArrivalStep<never> {
   const same = <Value>(value: Value) => value;
   return {
@@ -40,6 +46,7 @@ export function arrivalStep<Tables>(
     isInstructor,
     mayPublish,
     keepsDates,
+    note: (sentence) => void notes.push(sentence),
     newIdOf: same,
     newIdIfCopied: (id) => (knownIds.has(id) ? id : null),
     shift: same,

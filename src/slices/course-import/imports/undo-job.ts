@@ -8,10 +8,11 @@ import type { Step } from "#kernel/declare/step.ts";
 import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
+import { travelingParts } from "../carried-rows.ts";
 import { isStaffOfImport } from "../policy.ts";
 import { type CourseImportLinesTable, type CourseImportTables, job } from "../tables.ts";
 import { importStep } from "./apply-lines.ts";
-import { contentKinds } from "./content-kinds.ts";
+import { arrivalStep, contentKinds } from "./content-kinds.ts";
 import { refusalOf } from "./refusal-of.ts";
 import { removeDetails } from "./write-rows.ts";
 
@@ -87,28 +88,33 @@ async function whyKept(
   step: ImportStep<CourseImportTables>,
   line: CourseImportLinesTable,
 ): Promise<string | null> {
-  if (line.kind === "module" && (await hasContents(step, line))) return "It has other things in it.";
-  const kind = contentKinds(step.slices).get(line.kind);
-  const work = { courseId: step.courseId, workId: line.item_id };
+  const { tx, courseId, slices } = step;
+  if (line.kind === "module" && (await anyStays(step, line, await idsInModule(tx, courseId, line.item_id))))
+    return "It has other things in it.";
+  const part = travelingParts(slices).get(line.kind)?.portable;
+  const userIds = part && "usedBy" in part ? await part.usedBy(arrivalStep(step), line.item_id) : [];
+  if (await anyStays(step, line, userIds)) return "Other things in the course use it.";
+  const kind = contentKinds(slices).get(line.kind);
+  const work = { courseId, workId: line.item_id };
   return refusalOf(() =>
-    removeWithColumn(step.tx, work, async () => {
+    removeWithColumn(tx, work, async () => {
       await kind?.remove(step as never, line.item_id);
       await removeDetails(step, line);
     }),
   );
 }
 
-/** The materials slice learns a moment later that an activity is gone, so we leave out those that we have removed. */
-async function hasContents(
-  { tx, courseId }: ImportStep<CourseImportTables>,
-  module: CourseImportLinesTable,
+/** Whether any of these items wasn't removed by this undo. Other slices still list work that is in the trash. */
+async function anyStays(
+  { tx }: ImportStep<CourseImportTables>,
+  { import_id }: CourseImportLinesTable,
+  ids: readonly string[],
 ): Promise<boolean> {
-  const ids = await idsInModule(tx, courseId, module.item_id);
   if (ids.length === 0) return false;
   const removed = await tx
     .selectFrom("course_import_lines")
     .select("item_id")
-    .where("import_id", "=", module.import_id)
+    .where("import_id", "=", import_id)
     .where("status", "=", "removed")
     .where("item_id", "in", ids)
     .execute();

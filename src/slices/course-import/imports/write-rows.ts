@@ -31,7 +31,9 @@ export async function prepareRows(step: Step, { line, choices, skippedIds }: Arr
   const knownIds = new Set(mentioned.flatMap(([id, itemId]) => (skippedIds.has(itemId) ? [] : id)));
   const hasLost = allowed.length < planned.rows.length || knownIds.size < mentioned.length;
   const mayPublish = !choices.as_drafts && !planned.isIncomplete && !hasLost;
+  const notes = hasLost && !planned.isIncomplete ? [incompleteNote] : [];
   const arrival = arrivalStep(step, {
+    notes,
     knownIds,
     isInstructor,
     mayPublish,
@@ -48,7 +50,6 @@ export async function prepareRows(step: Step, { line, choices, skippedIds }: Arr
     const shown = images.filter((image) => text.includes(portableImageAddress(image)));
     const rows: CarriedRow[] = JSON.parse(await importCourseImages(step, { text, images: shown }));
     if (ownPart !== undefined) await writePart(arrival, ownPart, rowsOf(rows, line.kind));
-    const notes = hasLost && !planned.isIncomplete ? [incompleteNote] : [];
     for (const name of new Set(rows.map(({ part }) => part))) {
       if (name === line.kind) continue;
       const reason = await refusalOf(() => writePart(arrival, partOf(name), rowsOf(rows, name)));

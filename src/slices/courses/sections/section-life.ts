@@ -26,6 +26,15 @@ export const sectionRows = coursePartFor<CoursesTables>()({
     titleOf: (row) => row.name,
     path: ({ courseId }) => `/courses/${courseId}/people`,
     adapt: (_step, row) => ({ ...row, name_key: foldKey(row.name) }),
+    async usedBy({ tx, courseId }, id) {
+      const rows = await tx
+        .selectFrom("assignees")
+        .select("activity_id")
+        .where("course_id", "=", courseId)
+        .where("assignee_id", "=", id)
+        .execute();
+      return rows.map((row) => row.activity_id);
+    },
     async remove(step, id) {
       const members = step.tx.selectFrom("section_members").select("person_id").where("section_id", "=", id);
       if (await members.limit(1).executeTakeFirst())

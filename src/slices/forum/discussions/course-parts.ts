@@ -97,6 +97,7 @@ const discussions = part({
     max: 1,
     owners: ["discussion"],
     ownerOf: (row) => row.id,
+    isForAssistants: true,
     async complete({ tx, newIdIfCopied }, { id, assignment_id, ...row }) {
       const [assignment] = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
       await tx

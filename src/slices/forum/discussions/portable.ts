@@ -23,6 +23,13 @@ const byStaff = (db: Db, courseId: string) =>
     .where(isNotDeleted)
     .orderBy("id");
 
+/** A graded discussion is in the trash with its assignment. Then it isn't exported, and can be imported again with that. */
+async function outsideTrash(db: Db, courseId: string) {
+  const deletedIds = await deletedIdsIn(db, courseId);
+  const rows = await byStaff(db, courseId).selectAll().execute();
+  return rows.filter((row) => !deletedIds.includes(gradedAs(row) ?? ""));
+}
+
 export const portableDiscussions = portableKindFor<ForumTables>()({
   kind: "discussion",
   textLengthMax: bodyLengthMax,
@@ -64,20 +71,15 @@ export const portableDiscussions = portableKindFor<ForumTables>()({
     await tx.deleteFrom("threads").where("id", "=", threadId).execute();
     emit(threadChanged, { threadId, courseId });
   },
-  existing: (db, courseId) => byStaff(db, courseId).select("id").execute(),
+  existing: outsideTrash,
   async list(db, courseId) {
     const withImages = await courseImageExporter(db, courseId);
-    // A graded discussion is in the trash with its assignment.
-    const deletedIds = await deletedIdsIn(db, courseId);
-    const rows = await byStaff(db, courseId).selectAll().execute();
-    return rows
-      .filter((row) => !deletedIds.includes(gradedAs(row) ?? ""))
-      .map((row) => ({
-        ...emptyPortableItem,
-        id: row.id,
-        title: row.title,
-        ...withImages(row.body),
-        isPublished: row.visibility === "class",
-      }));
+    return (await outsideTrash(db, courseId)).map((row) => ({
+      ...emptyPortableItem,
+      id: row.id,
+      title: row.title,
+      ...withImages(row.body),
+      isPublished: row.visibility === "class",
+    }));
   },
 });

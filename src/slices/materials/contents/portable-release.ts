@@ -27,10 +27,12 @@ export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<ty
   max: 1,
   owners: materialKinds,
   ownerOf: (row) => row.id,
-  adapt({ keepsDates }, row) {
+  adapt({ keepsDates, note }, row) {
     if (keepsDates) return row;
     // Its dates may have kept solutions closed during an exam, which is now open again.
     const published = row.published && row.available_from === null && row.available_until === null;
+    if (published !== row.published || row.publish_at !== null)
+      note("It's a draft, because it opened or closed on a date. Publish it when students may see it.");
     return { ...row, published, publish_at: null, available_from: null, available_until: null };
   },
   async complete({ tx, now, mayPublish }, { id, available_from, available_until, ...row }) {
