@@ -58,7 +58,7 @@ export const reachedSlices: Readonly<Record<string, readonly string[]>> = {
   "src/app/journeys/restored-copy.test.ts": ["cluster", "webhooks", "notifications"],
   "src/app/open-embedder.test.ts": ["search"],
   "src/app/{demo/first-start,migrations/generate}.test.ts": [],
-  "src/app/releases/term/interrupted.test.ts": ["activities"],
+  "src/app/releases/interrupted.test.ts": ["grades", "quizzes", "paper-exams", "autograders"],
   "{src/engines,test/runner}/**": [],
 
   "test/all-slices/{assign-to,games,interventions,many-sections,quiz-rules,quizzes,sections}.test.ts": [

@@ -39,10 +39,14 @@ export function storedNames(): string[] {
 
 export type OpenSchool = Awaited<ReturnType<typeof openSchool>>;
 
-/** Opens the school in `folder`. Its clock is stopped, so that sessions and imports never expire. */
-export async function openSchool(folder: string, now = Date.UTC(2027, 0, 11, 9)) {
+/** Opens the school in `folder`. Its clock is stopped, so that sessions and imports never expire. `more` adds settings. */
+export async function openSchool(
+  folder: string,
+  now = Date.UTC(2027, 0, 11, 9),
+  more: NodeJS.ProcessEnv = {},
+) {
   const flags = { data: join(folder, "data"), "public-url": "http://localhost" };
-  const { config } = readConfig({ flags, environment: withoutModel, file: null });
+  const { config } = readConfig({ flags, environment: { ...withoutModel, ...more }, file: null });
   const clock = new ManualClock(now);
   const errors: unknown[] = [];
   const { kernel, close } = await openNode({
@@ -77,7 +81,8 @@ export async function pack<Kept = Release>(folder: string, release: Kept, file: 
   zip.addBuffer(Buffer.from(JSON.stringify(release, null, 2)), "release.json");
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);
-    if (entry.isFile()) zip.addFile(path, relative(folder, path));
+    // A school that was unpacked still has the file of its earlier release.
+    if (entry.isFile() && entry.name !== "release.json") zip.addFile(path, relative(folder, path));
   }
   zip.end();
   await pipeline(zip.outputStream, createWriteStream(file));

@@ -1,7 +1,7 @@
 /**
- * A school with a term's work runs on the real 0.3: on one node, on three, and on PostgreSQL. Each is then updated as
- * docs/operate/update.md says, and all its nodes are killed in the middle of that. After the next start, every node must
- * answer what 0.3 did, and take new work. Needs this repository's history, and faketime to run on the school's own date.
+ * Each school with a term's work runs on the real release that made it: on one node, on three, and on PostgreSQL. It's then
+ * updated as docs/operate/update.md says, and all its nodes are killed in the middle of that. After the next start, every node must
+ * answer what that release did, and take new work. Needs this repository's history, and faketime to run on the school's own date.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -18,9 +18,8 @@ import { type NodeFolder, namedNodeFolder } from "#app/cluster/local/node-folder
 import { schoolClient } from "#app/cluster/school-client.ts";
 import { findPrograms } from "#app/fleet/local/programs.ts";
 import { unpack } from "#app/releases/kept-school.ts";
-import { differencesIn, intended } from "#app/releases/term/compare.ts";
-import { type KeptTerm, termZip } from "#app/releases/term/kept-term.ts";
-import { readTerm } from "#app/releases/term/read-term.ts";
+import { keptTerms, type TermOfRelease } from "#app/releases/kept-terms.ts";
+import type { KeptTerm } from "#app/releases/term/kept-term.ts";
 import { schemaKnown } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -35,8 +34,6 @@ import { eventually } from "./school.ts";
 
 export const hasSample = false;
 
-/** The commit of release 0.3.0. */
-const oldCommit = "8e5043cb9885039ab15a1e349ff5f19023c004ca";
 const run = promisify(execFile);
 const refusedStatuses: number[] = [failureTable.forbidden.exit, failureTable.not_found.exit];
 
@@ -90,16 +87,20 @@ const sizes: Record<string, (stage: Stage) => Promise<OldSchool>> = {
   },
 };
 
-export async function prove({ seed, print }: ProofOptions): Promise<void> {
+export async function prove(options: ProofOptions): Promise<void> {
+  for (const term of keptTerms.toReversed()) await proveUpdate(term, options);
+}
+
+async function proveUpdate(term: TermOfRelease, { seed, print }: ProofOptions): Promise<void> {
   const { faketime } = findPrograms(["faketime"]);
   const library = (await run(faketime, ["-m", "-f", "+0", "printenv", "LD_PRELOAD"])).stdout.trim();
-  await using old = await mkdtempDisposable(join(tmpdir(), "lyceum-0.3-"));
-  const oldProgram = await checkOutOldRelease(old.path);
+  await using old = await mkdtempDisposable(join(tmpdir(), `lyceum-${term.release}-`));
+  const oldProgram = await checkOutOldRelease(term.commit, old.path);
 
   for (const [size, openOldSchool] of Object.entries(sizes)) {
     await using cleanUp = new AsyncDisposableStack();
     const parent = cleanUp.use(await mkdtempDisposable(join(tmpdir(), "lyceum-update-"))).path;
-    const kept = await unpack<KeptTerm>(termZip, parent);
+    const kept = await unpack<KeptTerm>(term.zip, parent);
     cleanUp.defer(shiftClockOfChildren(library, kept.now));
     const environment = { LYCEUM_EMBEDDING_MODEL: "off" };
     const start = (folder: NodeFolder, program?: string) =>
@@ -125,10 +126,12 @@ export async function prove({ seed, print }: ProofOptions): Promise<void> {
     const before = await migrationCount();
     await Promise.all(nodes.map((node) => node.stop()));
 
-    const doomed = nodes.map((node) => start(node.folder));
+    // An update with fewer migrations is over before a signal can arrive.
+    const halfOfThem = Math.floor((schemaKnown - before) / 2);
+    const doomed = halfOfThem === 0 ? [] : nodes.map((node) => start(node.folder));
     const giveUpAt = performance.now() + 300_000;
     // Not among the last ones, which could be done before the signal arrives.
-    const killAfter = before + 1 + (seed % Math.floor((schemaKnown - before) / 2));
+    const killAfter = halfOfThem === 0 ? before : before + 1 + (seed % halfOfThem);
     while ((await migrationCount()) < killAfter) {
       assert(performance.now() < giveUpAt, "the update begins");
       // This throws with the node's output.
@@ -138,24 +141,25 @@ export async function prove({ seed, print }: ProofOptions): Promise<void> {
     for (const { pid } of doomed) process.kill(-pid, "SIGKILL");
     await Promise.all(doomed.map(({ ended }) => ended));
     const reached = await migrationCount();
-    assert(reached < schemaKnown, "the update was interrupted");
+    assert(doomed.length === 0 || reached < schemaKnown, "the update was interrupted");
 
     const updated = nodes.map((node) => start(node.folder));
     await Promise.all(updated.map((node) => node.ready()));
     await eventually(async () => (await migrationCount()) === schemaKnown || undefined);
-    for (const node of updated) await compareAnswers(node, kept);
+    for (const node of updated) await compareAnswers(term, node, kept);
     for (const node of updated)
       await (await adminOf(node))("courses.createCourse", { code: node.name, title: "New", term: "Summer" });
+    const killed = doomed.length === 0 ? "not killed" : `killed after ${reached - before}`;
     print(
-      `${size}: killed after ${reached - before} of ${schemaKnown - before} migrations, and the same answers after the next start`,
+      `${term.release}, ${size}: ${schemaKnown - before} migrations, ${killed}, and the same answers after the next start`,
     );
   }
 }
 
 /** Returns its program. Today's packages include all that it needs. */
-async function checkOutOldRelease(folder: string): Promise<string> {
+async function checkOutOldRelease(commit: string, folder: string): Promise<string> {
   const archive = join(folder, "release.tar");
-  await run("git", ["archive", "--output", archive, oldCommit], { cwd: root }).catch((cause: unknown) => {
+  await run("git", ["archive", "--output", archive, commit], { cwd: root }).catch((cause: unknown) => {
     throw new CannotRun("It needs a clone with its history: run `git fetch --unshallow`.", { cause });
   });
   await run("tar", ["--extract", "--file", archive], { cwd: folder });
@@ -196,8 +200,8 @@ async function adminOf({ url }: ChildNode) {
   return schoolClient([url], token);
 }
 
-/** Asks with the sessions that people had in 0.3. */
-async function compareAnswers({ url }: ChildNode, kept: KeptTerm): Promise<void> {
+/** Asks with the sessions that people had before the update. */
+async function compareAnswers(term: TermOfRelease, { url }: ChildNode, kept: KeptTerm): Promise<void> {
   const clients = new Map(Object.values(kept.people).map(({ token }) => [token, schoolClient([url], token)]));
   async function call<Output>(token: string | null, operation: string, input: JsonObject) {
     try {
@@ -208,6 +212,5 @@ async function compareAnswers({ url }: ChildNode, kept: KeptTerm): Promise<void>
       throw error;
     }
   }
-  const expected = { facts: [], states: intended("states"), lists: intended("lists") };
-  assert.deepEqual(differencesIn(await readTerm({ call }, kept)), expected);
+  await term.compare({ call }, kept);
 }

@@ -52,9 +52,9 @@ export async function addCourse(term: Term, { teams, ...fields }: Plan) {
       await putInTeam(who, team);
     }
 
-  function note(kind: WorkKind, title: string, id: string): string {
-    term.names.set(id, title);
-    work.push({ kind, title, id });
+  function note(kind: WorkKind, title: string, id: string, ids?: Work["ids"]): string {
+    if (!term.names.has(id)) term.names.set(id, title);
+    work.push({ kind, title, id, ...(ids && { ids }) });
     return id;
   }
 

@@ -13,13 +13,22 @@ export type WorkKind =
   | "class"
   | "scorm"
   | "link"
-  | "column";
+  | "column"
+  | "paper"
+  // These aren't work, but have a history of grades.
+  | "submission"
+  | "quiz_answer"
+  | "paper_answer"
+  | "cell"
+  | "final_grade";
 
 export interface Work {
   readonly kind: WorkKind;
   readonly id: string;
   /** Unique in its course. */
   readonly title: string;
+  /** The other ids that it takes to read it, by their fields. */
+  readonly ids?: Readonly<Record<string, string>>;
 }
 
 export interface KeptTerm {

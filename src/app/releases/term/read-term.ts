@@ -15,6 +15,7 @@ type Value = JsonValue | undefined;
 export async function readTerm(
   school: Pick<OpenSchool, "call">,
   kept: KeptTerm,
+  wanted = readings,
 ): Promise<Record<Part, string>> {
   const answers = new Map<string, JsonValue>();
   /** Null if it is refused. */
@@ -35,7 +36,7 @@ export async function readTerm(
   const tables: Record<Part, string[]> = { facts: [], states: [], lists: [] };
   const show = (item: Value, field: string) => shown(item, field, kept.names);
   for (const course of kept.courses)
-    for (const reading of readings) {
+    for (const reading of wanted) {
       const found: { subject: string; who: string; item: Value }[] = [];
       const { operation, about, rows = "", key, student } = reading;
       for (const work of about ? course.work.filter(({ kind }) => about.includes(kind)) : [null])
@@ -72,7 +73,13 @@ function readersOf({ by }: Reading, { students }: Course): string[] {
 }
 
 function inputOf({ input }: Reading, { courseId }: Course, work: Work | null, now: number): JsonObject {
-  const known: JsonObject = { courseId, limit: 100, from: now - 71 * dayMs, to: now + 20 * dayMs };
+  const known: JsonObject = {
+    courseId,
+    limit: 100,
+    from: now - 71 * dayMs,
+    to: now + 20 * dayMs,
+    ...work?.ids,
+  };
   return Object.fromEntries(input.split(" ").map((field) => [field, known[field] ?? work?.id ?? null]));
 }
 

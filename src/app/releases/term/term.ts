@@ -5,7 +5,8 @@ import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { buildPerson, buildSchool, fixturePassword } from "#slices/identity/fixtures.ts";
 import { toolAt } from "#slices/lti/fixtures.ts";
-import { openSchool } from "../kept-school.ts";
+import { type OpenSchool, openSchool } from "../kept-school.ts";
+import type { KeptTerm } from "./kept-term.ts";
 
 /** A time in the term, in UTC. Day 0 is a Monday. */
 export const day = (number: number, hour = 22) => Date.UTC(2027, 0, 11) + number * dayMs + hour * hourMs;
@@ -14,11 +15,20 @@ const students = ["ada", "ben", "cleo", "dev", "eli", "fay", "gus", "hana", "ivo
 export type Student = (typeof students)[number];
 type Person = Student | "grace";
 
-export type Term = Awaited<ReturnType<typeof beginTerm>>;
+export type Term = ReturnType<typeof termIn>;
+
+interface Account {
+  readonly id: string;
+  readonly email: string;
+  /** Without one, they sign in when they first act. */
+  readonly token?: string;
+}
+
+const emailOf = (name: string) => `${name}@lindenhof.example`;
 
 /** Creates a school in `folder`, with an instructor, eleven students and an LTI tool. */
-export async function beginTerm(folder: string) {
-  let school = await openSchool(folder, day(0, 8));
+export async function beginTerm(folder: string): Promise<Term> {
+  const school = await openSchool(folder, day(0, 8));
   const { admin, instructor, student } = await buildSchool(school);
   const people = new Map([
     ["noor", admin],
@@ -28,13 +38,52 @@ export async function beginTerm(folder: string) {
   const random = seededRandom(53);
   for (const name of students.slice(1)) {
     const person = { name: name.replace(/^./, (first) => first.toUpperCase()), roles: ["student"] as const };
-    people.set(name, await buildPerson(school, { ...person, email: `${name}@lindenhof.example` }, random));
+    people.set(name, await buildPerson(school, { ...person, email: emailOf(name) }, random));
   }
-  const tokens = new Map([...people].map(([name, { token }]) => [name, token]));
   const names = new Map([...people].map(([name, { id }]) => [id, name]));
   const tool = toolAt("https://tool.example");
   const { toolId } = await school.call<{ toolId: string }>(admin.token, "lti.saveTool", tool);
+  return termIn(school, (now) => openSchool(folder, now), { people, names, toolId });
+}
 
+/** Goes on with a kept term, whose school is unpacked in `folder`. `settings` are added to the school's. */
+export async function continueTerm(
+  folder: string,
+  kept: KeptTerm,
+  settings: NodeJS.ProcessEnv,
+): Promise<Term> {
+  const open = (now: number) => openSchool(folder, now, settings);
+  const school = await open(kept.now);
+  await school.finishWork();
+  const ids = Object.entries({ noor: { id: "" }, ...kept.people });
+  const people = new Map(ids.map(([name, { id }]) => [name, { id, email: emailOf(name) }]));
+  const admin = { email: emailOf("noor"), password: fixturePassword };
+  const { token } = await school.call<{ token: string }>(null, "identity.signIn", admin);
+  const { tools } = await school.call<{ tools: [{ toolId: string }] }>(token, "lti.listRegistrations", {});
+  return termIn(school, open, {
+    people,
+    names: new Map(Object.entries(kept.names)),
+    toolId: tools[0].toolId,
+  });
+}
+
+function termIn(
+  opened: OpenSchool,
+  open: (now: number) => Promise<OpenSchool>,
+  {
+    people,
+    names,
+    toolId,
+  }: {
+    readonly people: ReadonlyMap<string, Account>;
+    readonly names: Map<string, string>;
+    readonly toolId: string;
+  },
+) {
+  let school = opened;
+  const tokens = new Map(
+    [...people].flatMap(([name, { token }]) => (token === undefined ? [] : [[name, token]])),
+  );
   const person = (name: string) => present(people.get(name), `${name} is in the school`);
   const asLyceum = async <Output>(operation: string, input: JsonObject) =>
     (await school.kernel.callAs({ kind: "system", name: "term" }, operation, input)).output as Output;
@@ -81,7 +130,7 @@ export async function beginTerm(folder: string) {
     async skipTo(now: number): Promise<void> {
       await school.finishWork();
       await close();
-      school = await openSchool(folder, now);
+      school = await open(now);
       tokens.clear();
       await school.finishWork();
     },

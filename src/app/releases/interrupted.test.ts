@@ -1,5 +1,5 @@
 /**
- * An update of the school with a term's work can be interrupted at any commit, be it a migration or a later step. A copy of
+ * An update of a school with a term's work can be interrupted at any commit, be it a migration or a later step. A copy of
  * the data folder from that moment is what a killed process leaves behind: the log has the entry, and the database doesn't.
  */
 import assert from "node:assert/strict";
@@ -10,13 +10,13 @@ import { join } from "node:path";
 import { DatabaseSync, StatementSync } from "node:sqlite";
 import { mock, test } from "node:test";
 import { isThorough } from "#base/thorough.ts";
-import { openSchool, unpack } from "../kept-school.ts";
-import { differencesAfterUpdate, intended } from "./compare.ts";
-import { type KeptTerm, termZip } from "./kept-term.ts";
+import { openSchool, unpack } from "./kept-school.ts";
+import { compareAfterUpdate, keptTerms } from "./kept-terms.ts";
+import type { KeptTerm } from "./term/kept-term.ts";
 
 /** Updates a new copy of the school, and calls `beforeCommit` with the number of each commit, from 1. */
-async function watchUpdate(folder: string, beforeCommit: (number: number) => void) {
-  const kept = await unpack<KeptTerm>(termZip, folder);
+async function watchUpdate(zip: string, folder: string, beforeCommit: (number: number) => void) {
+  const kept = await unpack<KeptTerm>(zip, folder);
   let commits = 0;
   const notice = (sql: string) => sql === "COMMIT" && beforeCommit(++commits);
   const { exec } = DatabaseSync.prototype;
@@ -54,26 +54,24 @@ function sample(first: number, last: number, count: number): number[] {
 /** Another thread writes the search index, which is built again anyway. Sockets and shared memory end with the process. */
 const outlastsProcess = (path: string) => !/text-index$|-shm$/.test(path) && !statSync(path).isSocket();
 
-test("an update that was interrupted ends with the same school", async (t) => {
-  const folder = await mkdtemp(join(tmpdir(), "lyceum-interrupted-"));
-  t.after(() => rm(folder, { recursive: true, force: true }));
-  const { kept, whileOpening, inAll } = await watchUpdate(join(folder, "counted"), () => {});
-  const moments = [...sample(1, whileOpening, 4), ...sample(whileOpening + 1, inAll, 3)];
-  assert(moments.length > 1, "the commits of the first start are noticed");
+for (const term of keptTerms)
+  test(`an update from ${term.release} ends with the same school, even if it was interrupted`, async (t) => {
+    const folder = await mkdtemp(join(tmpdir(), "lyceum-interrupted-"));
+    t.after(() => rm(folder, { recursive: true, force: true }));
+    const { kept, whileOpening, inAll } = await watchUpdate(term.zip, join(folder, "counted"), () => {});
+    const moments = [...sample(1, whileOpening, 4), ...sample(whileOpening + 1, inAll, 3)];
+    assert(moments.length > 1, "the commits of the first start are noticed");
 
-  const first = join(folder, "first");
-  const copies = new Map<number, string>();
-  await watchUpdate(first, (number) => {
-    if (!moments.includes(number)) return;
-    const copy = join(folder, `commit-${number}`);
-    cpSync(first, copy, { recursive: true, filter: outlastsProcess });
-    copies.set(number, copy);
-  });
-  assert(copies.size > 1, "the start was interrupted");
-
-  for (const [number, copy] of copies)
-    await t.test(`at commit ${number} of ${inAll}`, async () => {
-      const expected = { facts: [], states: intended("states"), lists: intended("lists") };
-      assert.deepEqual(await differencesAfterUpdate(copy, kept), expected);
+    const first = join(folder, "first");
+    const copies = new Map<number, string>();
+    await watchUpdate(term.zip, first, (number) => {
+      if (!moments.includes(number)) return;
+      const copy = join(folder, `commit-${number}`);
+      cpSync(first, copy, { recursive: true, filter: outlastsProcess });
+      copies.set(number, copy);
     });
-});
+    assert(copies.size > 1, "the start was interrupted");
+
+    for (const [number, copy] of copies)
+      await t.test(`at commit ${number} of ${inAll}`, () => compareAfterUpdate(term, copy, kept));
+  });

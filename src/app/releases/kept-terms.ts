@@ -1,0 +1,49 @@
+/** The schools with a term's work that earlier releases have left. Every update of one must end with the same answers. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { gradedTermZip, gradeReadings, gradesFile } from "./graded-term/readings.ts";
+import { type OpenSchool, openSchool } from "./kept-school.ts";
+import { differencesIn, intended } from "./term/compare.ts";
+import { type KeptTerm, termZip } from "./term/kept-term.ts";
+import { readTerm } from "./term/read-term.ts";
+import { differences } from "./term/tables.ts";
+
+export interface TermOfRelease {
+  readonly release: string;
+  /** The release's commit. */
+  readonly commit: string;
+  readonly zip: string;
+  /** Fails if the updated school answers something else than the release did, unless that is on purpose. */
+  compare(school: Pick<OpenSchool, "call">, kept: KeptTerm): Promise<void>;
+}
+
+export const keptTerms: readonly TermOfRelease[] = [
+  {
+    release: "0.3",
+    commit: "8e5043cb9885039ab15a1e349ff5f19023c004ca",
+    zip: termZip,
+    async compare(school, kept) {
+      const expected = { facts: [], states: intended("states"), lists: intended("lists") };
+      assert.deepEqual(differencesIn(await readTerm(school, kept)), expected);
+    },
+  },
+  {
+    release: "0.4",
+    commit: "8d7df5f05a180cf2998fe73a2ac712149d42a10b",
+    zip: gradedTermZip,
+    async compare(school, kept) {
+      const { facts } = await readTerm(school, kept, gradeReadings);
+      assert.deepEqual(differences(readFileSync(gradesFile, "utf8"), facts), []);
+    },
+  },
+];
+
+/** Starts this version on the school in `folder`, waits until the update and all waiting work are done, and compares. */
+export async function compareAfterUpdate(term: TermOfRelease, folder: string, kept: KeptTerm): Promise<void> {
+  const school = await openSchool(folder, kept.now);
+  await school
+    .finishWork()
+    .then(() => term.compare(school, kept))
+    .finally(school.close);
+  assert.deepEqual(school.errors, []);
+}
