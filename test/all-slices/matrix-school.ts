@@ -557,6 +557,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       curveGradeColumn: { courseId, columnId, curve: { method: "add", amount: 1, isCapped: true } },
       overrideTotal: { courseId, studentId: student.id, letter: "I", reason: "Finishes in spring" },
       finalizeGrades: { courseId },
+      checkFinalGrades: { courseId },
       getFinalGrades: { courseId },
       getFinalCalculation: { courseId, studentId: student.id },
       exportFinalGrades: { courseId },

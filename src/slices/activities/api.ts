@@ -92,6 +92,7 @@ export {
   usualDates,
 } from "./standing/dates.ts";
 export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
+export { loadClass } from "./standing/former-students.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
 export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
 export { dueFor, dueSoon, loadDatesOfAll } from "./standing/reminders.ts";

@@ -105,6 +105,8 @@ export interface ActivityKind {
   readonly isParticipation?: true;
   /** It's taken in sittings, and a student's time factor and extra minutes move its closing date. */
   readonly isTimed?: true;
+  /** All of its activities are exams, although they aren't closed book in Lyceum. */
+  readonly isExam?: true;
   /** A course has at most one. */
   readonly isSingle?: true;
   /** Students always see the keys as they go. */
@@ -133,6 +135,8 @@ export interface ActivityKind {
   readonly extensions?: ExtensionRules;
   /** Lets students spend late days on it. It's only asked in courses that have them. */
   lateWork?(database: Database, courseId: string, studentIds: readonly string[]): Promise<LateWorkOf>;
+  /** The students whose stored late deduction no longer fits the dates and the policy. */
+  outdatedDeductions?(database: Database, activity: ActivityRow): Promise<readonly string[]>;
   /** The task, so that the tutor recognizes it. */
   loadText?(database: Database, activity: ActivityRow): Promise<string>;
   /** What a student has open. By default, that follows from their standing. */

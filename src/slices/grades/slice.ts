@@ -7,6 +7,7 @@ import { addGradeColumn } from "./add-grade-column.ts";
 import { acceptCorrections, listCorrections } from "./corrections.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
+import { checkFinalGrades } from "./final/check-final-grades.ts";
 import { curveGradeColumn } from "./final/curve-grade-column.ts";
 import { exportFinalGrades } from "./final/export-final-grades.ts";
 import { finalizeGrades, recordFinalGrades } from "./final/finalize-grades.ts";
@@ -57,6 +58,7 @@ export const gradesSlice = {
     exportGradebook,
     curveGradeColumn,
     overrideTotal,
+    checkFinalGrades,
     finalizeGrades,
     getFinalGrades,
     getFinalCalculation,

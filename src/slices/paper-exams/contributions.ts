@@ -199,6 +199,7 @@ export const paperExamsContributions = [
   activityKind({
     about: examSubject,
     dates: [],
+    isExam: true,
     facts: paperFacts,
     isDue: () => false,
     isTask: () => false,

@@ -1,10 +1,13 @@
 /** What happens after a deadline never erases missing work, or loses work that was done. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { OperationName, OutputOf } from "#app/client-types.ts";
+import { grading } from "#app/releases/graded-term/grading.ts";
 import { adding } from "#app/releases/term/add-work.ts";
 import { addCourse } from "#app/releases/term/course.ts";
 import { doing } from "#app/releases/term/do-work.ts";
 import { day } from "#app/releases/term/term.ts";
+import type { JsonObject } from "#base/json.ts";
 import { agreedStates, ask, requireFactsRecorded, termFor } from "./pages.ts";
 
 test("changes afterwards", async (t) => {
@@ -78,4 +81,39 @@ test("changes afterwards", async (t) => {
     const { counts } = await ask(course, "grace", "courses.previewCourseCopy");
     assert.equal(counts.find(({ choice }) => choice === "discussions")?.items, 1);
   });
+
+  await t.test(
+    "the work of a student who has left can be matched and graded, and is in no count or statistic",
+    async () => {
+      const staff = grading(course);
+      await add.quiz("Quiz", {});
+      await add.assignment("Report", {});
+      await staff.addPaperExam("Exam");
+      const examId = idOf("Exam");
+      for (const who of ["ada", "ben"] as const) {
+        await work.take(who, "Quiz", "7");
+        await staff.writePaper(who, "Exam");
+        await staff.gradePaper("Exam", who, { points: 5 });
+      }
+      const submissionId = await work.submit("ben", "Report");
+      await course.remove("ben");
+
+      const teach = <Name extends OperationName>(name: Name, input: JsonObject) =>
+        term.teach<OutputOf<Name>>(name, input);
+      const counts = {
+        quiz: (await teach("quizzes.getQuizStatistics", { quizId: idOf("Quiz") })).students,
+        exam: (await teach("paper-exams.getPaperStatistics", { examId })).total.count,
+        report: (await teach("assignments.getAssignment", { assignmentId: idOf("Report") })).counts?.toGrade,
+      };
+      assert.deepEqual(counts, { quiz: 1, exam: 1, report: 0 });
+      await work.gradeSubmission(submissionId, 50);
+      const { paperId } = await teach("paper-exams.getPaperAnswer", { answerId: idOf("Exam by ben") });
+      await teach("paper-exams.unmatchPaper", { paperId });
+      const { withoutPaper, formerStudents } = await teach("paper-exams.listPapersToMatch", { examId });
+      const studentId = term.person("ben").id;
+      assert.partialDeepStrictEqual(formerStudents, [{ personId: studentId }]);
+      assert(withoutPaper.every(({ personId }) => personId !== studentId));
+      await teach("paper-exams.matchPapers", { examId, matches: [{ paperId, studentId }] });
+    },
+  );
 });

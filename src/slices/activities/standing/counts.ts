@@ -7,7 +7,7 @@ import type { Looking, School } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { InCourse } from "#slices/courses/api.ts";
-import { studentsQuery, visibleStudents } from "#slices/courses/api.ts";
+import { visibleStudents } from "#slices/courses/api.ts";
 import { activitiesIn } from "../activity/rows.ts";
 import { kindOf, kindsOf, pathsOf } from "../kind.ts";
 import type { IsInQueue } from "../queue/queue.ts";
@@ -15,29 +15,13 @@ import type { WorkCounts } from "../schema.ts";
 import type { ActivityRow, FactsRow } from "../tables.ts";
 import { closingDates } from "./dates.ts";
 import { factsOfAll, waitingFacts } from "./facts.ts";
+import { loadClass } from "./former-students.ts";
 import { loadStandings } from "./load-standings.ts";
 import { loadDatesOfAll } from "./reminders.ts";
 import type { Standing } from "./standing.ts";
 
-/**
- * Whether a student's work is counted. That of people who have left isn't, unless names are hidden. Then ending an
- * enrollment would show whether that student's work is among the graded ones.
- */
-async function loadIsCounted(database: Database, found: InCourse) {
-  const among = await visibleStudents(database, found);
-  const rows = await studentsQuery(database, found.courseId).execute();
-  const isEnrolled = new Map(
-    rows
-      .filter(({ personId }) => among?.has(personId) ?? true)
-      .map((row) => [row.personId, row.isEnrolled === 1]),
-  );
-  return {
-    studentIds: [...isEnrolled.keys()],
-    isEnrolled: (studentId: string) => isEnrolled.get(studentId) === true,
-    isCounted: (activity: ActivityRow, studentId: string) =>
-      isEnrolled.get(studentId) === true || (activity.hides_names && isEnrolled.has(studentId)),
-  };
-}
+const loadVisibleClass = async (database: Database, found: InCourse) =>
+  loadClass(database, found.courseId, await visibleStudents(database, found));
 
 /** The counts of each of `activities`, all of one course, by id. A limited assistant counts their own students. */
 export async function countWork(
@@ -46,7 +30,7 @@ export async function countWork(
   activities: readonly ActivityRow[],
 ): Promise<ReadonlyMap<string, WorkCounts>> {
   if (activities.length === 0) return new Map();
-  const { studentIds, isEnrolled, isCounted } = await loadIsCounted(looking.database, found);
+  const { studentIds, isEnrolled, isCounted } = await loadVisibleClass(looking.database, found);
   const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
   return new Map(
     activities.map((activity) => {
@@ -104,7 +88,7 @@ export async function waitingWork(
   const waiting = await gather([...taught.values()], async (course) => {
     const some = activities.filter((row) => row.course_id === course.courseId && byActivity.has(row.id));
     if (some.length === 0) return [];
-    const { isCounted } = await loadIsCounted(database, course);
+    const { isCounted } = await loadVisibleClass(database, course);
     return gather(some, async (activity) => {
       const counted = (byActivity.get(activity.id) ?? []).filter(
         (row) => isCounted(activity, row.owner_id) && isInQueue(activity, row.owner_id),

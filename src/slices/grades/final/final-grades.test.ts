@@ -10,6 +10,7 @@ import { materialsSlice } from "#slices/materials/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
 import type { CourseGrade, GradeCell, GradeColumn, GradeTotal } from "../schema.ts";
 import { gradesSlice } from "../slice.ts";
+import type { Finding } from "./finding-schema.ts";
 
 interface Grades {
   readonly cells: readonly GradeCell[];
@@ -145,6 +146,26 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     await teach("applyRubric", { version: proposal.version, scalesGrades: true });
     await built().test.kernel.settle();
     assert.deepEqual([preview.items[0]?.points, (await cell(assignmentId)).points], [40, 40]);
+  });
+
+  test("the check has drafts, and a stored late deduction that applies again once the late policy is removed", async () => {
+    const { test: school, people } = built();
+    const { scheme } = await call<{ scheme: object }>("getGradebook");
+    await call("updateGradingScheme", { ...scheme, lateDays: 2 });
+    const late = { title: "Late", dueAt: school.clock.now() - 1_000, latePolicy: "fixed", latePercent: 20 };
+    const essay = await setting(built(), late);
+    await setting(built(), { title: "Draft", published: false });
+    await buildGrade(built(), await buildSubmission(built(), essay));
+    const found = async () =>
+      (await call<{ findings: Finding[] }>("checkFinalGrades")).findings.flatMap(({ kind, title }) =>
+        title === "Late" || title === "Draft" ? kind : [],
+      );
+    assert.deepEqual(await found(), ["empty", "unreleased", "draft"]);
+    const { assignmentId, version } = essay;
+    const change = { assignmentId, version, latePolicy: "none", latePercent: 0 };
+    await school.must(people.instructor.token, "assignments.updateAssignment", change);
+    assert.deepEqual(await found(), ["empty", "unreleased", "deduction", "draft"]);
+    await leaveOut(assignmentId);
   });
 
   test("grades can't be finalized while work that counts is anonymous", async () => {

@@ -3,13 +3,14 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { assignedStudents, idField } from "#slices/courses/api.ts";
+import { loadClass } from "#slices/activities/api.ts";
+import { idField, loadAssigned } from "#slices/courses/api.ts";
 import { nameForStaff, peopleByIds } from "#slices/identity/api.ts";
 import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";
 import { isStaffOfExam, isStaffOfPaper } from "../policy.ts";
 import { examIdField, paperIdField } from "../schema.ts";
-import { operation } from "../tables.ts";
+import { type Db, type ExamRow, operation } from "../tables.ts";
 import { paperById, papersByStudent, papersOf, setPaper } from "./papers.ts";
 import { settlePaper, unmatch } from "./settle.ts";
 
@@ -19,6 +20,13 @@ const Student = z
 type Student = z.output<typeof Student>;
 
 const papersPerPage = 20;
+
+/** Whose paper it can be: the students that the exam is for, and those who have left the course since. */
+async function loadCandidates(db: Db, exam: ExamRow) {
+  const { studentIds, isEnrolled } = await loadClass(db, exam.course_id);
+  const assigned = await loadAssigned(db, [exam.course_id]);
+  return { candidates: new Set(studentIds.filter((id) => assigned.isFor(exam.id, id))), isEnrolled };
+}
 
 /** A grid has no letters, and students pad short numbers with zeros. */
 const digitsOf = (number: string) => number.replaceAll(/\D/g, "").replace(/^0+/, "");
@@ -81,12 +89,16 @@ export const listToMatch = operation({
       .object({ proposed: z.int(), unknown: z.int(), matched: z.int() })
       .meta({ id: "PaperMatchCounts" }),
     withoutPaper: z.array(Student).meta({ description: "By name." }),
+    formerStudents: z
+      .array(Student)
+      .meta({ description: "Those without a paper who have left the course. They may have written one." }),
   }),
   policy: isStaffOfExam,
   async handle({ input: { show, after }, found: { row: exam }, db }) {
-    const [all, enrolled] = [await papersOf(db, exam), await assignedStudents(db, exam.course_id, exam.id)];
+    const all = await papersOf(db, exam);
+    const { candidates, isEnrolled } = await loadCandidates(db, exam);
     const matchedIds = new Set(all.flatMap((paper) => paper.student_id ?? []));
-    const people = await peopleByIds(db, enrolled.union(matchedIds));
+    const people = await peopleByIds(db, candidates.union(matchedIds));
     const students = new Map(
       [...people].map(([personId, person]) => [
         personId,
@@ -111,7 +123,7 @@ export const listToMatch = operation({
       [...students.values()],
     );
     for (const [id, studentId] of proposals)
-      if (matchedIds.has(studentId) || !enrolled.has(studentId)) proposals.delete(id);
+      if (matchedIds.has(studentId) || !candidates.has(studentId)) proposals.delete(id);
     const groups = Object.groupBy(all, ({ id, student_id }) =>
       student_id !== null ? "matched" : proposals.has(id) ? "proposed" : "unknown",
     );
@@ -122,6 +134,9 @@ export const listToMatch = operation({
       shown.flatMap(({ id }) => firstPageOf.get(id) ?? []),
       ["name", "original"],
     );
+    const withoutPaper = [...candidates.difference(matchedIds)]
+      .flatMap((id) => students.get(id) ?? [])
+      .sort((one, other) => one.name.localeCompare(other.name));
     return {
       papers: shown.map(({ id, number, student_id }) => {
         const page = firstPageOf.get(id);
@@ -140,9 +155,8 @@ export const listToMatch = operation({
         unknown: groups.unknown?.length ?? 0,
         matched: groups.matched?.length ?? 0,
       },
-      withoutPaper: [...enrolled.difference(matchedIds)]
-        .flatMap((id) => students.get(id) ?? [])
-        .sort((one, other) => one.name.localeCompare(other.name)),
+      withoutPaper: withoutPaper.filter(({ personId }) => isEnrolled(personId)),
+      formerStudents: withoutPaper.filter(({ personId }) => !isEnrolled(personId)),
     };
   },
 });
@@ -172,13 +186,13 @@ export const matchPapers = operation({
       found: { row: exam },
     } = context;
     requireBlank(exam);
-    const enrolled = await assignedStudents(tx, exam.course_id, exam.id);
+    const { candidates } = await loadCandidates(tx, exam);
     for (const [at, { paperId, studentId }] of input.matches.entries()) {
       const paper = await paperById(tx, paperId);
       if (paper?.exam_id !== exam.id || paper.page_count === 0)
         throw invalidField(`matches.${at}.paperId`, "This exam has no such paper.");
       if (paper.student_id === studentId) continue;
-      if (!enrolled.has(studentId))
+      if (!candidates.has(studentId))
         throw invalidField(`matches.${at}.studentId`, "Choose a student that this exam is for.");
       const own = (await papersByStudent(tx, exam.id, [studentId])).get(studentId);
       const { number } = own?.page_count ? own : paper;

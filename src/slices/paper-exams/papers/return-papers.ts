@@ -1,7 +1,7 @@
 /** Gives papers back, and says how the class did. */
 
 import { z } from "zod";
-import { recordAllFacts } from "#slices/activities/api.ts";
+import { loadClass, recordAllFacts } from "#slices/activities/api.ts";
 import { fromHundredths } from "#slices/assignments/api.ts";
 import { papersReturned } from "../events.ts";
 import { questionsOf } from "../exam/exams.ts";
@@ -81,7 +81,7 @@ export const getStatistics = operation({
   }),
   policy: isStaffOfExam,
   async handle({ found: { row: exam }, db }) {
-    const { mean, median, sampleCorrelation, standardDeviation } = await import("simple-statistics");
+    const { mean, median, sampleCorrelation, sampleStandardDeviation } = await import("simple-statistics");
     function summaryOf(all: readonly number[], hundredthsMax: number): z.output<typeof Summary> {
       const figure = (of: (values: number[]) => number) =>
         all.length === 0 ? null : fromHundredths(Math.round(of([...all])));
@@ -91,13 +91,14 @@ export const getStatistics = operation({
         pointsMax: fromHundredths(hundredthsMax),
         mean: figure(mean),
         median: figure(median),
-        standardDeviation: figure(standardDeviation),
+        standardDeviation: all.length < 2 ? null : figure(sampleStandardDeviation),
         histogram: Array.from({ length: bars }, (_, bar) => all.filter((each) => barOf(each) === bar).length),
       };
     }
+    const { isCounted } = await loadClass(db, exam.course_id);
     const totals = new Map(
-      (await papersOf(db, exam)).flatMap(({ id, is_ready, hundredths }) =>
-        is_ready ? [[id, hundredths]] : [],
+      (await papersOf(db, exam)).flatMap(({ id, is_ready, hundredths, student_id }) =>
+        is_ready && (student_id === null || isCounted(exam, student_id)) ? [[id, hundredths]] : [],
       ),
     );
     const answers = await db

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { loadClass } from "#slices/activities/api.ts";
 import { isStaffOfQuiz } from "../policy.ts";
 import { askedItems, loadSeenVersions } from "../results/answers.ts";
 import { quizIdField } from "../schema.ts";
@@ -23,7 +24,10 @@ export const getQuizStatistics = operation({
       .where("submitted_at", "is not", null);
     // Merged accounts can have two first attempts.
     const newestFirst = await firsts.selectAll().orderBy("id", "desc").execute();
-    const attempts = [...new Map(newestFirst.map((row) => [row.student_id, row])).values()].reverse();
+    const { isCounted } = await loadClass(db, quiz.course_id);
+    const attempts = [...new Map(newestFirst.map((row) => [row.student_id, row])).values()]
+      .filter((row) => isCounted(quiz, row.student_id))
+      .reverse();
     const answers = await db
       .selectFrom("quiz_answers")
       .select([

@@ -2,6 +2,14 @@
 import { calculator, type Terms } from "../../../../src/shared/grade-totals/calculation.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 
+export {
+  type CellState,
+  cellStates,
+  countedPoints,
+  filteredPath,
+  hasState,
+} from "../../../../src/shared/grade-totals/cell-states.ts";
+
 export type Book = ReadOutput<"grades.getGradebook">;
 export type Column = Book["columns"][number];
 export type Row = ReadOutput<"grades.listGradebookRows">["items"][number];
@@ -15,30 +23,6 @@ export function cellIn(row: Row, columnId: string): Cell | undefined {
   if (!indexes.has(row)) indexes.set(row, new Map(row.cells.map((cell) => [cell.columnId, cell])));
   return indexes.get(row)?.get(columnId);
 }
-
-/** The points that a cell is worth, after any curve. Null without a grade, and if the student is excused. */
-export function countedPoints(cell: Cell | undefined): number | null {
-  return cell === undefined || cell.isExcused ? null : (cell.curvedPoints ?? cell.points);
-}
-
-const isInState = {
-  to_grade: (cell) => cell.isToGrade === true,
-  unreleased: (cell) => cell.points !== null && !cell.isReleased && !cell.isExcused,
-  late: (cell) => cell.isLate === true,
-  missing: (cell) => cell.isMissing,
-  empty: (cell) => cell.fate === "ungraded" && !cell.isToGrade,
-  excused: (cell) => cell.isExcused,
-  dropped: (cell) => cell.fate === "dropped",
-  not_counted: (cell) =>
-    countedPoints(cell) !== null && ["left_out", "weightless", "extra_alone"].includes(cell.fate),
-  overridden: (cell) => cell.isOverride,
-} satisfies Record<string, (cell: Cell) => boolean>;
-
-/** What a cell can be. It can be several of these. Cells, filters and the checks before final grades all use this. */
-export type CellState = keyof typeof isInState;
-export const cellStates = Object.keys(isInState) as CellState[];
-export const hasState = (cell: Cell | undefined, state: CellState) =>
-  cell !== undefined && isInState[state](cell);
 
 /** Whether the student's grade is no longer the one that was finalized. */
 export function differsFromRecord({ total, finalized }: Row): boolean {

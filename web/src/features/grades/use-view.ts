@@ -15,11 +15,6 @@ import { layoutOf } from "./grid/layout.ts";
 export const filters = ["all", ...cellStates, "changed"] as const;
 export type Filter = (typeof filters)[number];
 
-/** The address of the gradebook with only the cells in a state, and with `columnId`, only those of one column. */
-export function filteredPath(courseId: string, state: Filter, columnId?: string): string {
-  return `/courses/${courseId}/grades?${new URLSearchParams({ state, ...(columnId && { column: columnId }) })}`;
-}
-
 function filterInAddress() {
   const search = new URLSearchParams(location.search);
   return {

@@ -1,109 +1,115 @@
-/** The list of what to look at before finalizing, each with the way to fix it. */
-import { useQueries } from "@tanstack/react-query";
-import { useMemo } from "react";
+/** What to look at before finalizing, each with the way to fix it, and the work that counts in each category. */
 import type { ReadOutput } from "../../../client/contract.ts";
-import { readQuery } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { percentText } from "../../../shared/numbers.ts";
+import { percentText, pointsText } from "../../../shared/numbers.ts";
+import { inOneLine, listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { useActivities } from "../../activities/activity/use-activities.ts";
-import type { Book, Row } from "../book.ts";
-import { filteredPath } from "../use-view.ts";
-import { type ColumnProblem, columnProblems, schemeProblems } from "./problems.ts";
+import type { Book } from "../book.ts";
 
-export interface Check {
-  readonly title: string;
-  /** What happens to the grades if it stays so. */
-  readonly effect: string;
-  readonly path: string;
-}
+export type Finding = ReadOutput<"grades.checkFinalGrades">["findings"][number];
 
-/** Undefined until everything has been checked. */
-export function useChecks(
-  book: Book,
-  rows: readonly Row[],
-  { regradeRequests }: ReadOutput<"grades.getFinalGrades">,
-): readonly Check[] | undefined {
-  const { courseId } = book.course;
-  const activities = useActivities(courseId).data;
-  const assignments = book.columns.flatMap(({ work, ...column }) =>
-    work?.kind === "assignment" && column.counts ? { ...column, work } : [],
-  );
+/** Of one kind. The server puts the most important first. */
+const findingsShownMax = 5;
 
-  // With late days, deductions always follow today's dates.
-  const deductions = useQueries({
-    queries: (book.scheme.lateDays > 0 ? [] : assignments).map(({ columnId }) =>
-      readQuery("assignments.previewLateDeductions", { assignmentId: columnId, limit: 1 }),
-    ),
-  });
-  const ofColumns = useMemo(() => columnProblems(book, rows), [book, rows]);
-  if (activities === undefined || deductions.some(({ data }) => data === undefined)) return undefined;
-
-  const drafts = activities.filter(
-    (each) =>
-      each.isGraded &&
-      each.countsInTotal &&
-      !book.columns.some(({ columnId }) => columnId === each.activityId),
-  );
-  const ofAssignments = assignments.flatMap(({ title, work }, at) => {
-    const outdated = deductions[at]?.data?.changes ?? 0;
-    return outdated === 0 ? [] : check("deduction", withCount(title, outdated), work.path);
-  });
-  return [
-    ...ofColumns.map((problem) =>
-      check(problem.kind, withCount(problem.column.title, problem.count), pathOf(courseId, problem)),
-    ),
-    ...regradeRequests.map(({ path, ...values }) =>
-      check("regrade", text("final.check.regrade", values), path),
-    ),
-    ...ofAssignments,
-    ...drafts.map(({ title, path }) => check("draft", title, path)),
-    ...schemeProblems(book).map(({ kind, title = "", percent = 0 }) =>
-      check(
-        kind,
-        kind === "empty_category" ? title : text(`final.check.${kind}`, { percent: percentText(percent) }),
-        `/courses/${courseId}/grades/scheme`,
-      ),
-    ),
-  ];
-}
-
-type Kind =
-  | ColumnProblem["kind"]
-  | ReturnType<typeof schemeProblems>[number]["kind"]
-  | "regrade"
-  | "deduction"
-  | "draft";
-
-const check = (kind: Kind, title: string, path: string): Check => ({
-  title,
-  effect: text(`final.effect.${kind}`),
-  path,
-});
-const withCount = (title: string, count: number) => text("final.check.students", { title, count });
-
-function pathOf(courseId: string, { kind, column: { columnId, work, posted } }: ColumnProblem): string {
-  if (work !== null && (kind === "anonymous" || kind === "to_grade" || (kind === "unreleased" && posted)))
-    return work.gradingPath;
-  return filteredPath(
-    courseId,
-    kind === "anonymous" || kind === "above_max" || kind === "not_counted" ? "all" : kind,
-    columnId,
-  );
-}
-
-export function CheckList({ checks }: { readonly checks: readonly Check[] }) {
-  if (checks.length === 0) return <Notice tone="good" title={text("final.allClear")} />;
-  return [...Map.groupBy(checks, ({ effect }) => effect)].map(([effect, same]) => (
-    <Notice key={effect} tone="warm" title={effect}>
-      <ul className="plain-list stack-tight">
-        {same.map(({ title, path }) => (
-          <li key={path + title}>
-            <PlaceLink href={path}>{title}</PlaceLink>
-          </li>
-        ))}
-      </ul>
+export function CheckList({ findings }: { readonly findings: readonly Finding[] }) {
+  if (findings.length === 0) return <Notice tone="good" title={text("final.allClear")} />;
+  return [...Map.groupBy(findings, ({ kind }) => kind)].map(([kind, same]) => (
+    <Notice key={kind} tone="warm" title={text(`final.effect.${kind}`)}>
+      <Findings findings={same.slice(0, findingsShownMax)} />
+      {same.length > findingsShownMax && (
+        <details>
+          <summary>{text("final.check.more", { count: same.length - findingsShownMax })}</summary>
+          <Findings findings={same.slice(findingsShownMax)} />
+        </details>
+      )}
     </Notice>
   ));
+}
+
+function Findings({ findings }: { readonly findings: readonly Finding[] }) {
+  return (
+    <ul className="plain-list stack-tight">
+      {findings.map((finding) => (
+        <li key={`${finding.path} ${finding.title} ${finding.within}`}>
+          <PlaceLink href={finding.path}>{titleOf(finding)}</PlaceLink>
+          {namesStudents(finding) && <div className="soft">{studentsText(finding)}</div>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function titleOf({ kind, title, count, within = "", percent = 0 }: Finding): string {
+  const direction = percent < 0 ? "lower" : "higher";
+  switch (kind) {
+    case "weights":
+    case "no_letters":
+    case "below_letters":
+      return text(`final.check.${kind}`, { percent: percentText(percent) });
+    case "regrade":
+      return text("final.check.regrade", { title, count });
+    case "unknown_letter":
+      return text("final.check.unknown_letter", { count });
+    case "droppable":
+      return text("final.check.droppable", { title, category: within });
+    case "unusual_class":
+      return text(`final.check.class.${direction}`, { title, gap: Math.abs(percent) });
+    case "unusual_section":
+      return text(`final.check.section.${direction}`, { title, section: within, gap: Math.abs(percent) });
+    default:
+      return count === 0 ? title : text("final.check.students", { title, count });
+  }
+}
+
+/** The others are about the work, and would name most of the class. */
+const namesStudents = ({ kind }: Finding) =>
+  ["missed_exam", "unknown_letter", "unusual_grade", "above_max", "empty", "zero", "missing"].includes(kind);
+
+function studentsText({ students, count, pointsMax = 0 }: Finding): string {
+  const named = students.map(({ name, points, usualPercent, letter }) => {
+    if (letter !== undefined) return text("final.check.letter", { name, letter });
+    if (points === undefined) return name;
+    const grade = {
+      points: pointsText(points),
+      max: pointsText(pointsMax),
+      usual: percentText(usualPercent ?? 0),
+    };
+    return text("final.check.grade", { name, ...grade });
+  });
+  const others =
+    count > students.length ? [text("final.check.more", { count: count - students.length })] : [];
+  return listText([...named, ...others]);
+}
+
+/** Only the instructor can compare this with the syllabus. */
+export function CountedWork({ book: { scheme, columns } }: { readonly book: Book }) {
+  const isWeighted = scheme.method === "weighted";
+  const counted = Map.groupBy(
+    columns.filter(({ counts }) => counts),
+    ({ categoryId }) => categoryId,
+  );
+  const uncategorized = { categoryId: null, title: text("final.noCategory"), weight: 0, dropLowest: 0 };
+  const categories = [...scheme.categories, ...(counted.has(null) ? [uncategorized] : [])];
+  return (
+    <dl className="card stack-tight">
+      {categories.map(({ categoryId, title, weight, dropLowest }) => {
+        const work = (counted.get(categoryId) ?? []).map(({ title, pointsMax }) =>
+          text("final.work", { title, points: pointsText(pointsMax) }),
+        );
+        return (
+          <div key={categoryId}>
+            <dt className="item-title">
+              {inOneLine(
+                title,
+                ...(isWeighted ? [percentText(weight)] : []),
+                ...(dropLowest > 0 ? [text("final.drops", { count: dropLowest })] : []),
+              )}
+            </dt>
+            <dd className="soft">{work.length === 0 ? text("final.noWork") : listText(work)}</dd>
+          </div>
+        );
+      })}
+    </dl>
+  );
 }

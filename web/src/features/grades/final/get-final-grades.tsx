@@ -2,13 +2,13 @@
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
-import { percentText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText, EmptyState, Skeleton } from "../../../ui/elements.tsx";
@@ -22,7 +22,7 @@ import { EarlierMaximums } from "../earlier-maximums.tsx";
 import { gradeText } from "../grade-text.ts";
 import { Corrections } from "../list-corrections.tsx";
 import { useRows } from "../use-rows.ts";
-import { type Check, CheckList, useChecks } from "./checks.tsx";
+import { CheckList, CountedWork, type Finding } from "./checks.tsx";
 import { CurveDialog } from "./curve-grade-column.tsx";
 import { LetterLimitsDialog } from "./letter-limits.tsx";
 import { CourseGrades } from "./preview.tsx";
@@ -69,25 +69,29 @@ export function FinalGradesPage() {
 function Steps(props: Props) {
   const { book, rows, final } = props;
   const { letters } = book.scheme;
-  const checks = useChecks(book, rows, final);
+  const check = useRead("grades.checkFinalGrades", { courseId: book.course.courseId });
   const [open, setOpen] = useState<"curve" | "letters" | null>(null);
   const curved = book.columns.filter(({ curve }) => curve !== null).map(({ title }) => title);
   return (
     <>
       {final.records.length > 0 && <Record {...props} />}
       <section className="section" aria-labelledby="final-check">
-        <h3 id="final-check">{text("final.step.check")}</h3>
+        <div className="row row-apart">
+          <h3 id="final-check">{text("final.step.check")}</h3>
+          <RefreshButton of={check} />
+        </div>
         <IfOpen>
           <Corrections courseId={book.course.courseId} />
           <EarlierMaximums book={book} rows={rows} />
         </IfOpen>
-        {checks === undefined ? <Skeleton lines={1} /> : <CheckList checks={checks} />}
+        <Loaded of={check}>{({ findings }) => <CheckList findings={findings} />}</Loaded>
         <p className="soft prose">
           {text("final.compare", { rules: rulesText(book) })}{" "}
           <Link to="/courses/$courseId/grades/scheme" params={{ courseId: book.course.courseId }}>
             {text("gradebook.scheme")}
           </Link>
         </p>
+        <CountedWork book={book} />
       </section>
       <section className="section" aria-labelledby="final-adjust">
         <div className="row row-apart">
@@ -108,7 +112,7 @@ function Steps(props: Props) {
         <StudentList book={book} rows={rows} overrides={final.overrides} />
       </section>
       <IfOpen>
-        <Finalize {...props} checks={checks} />
+        <Finalize {...props} check={check} />
       </IfOpen>
       {open === "curve" && <CurveDialog book={book} rows={rows} onClose={() => setOpen(null)} />}
       {open === "letters" && <LetterLimitsDialog book={book} rows={rows} onClose={() => setOpen(null)} />}
@@ -116,23 +120,28 @@ function Steps(props: Props) {
   );
 }
 
-/** The weights and the rule for missing work, which only the instructor can compare with the syllabus. */
-function rulesText({ scheme: { method, missing, categories } }: Book): string {
-  const weights =
-    method === "weighted"
-      ? listText(categories.map(({ title, weight }) => `${title} ${percentText(weight)}`))
-      : text("scheme.method.points");
-  return inOneLine(weights, text(`gradebook.fate.missing_${missing === "zero" ? "counted" : "ignored"}`));
+function rulesText({ scheme: { method, missing } }: Book): string {
+  const ofMissing = text(`gradebook.fate.missing_${missing === "zero" ? "counted" : "ignored"}`);
+  return inOneLine(text(`scheme.method.${method}`), ofMissing);
 }
 
-function Finalize({
-  book,
-  rows,
-  final: { records, job },
-  checks,
-}: Props & { readonly checks: readonly Check[] | undefined }) {
+interface Check {
+  readonly data: { readonly findings: readonly Finding[] } | undefined;
+  refetch(): Promise<unknown>;
+}
+
+function Finalize({ book, rows, final: { records, job }, check }: Props & { readonly check: Check }) {
+  const findings = check.data?.findings;
   const { run } = useCommand("grades.finalizeGrades");
   const [isAsking, setAsking] = useState(false);
+  const [isChecking, setChecking] = useState(false);
+  // The check isn't live, and others may have graded since the page was opened.
+  async function ask() {
+    setChecking(true);
+    await check.refetch();
+    setChecking(false);
+    setAsking(true);
+  }
   const label = text(records.length === 0 ? "final.finalize" : "final.finalizeAgain");
   return (
     <section className="section" aria-labelledby="final-finalize">
@@ -142,8 +151,9 @@ function Finalize({
       <div>
         <Button
           look="primary"
-          isDisabled={checks === undefined || (job !== null && !hasStopped(job))}
-          onPress={() => setAsking(true)}
+          isDisabled={findings === undefined || (job !== null && !hasStopped(job))}
+          isPending={isChecking}
+          onPress={() => void ask()}
         >
           {label}
         </Button>
@@ -160,8 +170,8 @@ function Finalize({
           document.getElementById("final")?.scrollIntoView();
         }}
       >
-        <p>{text(checks?.length ? "final.confirmOpen" : "final.finalizeText")}</p>
-        {checks !== undefined && checks.length > 0 && <CheckList checks={checks} />}
+        <p>{text(findings?.length ? "final.confirmOpen" : "final.finalizeText")}</p>
+        {findings !== undefined && findings.length > 0 && <CheckList findings={findings} />}
       </ConfirmDialog>
     </section>
   );

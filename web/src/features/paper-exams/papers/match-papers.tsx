@@ -116,7 +116,7 @@ function NameList({ listed, isProposed, onMore }: PapersProps & { readonly isPro
   const [wrong, setWrong] = useState<Item | null>(null);
   // New scans must not slip into a list that someone has already checked.
   useEditing(isProposed);
-  const { papers, withoutPaper, hasMore } = listed;
+  const { papers, hasMore } = listed;
   const confirmed = papers.flatMap((paper) =>
     paper.student && !doubted.includes(paper.paperId) ? [[paper, paper.student] as const] : [],
   );
@@ -128,7 +128,7 @@ function NameList({ listed, isProposed, onMore }: PapersProps & { readonly isPro
             <NamePicture paper={paper} />
             {doubted.includes(paper.paperId) && isProposed ? (
               <RosterSearch
-                students={withoutPaper}
+                students={[...listed.withoutPaper, ...listed.formerStudents]}
                 onChoose={(student) => orToast(match([[paper, student]]))}
               />
             ) : (
@@ -176,7 +176,7 @@ function NameList({ listed, isProposed, onMore }: PapersProps & { readonly isPro
   );
 }
 
-function OneByOne({ listed: { papers, withoutPaper, hasMore }, onMore }: PapersProps) {
+function OneByOne({ listed: { papers, withoutPaper, formerStudents, hasMore }, onMore }: PapersProps) {
   const { path } = useExam();
   const match = useMatch();
   const [passed, setPassed] = useState<readonly string[]>([]);
@@ -217,7 +217,7 @@ function OneByOne({ listed: { papers, withoutPaper, hasMore }, onMore }: PapersP
         </div>
         <RosterSearch
           key={paper.paperId}
-          students={withoutPaper}
+          students={[...withoutPaper, ...formerStudents]}
           onChoose={(student) => choose(paper, student)}
         />
       </div>

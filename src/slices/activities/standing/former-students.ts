@@ -1,0 +1,24 @@
+/**
+ * The one rule for students who have left a course. Their work stays, and can still be matched with them and graded,
+ * because they may come back. It's in no total, count or statistic.
+ */
+import type { Database } from "#engines/store/port.ts";
+import { studentsQuery } from "#slices/courses/api.ts";
+import type { ActivityRow } from "../tables.ts";
+
+/** Everyone who has ever been a student of the course, or those of them in `among`, and whose work is counted. */
+export async function loadClass(database: Database, courseId: string, among?: ReadonlySet<string>) {
+  const rows = await studentsQuery(database, courseId).execute();
+  const isEnrolled = new Map(
+    rows
+      .filter(({ personId }) => among?.has(personId) ?? true)
+      .map((row) => [row.personId, row.isEnrolled === 1]),
+  );
+  return {
+    studentIds: [...isEnrolled.keys()],
+    isEnrolled: (studentId: string) => isEnrolled.get(studentId) === true,
+    /** Anonymous work stays in the counts. Otherwise, ending an enrollment would show whether that student's is graded. */
+    isCounted: (activity: Pick<ActivityRow, "hides_names">, studentId: string) =>
+      isEnrolled.get(studentId) === true || (activity.hides_names && isEnrolled.has(studentId)),
+  };
+}

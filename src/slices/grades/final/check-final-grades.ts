@@ -1,0 +1,104 @@
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import type { Time } from "#base/time.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { pathsOf, waitingRegradeRequests, workInCourse } from "#slices/activities/api.ts";
+import {
+  courseIdField,
+  managesCourse,
+  sectionIdsByPerson,
+  sectionsOf,
+  studentsByName,
+} from "#slices/courses/api.ts";
+import { type Book, loadBook, loadLines } from "../gradebook.ts";
+import { categoryIn } from "../scheme.ts";
+import { type GradesTables, operation } from "../tables.ts";
+import { Finding, FindingKind, finding } from "./finding-schema.ts";
+import type { CheckedStudent } from "./findings.ts";
+import { overridesOf } from "./overrides.ts";
+
+type Db = Kysely<GradesTables>;
+
+const linesAtOnce = 200;
+
+/** A finding isn't always a mistake, so none of them prevents finalizing. Only anonymous work does. */
+export const checkFinalGrades = operation({
+  name: "grades.checkFinalGrades",
+  summary: "Lists what could make a course's final grades wrong, such as a missed exam or a mistyped grade.",
+  kind: "read",
+  cost: "heavy",
+  input: z.strictObject({ courseId: courseIdField }),
+  output: z.object({ findings: z.array(Finding).meta({ description: "The most serious kinds first." }) }),
+  policy: managesCourse,
+  async handle({ input: { courseId }, db, slices, now }) {
+    const { findingsIn } = await import("./findings.ts");
+    const book = await loadBook(db, courseId, slices);
+    const { students, outdated } = await loadStudents(db, book, now);
+    const columns = book.columns.map((column, at) => {
+      const work = book.activities[at];
+      const isExam = work?.is_exam === true || work?.declared.isExam === true;
+      return { ...column, isExam, isParticipation: work?.declared.isParticipation === true };
+    });
+    const sectionNames = new Map(
+      (await sectionsOf(db, courseId)).map(({ sectionId, name }) => [sectionId, name]),
+    );
+    const requests = await waitingRegradeRequests({ database: db, slices }, [courseId], () => true);
+    const findings = [
+      ...findingsIn({ courseId, scheme: book.scheme, columns, students, sectionNames }),
+      ...requests.map(({ title, path, count }) => ({ ...finding("regrade", title, path), count })),
+      ...outdated,
+      ...(await drafts(db, book)),
+    ];
+    const rank = ({ kind }: Finding) => FindingKind.options.indexOf(kind);
+    return { findings: findings.sort((one, other) => rank(one) - rank(other)) };
+  },
+});
+
+/** All students by name, and the findings about their late deductions. Only a few standings are in memory at a time. */
+async function loadStudents(db: Db, book: Book, now: Time) {
+  const { courseId } = book;
+  const sectionIds = await sectionIdsByPerson(db, [courseId]);
+  const stale = await gather(book.activities, async (work) => {
+    const ids = work.in_total ? ((await work.declared.outdatedDeductions?.(db, work)) ?? []) : [];
+    return ids.length === 0 ? [] : [{ work, ids: new Set(ids), students: [] as { name: string }[] }];
+  });
+  const students: CheckedStudent[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await studentsByName(db, courseId, { cursor, limit: linesAtOnce });
+    const studentIds = page.items.map(({ personId }) => personId);
+    const lines = await loadLines(db, book, { studentIds, reader: "staff", now });
+    const overrides = await overridesOf(db, courseId, studentIds);
+    for (const { personId: studentId, name } of page.items) {
+      const line = lines.get(studentId);
+      students.push({
+        studentId,
+        name,
+        sectionIds: sectionIds.get(studentId) ?? [],
+        cells: new Map(line?.cells.map((cell) => [cell.columnId, cell])),
+        overriddenLetter: overrides.get(studentId)?.letter ?? null,
+      });
+      for (const each of stale) {
+        const own = each.ids.has(studentId) ? line?.standingIn(each.work.id) : undefined;
+        // Where late days apply, the deduction is calculated on every read, and the stored one isn't used.
+        if (own?.lateDays === null && !own.isOverride && !own.isExcused) each.students.push({ name });
+      }
+    }
+    cursor = page.nextCursor ?? undefined;
+  } while (cursor !== undefined);
+  const outdated = stale.flatMap(({ work, students }) =>
+    students.length === 0
+      ? []
+      : finding("deduction", work.title, pathsOf(work.declared, work).path, students),
+  );
+  return { students, outdated };
+}
+
+/** Work that would count, but has no column because students can't see it. */
+async function drafts(db: Db, { courseId, slices, scheme, columns }: Book): Promise<Finding[]> {
+  const categoryOf = categoryIn(scheme);
+  return (await workInCourse({ database: db, slices }, courseId))
+    .filter((work) => work.graded && work.in_total && !categoryOf(work).isWeightless)
+    .filter((work) => !columns.some(({ columnId }) => columnId === work.id))
+    .map((work) => finding("draft", work.title, pathsOf(work.declared, work).path));
+}

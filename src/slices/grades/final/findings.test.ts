@@ -1,0 +1,119 @@
+/** The mistakes that the check before final grades points to, and the ordinary classes in which it stays quiet. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type BareCell, calculator } from "#shared/grade-totals/calculation.ts";
+import type { GradingScheme } from "../schema.ts";
+import { type CheckedColumn, findingsIn } from "./findings.ts";
+
+/** One row for each student. Null is missing work. */
+type Grades = (number | null)[][];
+
+const sheet = { title: "Sheet", categoryId: "sheets", pointsMax: 10, isExam: false };
+const exam = { title: "Exam", categoryId: "exams", pointsMax: 100, isExam: true };
+const work = [1, 2, 3].map((number) => ({ ...sheet, title: `Sheet ${number}` })).concat(exam);
+
+const scheme: GradingScheme = {
+  ...{ method: "weighted", missing: "zero", showsTotal: true, defaultCategoryId: "sheets" },
+  ...{ lateDays: 0, lateDaysEach: null, version: 1 },
+  letters: Object.entries({ A: 90, C: 60, F: 0 }).map(([letter, from]) => ({ letter, from })),
+  categories: [
+    { categoryId: "sheets", title: "Sheets", weight: 40, dropLowest: 1 },
+    { categoryId: "exams", title: "Exams", weight: 60, dropLowest: 0 },
+  ],
+};
+
+/** A strong, a weak and six ordinary students. The exam was hard. The first four are in the morning section. */
+const ordinary = (): Grades => [
+  [10, 9.5, 10, 81],
+  [8, 9, 7, 58],
+  [9, 7, 8.5, 66],
+  [7, 8, 8, 49],
+  [4, 5, 3, 22],
+  [9, 9, 8, 71],
+  [6, 8, 7.5, 55],
+  [8, 6.5, 9, 62],
+];
+
+/** Each finding in one line. */
+function check(grades: Grades, { all = work, letters = [] as string[] } = {}): string[] {
+  const columns = all.map(
+    (each): CheckedColumn => ({
+      ...{ columnId: each.title, assignmentId: null, dueAt: null, posted: true, counts: true },
+      ...{ curve: null, hidesNames: false, work: null, isParticipation: false, ...each },
+    }),
+  );
+  const calculate = calculator({ scheme, columns });
+  const students = grades.map((row, at) => {
+    const cells = columns.map(({ columnId }, place): BareCell => {
+      const points = row[place] ?? null;
+      return {
+        columnId,
+        points,
+        isMissing: points === null,
+        isOverride: false,
+        isReleased: true,
+        isExcused: false,
+        version: 1,
+      };
+    });
+    return {
+      ...{ studentId: `${at}`, name: `Student ${at}`, sectionIds: at < 4 ? ["morning"] : [] },
+      cells: new Map(calculate(cells).cells.map((cell) => [cell.columnId, cell])),
+      overriddenLetter: letters[at] ?? null,
+    };
+  });
+  const sectionNames = new Map([["morning", "Morning"]]);
+  return findingsIn({ courseId: "course", scheme, columns, students, sectionNames }).map(
+    ({ kind, title, within, students }) =>
+      [kind, title, within, ...students.map(({ name }) => name)].filter(Boolean).join(", "),
+  );
+}
+
+const withExam = (change: (points: number, student: number) => number | null) =>
+  ordinary().map((row, student) => row.with(3, change(row[3] ?? 0, student)));
+
+test("a weak student and a hard exam aren't findings", () => assert.deepEqual(check(ordinary()), []));
+
+const mistakes: Record<string, readonly [Grades, string[]]> = {
+  "a misplaced decimal point": [
+    withExam((points, at) => (at === 5 ? 7.1 : points)),
+    ["unusual_grade, Exam, Student 5"],
+  ],
+  "two swapped grades": [
+    withExam((points, at) => ({ 0: 22, 4: 81 })[at] ?? points),
+    ["unusual_grade, Exam, Student 0, Student 4"],
+  ],
+  "a section that was graded out of 10": [
+    withExam((points, at) => (at < 4 ? points / 10 : points)),
+    ["unusual_section, Exam, Morning"],
+  ],
+  "a column that was graded out of 10": [withExam((points) => points / 10), ["unusual_class, Exam"]],
+  "a digit too many": [withExam((points, at) => (at === 1 ? 580 : points)), ["above_max, Exam, Student 1"]],
+  "a missed exam, which comes before a missed sheet that is dropped": [
+    withExam((points, at) => (at === 2 ? null : points)).map((row, at) =>
+      at === 1 ? row.with(0, null) : row,
+    ),
+    ["missed_exam, Exam, Student 2", "zero, Sheet 1, Student 1"],
+  ],
+};
+for (const [name, [grades, expected]] of Object.entries(mistakes))
+  test(`the check points to ${name}`, () => assert.deepEqual(check(grades), expected));
+
+test("an exam or large work is a finding in a category that drops grades", () => {
+  for (const odd of [
+    { isExam: true, pointsMax: 10 },
+    { isExam: false, pointsMax: 20 },
+  ]) {
+    const all = [...work, { ...sheet, ...odd, title: "Final" }];
+    const grades = ordinary().map((row) => [...row, ((row[0] ?? 0) * odd.pointsMax) / 10]);
+    assert.deepEqual(check(grades, { all }), ["droppable, Final, Sheets"]);
+  }
+});
+
+test("an override is a finding if it isn't one of the course's letters", () =>
+  assert.deepEqual(check(ordinary(), { letters: ["A", "Cc"] }), ["unknown_letter, Student 1"]));
+
+test("a student alone is compared with their own grades, and an empty course has nothing unusual", () => {
+  assert.deepEqual(check([[9, 8, 9, 8.5]]), ["unusual_grade, Exam, Student 0"]);
+  assert.deepEqual(check([]), []);
+});
