@@ -88,7 +88,7 @@ test("changes afterwards", async (t) => {
       const staff = grading(course);
       await add.quiz("Quiz", {});
       await add.assignment("Report", {});
-      await staff.addPaperExam("Exam");
+      const questionId = await staff.addPaperExam("Exam");
       const examId = idOf("Exam");
       for (const who of ["ada", "ben"] as const) {
         await work.take(who, "Quiz", "7");
@@ -96,6 +96,8 @@ test("changes afterwards", async (t) => {
         await staff.gradePaper("Exam", who, { points: 5 });
       }
       const submissionId = await work.submit("ben", "Report");
+      await term.teach("paper-exams.returnPapers", { examId });
+      await term.act("ben", "paper-exams.requestPaperRegrade", { examId, questionId, reason: "Why 5?" });
       await course.remove("ben");
 
       const teach = <Name extends OperationName>(name: Name, input: JsonObject) =>
@@ -104,8 +106,9 @@ test("changes afterwards", async (t) => {
         quiz: (await teach("quizzes.getQuizStatistics", { quizId: idOf("Quiz") })).students,
         exam: (await teach("paper-exams.getPaperStatistics", { examId })).total.count,
         report: (await teach("assignments.getAssignment", { assignmentId: idOf("Report") })).counts?.toGrade,
+        requests: (await ask(course, "grace", "grades.getFinalGrades")).regradeRequests.length,
       };
-      assert.deepEqual(counts, { quiz: 1, exam: 1, report: 0 });
+      assert.deepEqual(counts, { quiz: 1, exam: 1, report: 0, requests: 0 });
       await work.gradeSubmission(submissionId, 50);
       const { paperId } = await teach("paper-exams.getPaperAnswer", { answerId: idOf("Exam by ben") });
       await teach("paper-exams.unmatchPaper", { paperId });

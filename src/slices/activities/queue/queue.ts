@@ -6,6 +6,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { isLimited, sectionIdsByPerson } from "#slices/courses/api.ts";
 import { activitiesIn } from "../activity/rows.ts";
 import { kindsOf } from "../kind.ts";
+import { loadClass } from "../standing/former-students.ts";
 import type { ActivityRow } from "../tables.ts";
 
 /** Whether a student's work in an activity is in the grader's queue. */
@@ -49,15 +50,21 @@ export async function waitingRegradeRequests(
       ofKind.map(({ id }) => id),
     );
     const byActivity = Map.groupBy(open, ({ activityId }) => activityId);
-    return ofKind.flatMap((activity) => {
-      const requests = (byActivity.get(activity.id) ?? []).filter((each) =>
-        isInQueue(activity, each.studentId),
-      );
-      const [oldest] = requests;
-      if (oldest === undefined) return [];
-      const { course_id: courseId, title } = activity;
-      return { courseId, title, path: oldest.path, count: requests.length, waitingSince: oldest.openedAt };
-    });
+    return gather(
+      ofKind.filter(({ id }) => byActivity.has(id)),
+      async (activity) => {
+        const { course_id: courseId, title } = activity;
+        const { isCounted } = await loadClass(database, courseId);
+        const requests = (byActivity.get(activity.id) ?? []).filter(
+          ({ studentId }) => isCounted(activity, studentId) && isInQueue(activity, studentId),
+        );
+        const [oldest] = requests;
+        if (oldest === undefined) return [];
+        return [
+          { courseId, title, path: oldest.path, count: requests.length, waitingSince: oldest.openedAt },
+        ];
+      },
+    );
   });
   return waiting.sort((one, other) => one.waitingSince - other.waitingSince);
 }

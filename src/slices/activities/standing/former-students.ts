@@ -1,6 +1,7 @@
 /**
  * The one rule for students who have left a course. Their work stays, and can still be matched with them and graded,
- * because they may come back. It's in no total, count or statistic.
+ * because they may come back. It's in no total, queue or statistic of the class's grades. Records of what happened, such as
+ * a game's ranking, a survey's responses and what each grader gave, don't change afterward.
  */
 import type { Database } from "#engines/store/port.ts";
 import { studentsQuery } from "#slices/courses/api.ts";

@@ -37,7 +37,12 @@ export const checkFinalGrades = operation({
     const columns = book.columns.map((column, at) => {
       const work = book.activities[at];
       const isExam = work?.is_exam === true || work?.declared.isExam === true;
-      return { ...column, isExam, isParticipation: work?.declared.isParticipation === true };
+      return {
+        ...column,
+        isExam,
+        isUncategorized: work?.category_id === null,
+        isParticipation: work?.declared.isParticipation === true,
+      };
     });
     const sectionNames = new Map(
       (await sectionsOf(db, courseId)).map(({ sectionId, name }) => [sectionId, name]),

@@ -36,7 +36,10 @@ const NamedStudent = z
   .object({
     name: z.string(),
     points: z.number().optional().meta({ description: "Their grade, if that is what is unusual." }),
-    usualPercent: z.number().optional().meta({ description: "What they get elsewhere." }),
+    usualPercent: z
+      .number()
+      .optional()
+      .meta({ description: "What they get elsewhere, if they have other grades." }),
     letter: z.string().optional().meta({ description: "The override that isn't a letter of the course." }),
   })
   .meta({ id: "FinalGradeFindingStudent" });

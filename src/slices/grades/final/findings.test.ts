@@ -17,8 +17,8 @@ const scheme: GradingScheme = {
   ...{ lateDays: 0, lateDaysEach: null, version: 1 },
   letters: Object.entries({ A: 90, C: 60, F: 0 }).map(([letter, from]) => ({ letter, from })),
   categories: [
-    { categoryId: "sheets", title: "Sheets", weight: 40, dropLowest: 1 },
-    { categoryId: "exams", title: "Exams", weight: 60, dropLowest: 0 },
+    { categoryId: "sheets", title: "Sheets", weight: 25, dropLowest: 1 },
+    { categoryId: "exams", title: "Exams", weight: 75, dropLowest: 0 },
   ],
 };
 
@@ -39,7 +39,14 @@ function check(grades: Grades, { all = work, letters = [] as string[] } = {}): s
   const columns = all.map(
     (each): CheckedColumn => ({
       ...{ columnId: each.title, assignmentId: null, dueAt: null, posted: true, counts: true },
-      ...{ curve: null, hidesNames: false, work: null, isParticipation: false, ...each },
+      ...{
+        curve: null,
+        hidesNames: false,
+        work: null,
+        isParticipation: false,
+        isUncategorized: false,
+        ...each,
+      },
     }),
   );
   const calculate = calculator({ scheme, columns });
@@ -88,6 +95,15 @@ const mistakes: Record<string, readonly [Grades, string[]]> = {
     ["unusual_section, Exam, Morning"],
   ],
   "a column that was graded out of 10": [withExam((points) => points / 10), ["unusual_class, Exam"]],
+  "a column that was graded out of 50": [withExam((points) => points / 2), ["unusual_class, Exam"]],
+  "several typed zeros, which don't hide each other": [
+    withExam((points, at) => ([0, 5, 7].includes(at) ? 0 : points)),
+    ["unusual_grade, Exam, Student 0, Student 5, Student 7"],
+  ],
+  "a typo although everyone has full points for their sheets": [
+    withExam((points, at) => (at === 5 ? 7.1 : points)).map((row) => [10, 10, 10, row[3] ?? 0]),
+    ["unusual_grade, Exam, Student 5"],
+  ],
   "a digit too many": [withExam((points, at) => (at === 1 ? 580 : points)), ["above_max, Exam, Student 1"]],
   "a missed exam, which comes before a missed sheet that is dropped": [
     withExam((points, at) => (at === 2 ? null : points)).map((row, at) =>
@@ -99,15 +115,26 @@ const mistakes: Record<string, readonly [Grades, string[]]> = {
 for (const [name, [grades, expected]] of Object.entries(mistakes))
   test(`the check points to ${name}`, () => assert.deepEqual(check(grades), expected));
 
-test("an exam or large work is a finding in a category that drops grades", () => {
+test("an exam, large work or work without a category is a finding in a category that drops grades", () => {
   for (const odd of [
     { isExam: true, pointsMax: 10 },
-    { isExam: false, pointsMax: 20 },
+    { pointsMax: 20 },
+    { isUncategorized: true, pointsMax: 10 },
   ]) {
     const all = [...work, { ...sheet, ...odd, title: "Final" }];
     const grades = ordinary().map((row) => [...row, ((row[0] ?? 0) * odd.pointsMax) / 10]);
     assert.deepEqual(check(grades, { all }), ["droppable, Final, Sheets"]);
   }
+});
+
+test("no one is missing extra credit, and a small timed quiz is no exam", () => {
+  const all = [
+    ...work,
+    { ...sheet, title: "Bonus", pointsMax: 0 },
+    { ...sheet, title: "Quiz", pointsMax: 2, isExam: true },
+  ];
+  const grades = ordinary().map((row, at) => [...row, null, at === 0 ? null : 1.5]);
+  assert.deepEqual(check(grades, { all }), ["zero, Quiz, Student 0"]);
 });
 
 test("an override is a finding if it isn't one of the course's letters", () =>

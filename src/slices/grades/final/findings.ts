@@ -1,5 +1,6 @@
 /** What would make final grades wrong. Pure functions. */
-import { median } from "simple-statistics";
+import { median, sum } from "simple-statistics";
+import { present } from "#base/assert.ts";
 import { countedPoints, filteredPath, hasState } from "#shared/grade-totals/cell-states.ts";
 import type { GradeCell, GradeColumn, GradingScheme } from "../schema.ts";
 import { type Finding, type FindingKind, finding, type NamedStudent } from "./finding-schema.ts";
@@ -7,6 +8,8 @@ import { unusualGrades } from "./unusual-grades.ts";
 
 export interface CheckedColumn extends GradeColumn {
   readonly isExam: boolean;
+  /** It counts in the default category, because no one has chosen one. */
+  readonly isUncategorized: boolean;
   /** Points for taking part say nothing about a student's other grades. */
   readonly isParticipation: boolean;
 }
@@ -28,8 +31,18 @@ export interface CheckedCourse {
   readonly sectionNames: ReadonlyMap<string, string>;
 }
 
-/** All that the gradebook itself shows. */
-export function findingsIn(course: CheckedCourse): Finding[] {
+/** `weight` is its part of the course's total, from 0 to 1, before anything is dropped. */
+type WeighedColumn = CheckedColumn & { readonly weight: number };
+type WeighedCourse = Omit<CheckedCourse, "columns"> & { readonly columns: readonly WeighedColumn[] };
+
+/** Many exams are columns or assignments in Lyceum, and many timed quizzes are small. So its weight says what an exam is. */
+const examWeightMin = 0.1;
+/** A mistake that moves a total by less than a percentage point isn't worth a false alarm. */
+const effectMin = 0.01;
+
+/** All that the gradebook itself shows. Within each kind, the work with the most weight comes first. */
+export function findingsIn(given: CheckedCourse): Finding[] {
+  const course = { ...given, columns: weighed(given).sort((one, other) => other.weight - one.weight) };
   return [
     ...aboutCells(course),
     ...aboutUnusualGrades(course),
@@ -38,18 +51,34 @@ export function findingsIn(course: CheckedCourse): Finding[] {
   ];
 }
 
+function weighed({ scheme, columns }: CheckedCourse): WeighedColumn[] {
+  const pointsOf = (some: readonly CheckedColumn[]) =>
+    sum(some.map(({ counts, pointsMax }) => (counts ? pointsMax : 0)));
+  const allWeights = sum(scheme.categories.map(({ weight }) => weight));
+  return columns.map((column) => {
+    if (scheme.method === "points")
+      return { ...column, weight: pointsOf([column]) / (pointsOf(columns) || 1) };
+    const category = scheme.categories.find(({ categoryId }) => categoryId === column.categoryId);
+    const ofCategory =
+      pointsOf([column]) / (pointsOf(columns.filter((each) => each.categoryId === column.categoryId)) || 1);
+    return { ...column, weight: (ofCategory * (category?.weight ?? 0)) / (allWeights || 1) };
+  });
+}
+
 /** A missing grade counts as 0 even if it's dropped, because it then uses up a drop. */
 const isZero = (cell: GradeCell) =>
   cell.points === null && ["missing_counted", "dropped"].includes(cell.fate);
 const lacksGrade = (cell: GradeCell) =>
   isZero(cell) || cell.fate === "missing_ignored" || hasState(cell, "empty");
 
-function kindsOf(cell: GradeCell, column: CheckedColumn): FindingKind[] {
+function kindsOf(cell: GradeCell, column: WeighedColumn): FindingKind[] {
   if (!column.counts) return cell.isUnassigned ? [] : ["not_counted"];
   if (column.hidesNames) return ["anonymous"];
-  const { pointsMax, isExam } = column;
-  if (isExam && isZero(cell)) return ["missed_exam"];
-  if (lacksGrade(cell)) return [isZero(cell) ? "zero" : cell.isMissing ? "missing" : "empty"];
+  const { pointsMax, weight } = column;
+  // No one has to do work for extra credit.
+  if (lacksGrade(cell) && pointsMax === 0) return [];
+  if (isZero(cell)) return [weight >= examWeightMin ? "missed_exam" : "zero"];
+  if (lacksGrade(cell)) return [cell.isMissing ? "missing" : "empty"];
   const isAboveMax = pointsMax > 0 && countedPoints(cell) !== null && (cell.points ?? 0) > pointsMax;
   const states = (["to_grade", "unreleased", "not_counted"] as const).filter((state) =>
     hasState(cell, state),
@@ -65,69 +94,55 @@ function pathOf(courseId: string, kind: FindingKind, { columnId, work, posted }:
   return filteredPath(courseId, isState ? kind : "all", columnId);
 }
 
-/** Exams come first, and then the work with the most points. */
-function aboutCells({ courseId, columns, students }: CheckedCourse): Finding[] {
-  return columns
-    .toSorted((one, other) => Number(other.isExam) - Number(one.isExam) || other.pointsMax - one.pointsMax)
-    .flatMap((column) => {
-      const found = students.flatMap(({ name, cells }) => {
-        const cell = cells.get(column.columnId);
-        return cell === undefined ? [] : kindsOf(cell, column).map((kind) => ({ kind, name }));
-      });
-      return [...Map.groupBy(found, ({ kind }) => kind)].map(([kind, some]) =>
-        finding(
-          kind,
-          column.title,
-          pathOf(courseId, kind, column),
-          some.map(({ name }) => ({ name })),
-        ),
-      );
+function aboutCells({ courseId, columns, students }: WeighedCourse): Finding[] {
+  return columns.flatMap((column) => {
+    const found = students.flatMap(({ name, cells }) => {
+      const cell = cells.get(column.columnId);
+      return cell === undefined ? [] : kindsOf(cell, column).map((kind) => ({ kind, student: { name } }));
     });
+    return [...Map.groupBy(found, ({ kind }) => kind)].map(([kind, some]) =>
+      finding(
+        kind,
+        column.title,
+        pathOf(courseId, kind, column),
+        some.map(({ student }) => student),
+      ),
+    );
+  });
 }
 
-function aboutUnusualGrades({ courseId, columns, students, sectionNames }: CheckedCourse): Finding[] {
-  const compared = columns.filter(
-    ({ counts, pointsMax, isParticipation }) => counts && pointsMax > 0 && !isParticipation,
-  );
-  const graded = students.map(({ studentId, sectionIds, cells }) => ({
-    studentId,
-    sectionIds,
-    shares: new Map(
-      compared.flatMap(({ columnId, pointsMax }) => {
-        const cell = cells.get(columnId);
-        // A late deduction explains a low grade, and one above the maximum has a finding of its own.
-        const isExplained = cell === undefined || cell.isExcused || (cell.isLate && !cell.isOverride);
-        return isExplained || cell.points === null || cell.points > pointsMax
-          ? []
-          : [[columnId, cell.points / pointsMax] as const];
-      }),
-    ),
-  }));
-  const byColumn = Map.groupBy(
-    unusualGrades(
-      compared.map(({ columnId }) => columnId),
-      graded,
-    ),
-    ({ columnId }) => columnId,
-  );
+/** A grade above the maximum has a finding of its own. */
+function shareOf(cell: GradeCell | undefined, { pointsMax }: GradeColumn): number | null {
+  const points = countedPoints(cell);
+  return points === null || (cell?.points ?? 0) > pointsMax ? null : points / pointsMax;
+}
+
+function aboutUnusualGrades({ courseId, columns, students, sectionNames }: WeighedCourse): Finding[] {
+  const compared = columns.filter(({ weight, isParticipation }) => weight > 0 && !isParticipation);
+  const graded = students.map(({ studentId, sectionIds, cells }) => {
+    const shares = compared.flatMap((column) => {
+      const share = shareOf(cells.get(column.columnId), column);
+      return share === null ? [] : [[column.columnId, share] as const];
+    });
+    return { studentId, sectionIds, shares: new Map(shares) };
+  });
+  const columnIds = compared.map(({ columnId }) => columnId);
+  const byColumn = Map.groupBy(unusualGrades(columnIds, graded), ({ columnId }) => columnId);
   const byId = new Map(students.map((student) => [student.studentId, student]));
-  return compared.flatMap(({ columnId, title, pointsMax }) => {
+  return compared.flatMap(({ columnId, title, pointsMax, weight }) => {
     const path = filteredPath(courseId, "all", columnId);
     const named: NamedStudent[] = [];
     const groups: Finding[] = [];
     for (const unusual of byColumn.get(columnId) ?? []) {
       const percent = Math.round(100 * unusual.gap);
       if (unusual.of === "class") groups.push({ ...finding("unusual_class", title, path), percent });
-      else if (unusual.of === "section")
-        groups.push({
-          ...finding("unusual_section", title, path),
-          percent,
-          within: sectionNames.get(unusual.sectionId) ?? "",
-        });
-      else {
-        const student = byId.get(unusual.studentId);
-        const points = student?.cells.get(columnId)?.points ?? 0;
-        named.push({ name: student?.name ?? "", points, usualPercent: Math.round(100 * unusual.usual) });
+      else if (unusual.of === "section") {
+        const within = sectionNames.get(unusual.sectionId) ?? "";
+        groups.push({ ...finding("unusual_section", title, path), percent, within });
+      } else if (Math.abs(unusual.gap) * weight >= effectMin) {
+        const { name, cells } = present(byId.get(unusual.studentId), "only these students were compared");
+        const usual = unusual.usual === null ? {} : { usualPercent: Math.round(100 * unusual.usual) };
+        named.push({ name, points: countedPoints(cells.get(columnId)) ?? 0, ...usual });
       }
     }
     return named.length === 0
@@ -136,32 +151,38 @@ function aboutUnusualGrades({ courseId, columns, students, sectionNames }: Check
   });
 }
 
-/** Work that is out of place in a category that drops grades: an exam among other work, or twice as large as the rest. */
-function aboutDrops({ courseId, scheme, columns }: CheckedCourse): Finding[] {
+function aboutDrops({ courseId, scheme, columns }: WeighedCourse): Finding[] {
   return scheme.categories.flatMap(({ categoryId, title, dropLowest }) => {
-    const inCategory = columns.filter(
-      (column) => column.categoryId === categoryId && column.counts && column.pointsMax > 0,
+    const droppable = columns.filter(
+      (each) => dropLowest > 0 && each.categoryId === categoryId && each.weight > 0,
     );
-    return (dropLowest === 0 ? [] : inCategory).flatMap((column) => {
-      const others = inCategory.filter((other) => other !== column);
-      if (others.length === 0) return [];
-      const isLarge = column.pointsMax >= 2 * median(others.map(({ pointsMax }) => pointsMax));
-      const isOutOfPlace =
-        isLarge || (column.isExam && others.filter(({ isExam }) => isExam).length < others.length / 2);
-      return isOutOfPlace
-        ? {
-            ...finding("droppable", column.title, filteredPath(courseId, "all", column.columnId)),
-            within: title,
-          }
-        : [];
-    });
+    return droppable
+      .filter((column) =>
+        isOutOfPlace(
+          column,
+          droppable.filter((other) => other !== column),
+        ),
+      )
+      .map((column) => ({
+        ...finding("droppable", column.title, filteredPath(courseId, "all", column.columnId)),
+        within: title,
+      }));
   });
+}
+
+/** It's twice as large as the rest. Or it's no smaller, and unlike most of them it's an exam or was never given a category. */
+function isOutOfPlace(column: CheckedColumn, others: readonly CheckedColumn[]): boolean {
+  if (others.length === 0) return false;
+  const size = column.pointsMax / median(others.map(({ pointsMax }) => pointsMax));
+  const standsOut = (mark: "isExam" | "isUncategorized") =>
+    column[mark] && others.filter((other) => other[mark]).length < others.length / 2;
+  return size >= 2 || (size >= 1 && (standsOut("isExam") || standsOut("isUncategorized")));
 }
 
 function aboutScheme({ courseId, scheme, columns, students }: CheckedCourse): Finding[] {
   const path = `/courses/${courseId}/grades/scheme`;
   const weighted = scheme.method === "weighted" ? scheme.categories.filter(({ weight }) => weight > 0) : [];
-  const sum = weighted.reduce((all, { weight }) => all + weight, 0);
+  const weights = sum(weighted.map(({ weight }) => weight));
   const lowest = Math.min(...scheme.letters.map(({ from }) => from));
   const isUsed = (categoryId: string) =>
     columns.some((column) => column.categoryId === categoryId && column.counts);
@@ -171,12 +192,12 @@ function aboutScheme({ courseId, scheme, columns, students }: CheckedCourse): Fi
   const hasLetters = scheme.letters.length > 0;
   const found: (Finding | false)[] = [
     // Three thirds of 33.33 are meant to be the whole.
-    weighted.length > 0 && Math.abs(sum - 100) > 0.05 && { ...finding("weights", "", path), percent: sum },
+    weighted.length > 0 &&
+      Math.abs(weights - 100) > 0.05 && { ...finding("weights", "", path), percent: weights },
     ...weighted.map(({ categoryId, title }) => !isUsed(categoryId) && finding("empty_category", title, path)),
     !hasLetters && finding("no_letters", "", path),
     hasLetters && lowest > 0 && { ...finding("below_letters", "", path), percent: lowest },
-    hasLetters &&
-      withOtherLetters.length > 0 &&
+    withOtherLetters.length > 0 &&
       finding("unknown_letter", "", `/courses/${courseId}/grades/final#final-adjust`, withOtherLetters),
   ];
   return found.filter((each) => each !== false);

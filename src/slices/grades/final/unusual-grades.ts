@@ -1,9 +1,9 @@
 /**
  * Finds grades that may be mistakes, such as 8.5 for 85, or a section whose grader gave points out of 10 instead of 100.
  * A grade is compared with the student's other grades, and that gap with the gaps of their classmates. So neither a weak
- * student nor a hard exam is unusual. All shares and gaps are parts of a column's maximum, where 1 is all of it.
+ * student nor a hard exam is unusual. Shares and gaps are parts of a column's maximum, where 1 is all of it.
  */
-import { mean, median, sampleVariance } from "simple-statistics";
+import { median, medianAbsoluteDeviation, sampleVariance } from "simple-statistics";
 
 export interface GradedStudent {
   readonly studentId: string;
@@ -12,87 +12,102 @@ export interface GradedStudent {
   readonly shares: ReadonlyMap<string, number>;
 }
 
-/** `gap` is negative if the grades are lower than expected. */
+/** `gap` is negative if the grades are lower than expected. `usual` is null for a student without other grades. */
 export type Unusual = { readonly columnId: string; readonly gap: number } & (
   | { readonly of: "class" }
   | { readonly of: "section"; readonly sectionId: string }
-  | { readonly of: "student"; readonly studentId: string; readonly usual: number }
+  | { readonly of: "student"; readonly studentId: string; readonly usual: number | null }
 );
 
 /** With fewer values, one mistake would move their median. */
 const valuesMin = 3;
 /** Smaller gaps are everyday differences, however rare they are in this course. */
-const gapMin = { student: 0.3, section: 0.2, class: 0.5 };
+const gapMin = { student: 0.3, section: 0.2 };
+/** Points out of half the maximum give a ratio of 0.5. A hard exam rarely falls below this. */
+const classRatioMax = 0.6;
 /** The usual limit for an outlier, in standard deviations. For a section, in standard errors (Welch's t). */
 const deviationsMin = 3;
+/** Turns a median absolute deviation into a standard deviation, which mistakes don't inflate (Leys et al., 2013). */
+const deviationsPerMad = 1.4826;
 
-interface Gap {
+interface Grade {
   readonly student: GradedStudent;
-  readonly usual: number;
+  readonly share: number;
+  readonly usual: number | null;
   readonly gap: number;
 }
 
-const gapsOf = (some: readonly Gap[]) => some.map(({ gap }) => gap);
+const gapsOf = (grades: readonly Grade[]) => grades.map(({ gap }) => gap);
 
 /** Everything unusual, column by column. Within a column, the students with the largest gaps come first. */
 export function unusualGrades(columnIds: readonly string[], students: readonly GradedStudent[]): Unusual[] {
-  const all = students.flatMap(({ shares }) => [...shares.values()]);
-  if (all.length === 0) return [];
-  const typical = median(all);
-  const usualOf = new Map(
-    students.map((each) => [
-      each,
-      each.shares.size < valuesMin ? typical : median([...each.shares.values()]),
-    ]),
-  );
-  return columnIds.flatMap((columnId) => {
-    const gaps = [...usualOf].flatMap(([student, usual]) => {
-      const share = student.shares.get(columnId);
-      return share === undefined ? [] : { student, usual, gap: share - usual };
+  const columns = columnIds.flatMap((columnId) => {
+    const shares = students.flatMap((student) => student.shares.get(columnId) ?? []);
+    if (shares.length === 0) return [];
+    // Where most get the same, as for completing homework, a grade says nothing about what else a student gets.
+    const isUniform = shares.length >= valuesMin && medianAbsoluteDeviation(shares) === 0;
+    return { columnId, isUniform, typical: median(shares) };
+  });
+  const telling = columns.filter(({ isUniform }) => !isUniform);
+  const usuals = students.map((student) => ({ student, usualFor: usualOf(student, telling) }));
+  return columns.flatMap(({ columnId, isUniform, typical }) => {
+    const grades = usuals.flatMap(({ student, usualFor }) => {
+      const [share, usual] = [student.shares.get(columnId), usualFor(columnId)];
+      return share === undefined
+        ? []
+        : { student, share, usual, gap: share - (isUniform ? typical : (usual ?? typical)) };
     });
-    return unusualIn(columnId, gaps);
+    return unusualIn(columnId, grades);
   });
 }
 
-function unusualIn(columnId: string, gaps: readonly Gap[]): Unusual[] {
-  const ofClass = gaps.length < valuesMin ? 0 : median(gapsOf(gaps));
-  if (Math.abs(ofClass) >= gapMin.class) return [{ of: "class", columnId, gap: ofClass }];
-  const sections = unusualSections(gaps);
-  // If a whole section is off, that is one finding, and its students are compared with each other.
-  const expected = ({ sectionIds }: GradedStudent) =>
-    sections.find(({ sectionId }) => sectionIds.includes(sectionId))?.median ?? ofClass;
-  const students = outliers(gaps.map((each) => ({ ...each, gap: each.gap - expected(each.student) })));
-  return [
-    ...sections.map(({ sectionId, gap }) => ({ of: "section", columnId, sectionId, gap }) as const),
-    ...students.map(
-      ({ student: { studentId }, usual, gap }) =>
-        ({ of: "student", columnId, studentId, usual, gap }) as const,
-    ),
-  ];
+/** Returns what the student gets in these columns, to compare one grade with. Among few, that one is left out. */
+function usualOf({ shares }: GradedStudent, columns: readonly { readonly columnId: string }[]) {
+  const medianWithout = (leftOut: string | null) => {
+    const others = columns.flatMap(({ columnId }) =>
+      columnId === leftOut ? [] : (shares.get(columnId) ?? []),
+    );
+    return { count: others.length, usual: others.length === 0 ? null : median(others) };
+  };
+  const ofAll = medianWithout(null);
+  return (columnId: string) => (ofAll.count < valuesMin ? medianWithout(columnId) : ofAll).usual;
 }
 
-function unusualSections(gaps: readonly Gap[]) {
-  return [...new Set(gaps.flatMap(({ student }) => student.sectionIds))].flatMap((sectionId) => {
-    const isInside = ({ student }: Gap) => student.sectionIds.includes(sectionId);
-    const [own, others] = [gapsOf(gaps.filter(isInside)), gapsOf(gaps.filter((each) => !isInside(each)))];
+/** A section or class that is off as a whole is one finding, and its students get none of their own. */
+function unusualIn(columnId: string, all: readonly Grade[]): Unusual[] {
+  const { sections, rest } = withoutUnusualSections(all);
+  const found: Unusual[] = sections.map((section) => ({ of: "section", columnId, ...section }));
+  const ofClass = rest.length < valuesMin ? 0 : median(gapsOf(rest));
+  const given = median(rest.map(({ share }) => share));
+  const expected = given - ofClass;
+  if (Math.min(given, expected) < classRatioMax * Math.max(given, expected))
+    return [...found, { of: "class", columnId, gap: ofClass }];
+  const spread = rest.length < valuesMin ? 0 : deviationsPerMad * medianAbsoluteDeviation(gapsOf(rest));
+  const students = rest
+    .map(
+      ({ student: { studentId }, usual, gap }) =>
+        ({ of: "student", columnId, studentId, usual, gap: gap - ofClass }) as const,
+    )
+    .filter(({ gap }) => Math.abs(gap) >= Math.max(gapMin.student, deviationsMin * spread));
+  return [...found, ...students.sort((one, other) => Math.abs(other.gap) - Math.abs(one.gap))];
+}
+
+/** Begins with the section that is farthest from its students' other grades, so that the right ones aren't blamed for it. */
+function withoutUnusualSections(all: readonly Grade[]) {
+  const isIn = (sectionId: string) => (grade: Grade) => grade.student.sectionIds.includes(sectionId);
+  const farthestFirst = [...new Set(all.flatMap(({ student }) => student.sectionIds))]
+    .map((sectionId) => ({ sectionId, distance: Math.abs(median(gapsOf(all.filter(isIn(sectionId))))) }))
+    .sort((one, other) => other.distance - one.distance);
+  let rest = all;
+  const sections = farthestFirst.flatMap(({ sectionId }) => {
+    const outside = rest.filter((grade) => !isIn(sectionId)(grade));
+    const [own, others] = [gapsOf(rest.filter(isIn(sectionId))), gapsOf(outside)];
     if (Math.min(own.length, others.length) < valuesMin) return [];
     const gap = median(own) - median(others);
     const error = Math.sqrt(sampleVariance(own) / own.length + sampleVariance(others) / others.length);
-    const isUnusual = Math.abs(gap) >= Math.max(gapMin.section, deviationsMin * error);
-    return isUnusual ? { sectionId, gap, median: median(own) } : [];
+    if (Math.abs(gap) < Math.max(gapMin.section, deviationsMin * error)) return [];
+    rest = outside;
+    return { sectionId, gap };
   });
+  return { sections, rest };
 }
-
-/**
- * The gaps that are too large for the spread of the others. That spread leaves out the largest tenth, so that a few
- * mistakes in one column, such as two swapped grades, don't hide each other.
- */
-function outliers(gaps: readonly Gap[]): Gap[] {
-  const largestFirst = gaps.toSorted((one, other) => Math.abs(other.gap) - Math.abs(one.gap));
-  const rest = gapsOf(largestFirst.slice(Math.max(2, Math.ceil(gaps.length / 10))));
-  const spread = rest.length === 0 ? 0 : Math.sqrt(mean(rest.map((gap) => gap ** 2))) / trimmedSpread;
-  return largestFirst.filter(({ gap }) => Math.abs(gap) >= Math.max(gapMin.student, deviationsMin * spread));
-}
-
-/** What is left of a normal distribution's standard deviation without its outer tenth. */
-const trimmedSpread = 0.79;

@@ -70,12 +70,10 @@ function studentsText({ students, count, pointsMax = 0 }: Finding): string {
   const named = students.map(({ name, points, usualPercent, letter }) => {
     if (letter !== undefined) return text("final.check.letter", { name, letter });
     if (points === undefined) return name;
-    const grade = {
-      points: pointsText(points),
-      max: pointsText(pointsMax),
-      usual: percentText(usualPercent ?? 0),
-    };
-    return text("final.check.grade", { name, ...grade });
+    const grade = { name, points: pointsText(points), max: pointsText(pointsMax) };
+    return usualPercent === undefined
+      ? text("final.check.onlyGrade", grade)
+      : text("final.check.grade", { ...grade, usual: percentText(usualPercent) });
   });
   const others =
     count > students.length ? [text("final.check.more", { count: count - students.length })] : [];
@@ -89,10 +87,17 @@ export function CountedWork({ book: { scheme, columns } }: { readonly book: Book
     columns.filter(({ counts }) => counts),
     ({ categoryId }) => categoryId,
   );
-  const uncategorized = { categoryId: null, title: text("final.noCategory"), weight: 0, dropLowest: 0 };
+  const rest = text(scheme.categories.length === 0 ? "final.allWork" : "final.noCategory");
+  const uncategorized = { categoryId: null, title: rest, weight: 0, dropLowest: 0 };
   const categories = [...scheme.categories, ...(counted.has(null) ? [uncategorized] : [])];
   return (
     <dl className="card stack-tight">
+      <div>
+        <dt className="item-title">{text(`scheme.method.${scheme.method}`)}</dt>
+        <dd className="soft">
+          {text(`gradebook.fate.missing_${scheme.missing === "zero" ? "counted" : "ignored"}`)}
+        </dd>
+      </div>
       {categories.map(({ categoryId, title, weight, dropLowest }) => {
         const work = (counted.get(categoryId) ?? []).map(({ title, pointsMax }) =>
           text("final.work", { title, points: pointsText(pointsMax) }),

@@ -13,7 +13,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText, EmptyState, Skeleton } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { inOneLine, listText } from "../../../ui/list-text.ts";
+import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { type Book, differsFromRecord, type Row } from "../book.ts";
@@ -86,7 +86,7 @@ function Steps(props: Props) {
         </IfOpen>
         <Loaded of={check}>{({ findings }) => <CheckList findings={findings} />}</Loaded>
         <p className="soft prose">
-          {text("final.compare", { rules: rulesText(book) })}{" "}
+          {text("final.compare")}{" "}
           <Link to="/courses/$courseId/grades/scheme" params={{ courseId: book.course.courseId }}>
             {text("gradebook.scheme")}
           </Link>
@@ -118,11 +118,6 @@ function Steps(props: Props) {
       {open === "letters" && <LetterLimitsDialog book={book} rows={rows} onClose={() => setOpen(null)} />}
     </>
   );
-}
-
-function rulesText({ scheme: { method, missing } }: Book): string {
-  const ofMissing = text(`gradebook.fate.missing_${missing === "zero" ? "counted" : "ignored"}`);
-  return inOneLine(text(`scheme.method.${method}`), ofMissing);
 }
 
 interface Check {
