@@ -54,4 +54,6 @@ export const workProgress = contributionPoint<{
   ): Promise<Iterable<readonly [string, { readonly isStarted: boolean; readonly deadline: number | null }]>>;
   /** The dates for everyone, if the id is an activity of the course. */
   mainDates(school: School, courseId: string, id: string): Promise<Dates | undefined>;
+  /** Only those that its kind lets staff set. */
+  settableDates(school: School, id: string): Promise<Partial<Dates> | undefined>;
 }>();

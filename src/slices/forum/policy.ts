@@ -11,6 +11,7 @@ import { hiddenTaskIds } from "#slices/assignments/api.ts";
 import {
   coursePolicy,
   courseRow,
+  isLimited,
   only,
   optionalCoursePolicy,
   studies,
@@ -176,8 +177,12 @@ export const followsUp = ofThread(asksOn.claim, onlyInQuestions(decideOwn));
 /** The student who asked, and instructors. */
 export const settlesThread = ofThread("asked the question, or teaches its course", decideSettle);
 
-/** The same people, for who can see a question. */
-export const sharesThread = ofThread(settlesThread.claim, onlyInQuestions(decideSettle));
+/** The same people, for who can see a question. Staff of the whole course also publish a discussion that was imported as a draft. */
+export const sharesThread = ofThread(settlesThread.claim, (access, facts) =>
+  facts.visibility === "staff" && !isLimited(access)
+    ? decideSettle(access, facts)
+    : onlyInQuestions(decideSettle)(access, facts),
+);
 
 /** Students of the course who see it and didn't ask it. */
 export const asksTheSame = ofThread(

@@ -10,7 +10,7 @@ import { threadDetailOf } from "./thread-detail.ts";
 
 /**
  * Shares a question with the class or stops sharing it. Only the student who asked can share it and choose whether to
- * be anonymous. Instructors can stop it.
+ * be anonymous. Instructors can stop it, and publish a discussion that was imported as a draft.
  */
 export const setThreadVisibility = operation({
   name: "forum.setThreadVisibility",
@@ -28,9 +28,10 @@ export const setThreadVisibility = operation({
   refusals: { asker_decides: "failed_precondition", thread_hidden: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isOwn = actor.kind === "person" && actor.personId === row.asker_id;
-    if (!isOwn && (input.visibility === "class" || input.anonymous !== undefined))
+    const isQuestion = row.kind === "question";
+    if (isQuestion && !isOwn && (input.visibility === "class" || input.anonymous !== undefined))
       throw new Refusal("asker_decides", "Only the person who asked a question can show it to the class.");
-    const anonymous = input.anonymous ?? row.anonymous;
+    const anonymous = isQuestion && (input.anonymous ?? row.anonymous);
     requireNotHidden(row.visibility_before_hiding !== null);
     const wasAnonymousToClass = row.visibility === "class" && row.anonymous;
     if (input.visibility === "class" && !wasAnonymousToClass)

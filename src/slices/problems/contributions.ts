@@ -9,7 +9,12 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { on } from "#kernel/declare/event.ts";
 import { problemPartFinished, problemsChanged } from "./events.ts";
 import { sheetFiles } from "./sheets/files.ts";
-import { portableProblems, portableSheetFiles, portableSheets } from "./sheets/portable-sheets.ts";
+import {
+  losesCover,
+  portableProblems,
+  portableSheetFiles,
+  portableSheets,
+} from "./sheets/portable-sheets.ts";
 import type { ProblemsTables } from "./tables.ts";
 import { confirmedProblems } from "./work/open-problems.ts";
 
@@ -73,10 +78,6 @@ export const lastSolved = lastActive({
 
 const part = coursePartFor<ProblemsTables>();
 
-/** Without its module, nothing would hide the sheet's problems, so it has to be confirmed again. */
-const losesModule = ({ module_id }: { module_id: string }, newIdOf: (id: string) => string | null) =>
-  module_id !== "" && newIdOf(module_id) === null;
-
 /** A sheet that is being read or cut is copied as a draft. */
 const sheets = part({
   choice: "practice",
@@ -99,7 +100,7 @@ const sheets = part({
         module_id: newIdIfCopied(row.module_id) ?? "",
         activity_id: newIdIfCopied(row.activity_id),
       };
-      const state = row.job_token === null && !losesModule(row, newIdIfCopied) ? row.state : "draft";
+      const state = row.job_token === null && !losesCover(row, newIdIfCopied) ? row.state : "draft";
       await tx
         .insertInto("problem_sheets")
         .values({ ...row, ...own, state, job_token: null, updated_by: by, updated_at: now })
@@ -131,16 +132,16 @@ const problems = part({
       .selectFrom("problems")
       .innerJoin("problem_sheets", "problem_sheets.id", "problems.sheet_id")
       .selectAll("problems")
-      .select("problem_sheets.module_id")
+      .select(["problem_sheets.module_id", "problem_sheets.activity_id"])
       .where("problems.course_id", "=", courseId)
       .orderBy("problems.id")
       .execute(),
   idOf: (row) => row.id,
   portable: portableProblems,
   async write({ tx, courseId, newIdOf, newIdIfCopied }, rows) {
-    for (const { module_id, ...row } of rows) {
+    for (const { module_id, activity_id, ...row } of rows) {
       const sheetId = newIdIfCopied(row.sheet_id);
-      if (sheetId !== null && !losesModule({ module_id }, newIdIfCopied))
+      if (sheetId !== null && !losesCover({ module_id, activity_id }, newIdIfCopied))
         await tx
           .insertInto("problems")
           .values({ ...row, id: newIdOf(row.id), course_id: courseId, sheet_id: sheetId })

@@ -5,6 +5,8 @@ import { assignedDatesField, idField } from "#slices/courses/api.ts";
 
 /** In one course. */
 export const surveysMax = 100;
+/** For taking part in one. */
+export const pointsMax = 1_000;
 export const questionsMax = 50;
 export const optionsMax = 12;
 export const answerLengthMax = 2_000;

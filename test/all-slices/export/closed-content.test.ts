@@ -120,11 +120,69 @@ test("removing homework and importing it again doesn't open the solutions on its
   assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), ["Homework"]);
   const firstId = first.lineOf("Homework")?.path?.split("/").at(-1) ?? "";
   await teach("activities.deleteActivity", { activityId: firstId });
-  const { lineOf } = await importInto(targetId, file);
-  assert.match(String(lineOf("Homework")?.notes), /It's a draft, because .* isn't linked to it/);
+  const second = await importInto(targetId, file);
+  assert.match(String(second.lineOf("Homework")?.notes), /It's a draft, because .* isn't linked to it/);
   const { sheets } = await teach<{ sheets: JsonObject[] }>("problems.listSheets", { courseId: targetId });
   assert.partialDeepStrictEqual(sheets, [{ withheldFor: ["Homework"], withheld: sheets[0]?.problems }]);
   assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), []);
+
+  const withheldIn = async (id: string) =>
+    (await teach<{ sheets: Listed[] }>("problems.listSheets", { courseId: id })).sheets.map(
+      ({ problems, withheld }) => problems - withheld,
+    );
+  type Listed = { sheetId: string; problems: number; withheld: number };
+  const arrived = { sheetId: String(sheets[0]?.sheetId) };
+  const secondId = second.lineOf("Homework")?.path?.split("/").at(-1) ?? "";
+  const { version: seen } = await teach<Sheet>("problems.getSheet", arrived);
+  await teach("problems.saveSheet", {
+    ...arrived,
+    version: seen,
+    title,
+    marks,
+    isConfirmed: true,
+    activityId: secondId,
+  });
+  await importsInto({ ...built, course: { courseId: targetId } }).undo(second.report);
+  assert.deepEqual(await withheldIn(targetId), [0], "after undoing");
+
+  await teach("activities.deleteActivity", { activityId });
+  const thirdId = await newCourse();
+  const third = await importInto(thirdId, await exportOf(courseId));
+  assert.deepEqual(await withheldIn(thirdId), [0], "in an export without the homework");
+  assert.equal(third.lineOf(title)?.outcome, "degraded");
+});
+
+test("a discussion that arrives as a draft can be published, and undoing doesn't show a hidden one", async () => {
+  const courseId = await newCourse();
+  await teach("forum.startDiscussion", { courseId, title: "Hello", body: "Who are you?" });
+  await teach("forum.startDiscussion", {
+    courseId,
+    title: "Debate",
+    body: "Is it?",
+    grading: { pointsMax: 5 },
+  });
+  const targetId = await newCourse();
+  const { items, report } = await importInto(targetId, await exportOf(courseId), { asDrafts: true });
+  const idOf = (title: string) =>
+    items
+      .find((line) => line.title === title && line.kind === "discussion")
+      ?.path?.split("/")
+      .at(-1) ?? "";
+  const shown = () => titlesForStudent(targetId, "forum.listThreads");
+  assert.deepEqual(await shown(), []);
+  await teach("forum.setThreadVisibility", { threadId: idOf("Hello"), visibility: "class" });
+  assert.deepEqual(await shown(), ["Hello"]);
+
+  await teach("forum.replyToThread", { threadId: idOf("Debate"), body: "The model answer" });
+  await importsInto({ ...built, course: { courseId: targetId } }).undo(report);
+  assert.deepEqual(await shown(), []);
+  const activityId =
+    items
+      .find(({ kind }) => kind === "assignment")
+      ?.path?.split("/")
+      .at(-1) ?? "";
+  await teach("activities.updateActivity", { activityId, published: true });
+  assert.deepEqual(await shown(), ["Debate"]);
 });
 
 test("a graded discussion arrives with its assignment, from an assistant too, and again after both were removed", async () => {
@@ -169,13 +227,23 @@ test("a package can't have letters, a section's dates or a survey that the opera
   const { sectionId: id } = await teach("courses.createSection", { courseId, name: "Evening" });
   const section = { kind: "section", id, dueAt: now + 2 * dayMs };
   await addAssignment(courseId, "Essay", { assignTo: { everyoneElse: true, assignees: [section] } });
+  const { surveyId: dueId } = await teach<{ surveyId: string }>("surveys.createSurvey", {
+    courseId,
+    title: "Due",
+    isAnonymous: true,
+  });
+  await teach("activities.updateActivity", {
+    activityId: dueId,
+    assignTo: { everyoneElse: false, assignees: [{ kind: "section", id }] },
+  });
   const file = await exportOf(courseId, "instructor", (items) => {
     for (const { part, row } of items.flatMap(({ rows }) => rows)) {
       if (part === "grading_scheme") row.letters = ["A", "B"].map((letter) => ({ letter, from: 9_000 }));
       if (part === "survey") Object.assign(row.row ?? {}, { published: true, is_exam: true, graded: true });
       if (JSON.stringify(row).includes("Backwards"))
         Object.assign(row.row ?? {}, { opens_at: now, closes_at: 1 });
-      if (part === "assign_to") row.assignees = [{ ...section, opensAt: now + 3 * dayMs }];
+      if (part === "assign_to")
+        row.assignees = [row.id === dueId ? section : { ...section, opensAt: now + 3 * dayMs }];
     }
   });
 
@@ -189,5 +257,6 @@ test("a package can't have letters, a section's dates or a survey that the opera
     isExam: false,
     isGraded: false,
   });
+  assert.match(String(lineOf("Due")?.notes), /don't fit its own/);
   assert.match(String(lineOf("Backwards")?.reason), /out of order/);
 });

@@ -8,7 +8,7 @@ import { positionOf } from "../activity/places.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { visibleToStudents } from "../activity/visibility.ts";
 import { isDue, kindOf, kindsOf, pathsOf } from "../kind.ts";
-import { usualDates } from "./dates.ts";
+import { settableDates, usualDates } from "./dates.ts";
 import { loadStandings } from "./load-standings.ts";
 import type { Reader, Standing } from "./standing.ts";
 
@@ -105,6 +105,10 @@ export const progressOfWork = workProgress({
   async mainDates({ database, slices }, courseId, id) {
     const [row] = await activitiesByIds(database, [id]);
     return row?.course_id === courseId ? usualDates(kindOf(slices, row), row, undefined) : undefined;
+  },
+  async settableDates({ database, slices }, id) {
+    const [row] = await activitiesByIds(database, [id]);
+    return row && settableDates(kindOf(slices, row), row);
   },
 });
 

@@ -178,9 +178,9 @@ export class FoundCourse {
       ["page", "link", "tool_link", "scorm_package"].includes(kind);
     this.#addModule("Other materials", [...this.#items.values()].filter(needsPlace));
     this.#addModule("Files", this.#wantedFiles());
-    // A sheet would be open until the exam that withholds it exists.
+    // A sheet would be open until the exam that withholds it exists, and a graded discussion needs its assignment.
     const rank = ({ kind }: FoundItem) =>
-      kind === "problem_sheet" ? -2 : addedFirst.toReversed().indexOf(kind);
+      addedLast.includes(kind) ? -2 - addedLast.indexOf(kind) : addedFirst.toReversed().indexOf(kind);
     return [...this.#items.values()].sort(
       (one, other) => rank(other) - rank(one) || (one.position ?? 0) - (other.position ?? 0),
     );
@@ -259,6 +259,8 @@ const addedFirst: readonly FoundItem["kind"][] = [
   "forum_settings",
   "grade_category",
 ];
+
+const addedLast: readonly FoundItem["kind"][] = ["discussion", "problem_sheet"];
 
 /** Below the limit of a module, so that there is room for more. */
 const moduleItemsMax = 400;

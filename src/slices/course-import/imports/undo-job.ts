@@ -2,9 +2,11 @@
 
 import { z } from "zod";
 import type { ImportStep } from "#contributions/portable.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { deletedIdsIn } from "#slices/activities/api.ts";
 import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
@@ -91,9 +93,9 @@ async function whyKept(
   const { tx, courseId, slices } = step;
   if (line.kind === "module" && (await anyStays(step, line, await idsInModule(tx, courseId, line.item_id))))
     return "It has other things in it.";
-  const part = travelingParts(slices).get(line.kind)?.portable;
-  const userIds = part && "usedBy" in part ? await part.usedBy(arrivalStep(step), line.item_id) : [];
-  if (await anyStays(step, line, userIds)) return "Other things in the course use it.";
+  // Work that someone has moved to the trash stays there, and goes on hiding its discussion or problem sheet.
+  if ((await deletedIdsIn(tx, courseId)).includes(line.item_id)) return null;
+  if (await anyStays(step, line, await usersOf(step, line))) return "Other things in the course use it.";
   const kind = contentKinds(slices).get(line.kind);
   const work = { courseId, workId: line.item_id };
   return refusalOf(() =>
@@ -104,7 +106,29 @@ async function whyKept(
   );
 }
 
-/** Whether any of these items wasn't removed by this undo. Other slices still list work that is in the trash. */
+/** The ids of the items that need this one, such as a problem sheet whose solutions it keeps closed. */
+function usersOf(
+  step: ImportStep<CourseImportTables>,
+  { kind, item_id }: CourseImportLinesTable,
+): Promise<string[]> {
+  return gather([...travelingParts(step.slices).values()], async ({ portable, read, idOf }) => {
+    const ofOwn =
+      portable.name === kind && "usedBy" in portable ? await portable.usedBy(arrivalStep(step), item_id) : [];
+    const rows =
+      portable.requiredIdOf === undefined
+        ? []
+        : await read({ db: step.tx as never, courseId: step.courseId });
+    const requiring = rows.filter((row) => portable.requiredIdOf?.(row) === item_id);
+    return [
+      ...ofOwn,
+      ...requiring.flatMap((row) =>
+        "ownerOf" in portable ? portable.ownerOf(row) : (idOf(row as never) ?? []),
+      ),
+    ];
+  });
+}
+
+/** Whether any of these items outlasts this undo. Other slices still list work that it has moved to the trash. */
 async function anyStays(
   { tx }: ImportStep<CourseImportTables>,
   { import_id }: CourseImportLinesTable,
@@ -115,8 +139,8 @@ async function anyStays(
     .selectFrom("course_import_lines")
     .select("item_id")
     .where("import_id", "=", import_id)
-    .where("status", "=", "removed")
+    .where("status", "in", ["added", "removed"])
     .where("item_id", "in", ids)
     .execute();
-  return removed.length < ids.length;
+  return removed.length < new Set(ids).size;
 }

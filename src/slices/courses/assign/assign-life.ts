@@ -1,10 +1,11 @@
 /** Copies the dates of sections with a course. What was only for named students is for no one in the copy. */
 
+import { workProgress } from "#contributions/work-limits.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import type { CoursesTables } from "../tables.ts";
-import { areInOrder } from "./checks.ts";
+import { areInOrder, fitTogether } from "./checks.ts";
 import { assignToOf, insertAssignTo } from "./save-assign-to.ts";
 import { AssignTo, assigneesMax } from "./schema.ts";
 import { assignTables } from "./tables.ts";
@@ -40,8 +41,11 @@ export const assignedRows = coursePartFor<CoursesTables>()({
     owners: "any",
     ownerOf: (row) => row.id,
     isForNamedStudents: (row) => !row.everyoneElse && row.assignees.length === 0,
-    adapt({ keepsDates }, row) {
-      if (keepsDates) return row;
+    async adapt({ tx, slices, keepsDates, note }, row) {
+      const dates = await workProgress.of(slices)[0]?.settableDates({ database: tx, slices }, row.id);
+      if (keepsDates && row.assignees.every((own) => dates === undefined || fitTogether(own, dates)))
+        return row;
+      if (keepsDates) note("The dates of its sections don't fit its own, so they're left out.");
       const assignees = row.assignees.map((each) => ({
         ...each,
         opensAt: null,

@@ -74,9 +74,7 @@ export async function requireDates(
   assignTo: AssignTo,
 ): Promise<void> {
   for (const own of assignTo.assignees) {
-    const field = (["opensAt", "dueAt", "closesAt"] as const).find(
-      (each) => own[each] !== null && !(each in activity),
-    );
+    const field = foreignDateOf(own, activity);
     if (field !== undefined)
       throw invalidField("assignTo", `Sections and students can't have their own ${field} here.`);
     if (areInOrder(decideDates(activity, [own]))) continue;
@@ -87,6 +85,13 @@ export async function requireDates(
     );
   }
 }
+
+const foreignDateOf = (own: Dates, activity: Partial<Dates>) =>
+  (["opensAt", "dueAt", "closesAt"] as const).find((each) => own[each] !== null && !(each in activity));
+
+/** Whether `requireDates` accepts these dates of a section or student. */
+export const fitTogether = (own: Dates, activity: Partial<Dates>) =>
+  foreignDateOf(own, activity) === undefined && areInOrder(decideDates(activity, [own]));
 
 /** Whether it opens first and closes last. */
 export function areInOrder({ opensAt, dueAt, closesAt }: Dates): boolean {

@@ -98,11 +98,14 @@ const discussions = part({
     owners: ["discussion"],
     ownerOf: (row) => row.id,
     isForAssistants: true,
+    requiredIdOf: (row) => row.assignment_id,
     async complete({ tx, newIdIfCopied }, { id, assignment_id, ...row }) {
       const [assignment] = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
+      // An assignment that is a draft hides its discussion, which then appears with it.
+      const shown = assignment?.published === false && ({ visibility: "class" } as const);
       await tx
         .updateTable("threads")
-        .set({ ...row, assignment_id: assignment?.id ?? null })
+        .set({ ...row, ...shown, assignment_id: assignment?.id ?? null })
         .where("id", "=", id)
         .execute();
     },

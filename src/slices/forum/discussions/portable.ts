@@ -43,7 +43,7 @@ export const portableDiscussions = portableKindFor<ForumTables>()({
         ...newThreadRow({ id: item.id, courseId, personId: changedBy(actor), life: discuss(), now }),
         title: item.title,
         body,
-        // Threads have no drafts, but their author can show them to the class later.
+        // A thread has no draft, but staff can show it to the class later.
         visibility: item.isPublished ? "class" : "staff",
         kind: "discussion",
         by_staff: true,

@@ -19,6 +19,12 @@ import {
 /** For the strips and each picture, which the server reads into its memory. */
 const madeFileBytesMax = 16 * 1024 ** 2;
 
+type Cover = Pick<ProblemSheetsTable, "module_id" | "activity_id">;
+
+/** Without its module or the work that it's graded as, nothing would hide a sheet's problems, so it has to be confirmed again. */
+export const losesCover = ({ module_id, activity_id }: Cover, newIdOf: (id: string) => string | null) =>
+  [module_id, activity_id].some((id) => id && newIdOf(id) === null);
+
 export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, ProblemSheetsTable> = {
   name: "problem_sheet",
   schema: rowSchema(problemsTables.problem_sheets, {
@@ -31,9 +37,13 @@ export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, Pr
   max: sheetsMax,
   titleOf: (row) => row.title,
   path: ({ courseId, id }) => `/courses/${courseId}/problems/${id}`,
-  // No job is reading or cutting it here.
-  adapt: ({ mayPublish }, row) =>
-    row.state === "confirmed" && mayPublish ? row : { ...row, state: "draft" },
+  requiredIdOf: (row) => row.activity_id,
+  adapt({ mayPublish, newIdIfCopied, note }, row) {
+    if (row.state === "confirmed" && mayPublish && losesCover(row, newIdIfCopied))
+      note("It's a draft, because the work or module that kept its solutions closed isn't imported.");
+    // No job is reading or cutting it here.
+    return row.state === "confirmed" && mayPublish ? row : { ...row, state: "draft" };
+  },
   async remove({ tx, now, emit, courseId }, sheetId) {
     const problems = tx
       .selectFrom("problems")
@@ -64,7 +74,7 @@ export const portableSheetFiles: PortablePart<ProblemsTables, ProblemFilesTable,
   nameOf: ({ role, name }) => `${role} ${name}`,
 };
 
-type ProblemRow = ProblemsTable & { readonly module_id: string };
+type ProblemRow = ProblemsTable & Cover;
 
 export const portableProblems: PortablePart<ProblemsTables, ProblemRow, ProblemRow> = {
   name: "problems",
@@ -72,7 +82,7 @@ export const portableProblems: PortablePart<ProblemsTables, ProblemRow, ProblemR
     text: z.string(),
     statement: z.string(),
     parts: z.array(Part).min(1).max(partsMax),
-  }).extend({ module_id: z.string() }),
+  }).extend({ module_id: z.string(), activity_id: z.string().nullable().default(null) }),
   max: problemsMax,
   owners: ["problem_sheet"],
   ownerOf: (row) => row.sheet_id,

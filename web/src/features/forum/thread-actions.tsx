@@ -91,10 +91,10 @@ function useMenuActions(thread: Thread, mayTeach: boolean, onChangeCategory: () 
     actions.push({ id: "category", label: text("forum.move"), run: onChangeCategory });
   if (thread.visibility === "class" && (isAsker || (isQuestion && mayTeach)))
     offer("thread.hide", "thread.hidden", () => share.run({ threadId, visibility: "staff" }));
-  if (thread.visibility === "staff" && isAsker && !thread.isHidden) {
+  if (thread.visibility === "staff" && (isAsker || (!isQuestion && mayTeach)) && !thread.isHidden) {
     const shareAs = (anonymous: boolean) => () => share.run({ threadId, visibility: "class", anonymous });
     offer("thread.show", "thread.shown", shareAs(false));
-    if (allowsAnonymous) offer("thread.showAnonymously", "thread.shown", shareAs(true));
+    if (allowsAnonymous && isQuestion) offer("thread.showAnonymously", "thread.shown", shareAs(true));
   }
   if ((isAsker || mayTeach) && !thread.isMerged) {
     if (thread.state === "closed") offer("thread.reopen", "thread.reopened", () => reopen.run({ threadId }));
