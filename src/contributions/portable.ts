@@ -5,6 +5,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
+import type { Database } from "#engines/store/port.ts";
 import { type Contribution, type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { anyJsonObject } from "#kernel/declare/json-schemas.ts";
@@ -122,6 +123,15 @@ export interface PortableKind<Tables = never> {
 
 /** The kinds of content that the slices can import and export. */
 export const portableContent = contributionPoint<PortableKind>();
+
+/** Finds a slice's items that need the one with this id. Undoing an import keeps an item as long as one of those stays. */
+export const dependentItems =
+  contributionPoint<
+    (
+      database: Database,
+      item: { readonly courseId: string; readonly id: string },
+    ) => Promise<readonly { readonly id: string }[]>
+  >();
 
 /** Declares a kind with a slice's tables: `portableKindFor<QuizzesTables>()({ … })`. */
 export function portableKindFor<Tables>() {

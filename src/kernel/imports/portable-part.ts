@@ -39,11 +39,6 @@ interface PortableRows<Tables, Row, Carried> {
    * be one.
    */
   nameOf?(row: Carried): string;
-  /**
-   * The id of an item without which this row would no longer keep students out, or null. Undoing an import keeps that item.
-   * If a file lacks it, a detail's owner is a draft.
-   */
-  requiredIdOf?(row: Carried): string | null;
   /** Fits a row into the course before it's written. Returns null to leave it out, or throws a `Refusal` that says why. */
   adapt?(step: ArrivalStep<Tables>, row: Carried): Promise<Carried | null> | Carried | null;
   /** Replaces the part's `write`, for rows that only complete what `portableContent` has added. */
@@ -59,8 +54,6 @@ export interface PortableItems<Tables, Row, Carried> extends PortableRows<Tables
   readonly hasNoDrafts?: true;
   /** Set if it makes no sense without its date, like an event. It's skipped if the import removes the dates. */
   readonly needsDates?: true;
-  /** The ids of the items that need it. Undoing keeps it, unless it has removed them all. */
-  usedBy?(step: ArrivalStep<Tables>, id: string): Promise<readonly string[]>;
   /** Undoes the import. To keep it, for example with students' work, throw a `Refusal` before writing anything. */
   remove(step: ArrivalStep<Tables>, id: string): Promise<void>;
 }
@@ -72,6 +65,8 @@ export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tabl
   ownerOf(row: Carried): string;
   /** Set if it has nothing that teaching assistants can't see. Their exports have no other rows. */
   readonly isForAssistants?: true;
+  /** The id of an item without which this row would no longer keep students out. If the file lacks it, the owner is a draft. */
+  requiredIdOf?(row: Carried): string;
   /** Whether this row says that its owner is only for some students by name. A discussion, or an owner that can't be a draft, is then not exported. */
   isForNamedStudents?(row: Carried): boolean;
   /** Runs after undoing has removed the item, for rows whose files would stay otherwise. */

@@ -99,6 +99,7 @@ import { limitAssistant } from "./sections/limit-assistant.ts";
 import { listSections } from "./sections/list-sections.ts";
 import { renameSection } from "./sections/rename-section.ts";
 import { sectionGuard } from "./sections/section-guard.ts";
+import { workOfSection } from "./sections/section-life.ts";
 import { setSectionsOfPeople } from "./sections/set-sections-of-people.ts";
 import { getCourseStorage } from "./storage/get-course-storage.ts";
 import { listCourseStorage } from "./storage/list-course-storage.ts";
@@ -316,6 +317,7 @@ export const coursesSlice = {
     examRoomGuard,
     closedBookGuard,
     sectionGuard,
+    workOfSection,
     ...coursesWebhooks,
     ...coursesActs,
     ...coursesNotifications,

@@ -28,7 +28,7 @@ export const setThreadVisibility = operation({
   refusals: { asker_decides: "failed_precondition", thread_hidden: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isOwn = actor.kind === "person" && actor.personId === row.asker_id;
-    const isQuestion = row.kind === "question";
+    const isQuestion = row.kind !== "discussion";
     if (isQuestion && !isOwn && (input.visibility === "class" || input.anonymous !== undefined))
       throw new Refusal("asker_decides", "Only the person who asked a question can show it to the class.");
     const anonymous = isQuestion && (input.anonymous ?? row.anonymous);

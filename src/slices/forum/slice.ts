@@ -21,7 +21,7 @@ import { getForumSettings } from "./discussions/get-forum-settings.ts";
 import { discussionFiles, discussionsOfOtherSections } from "./discussions/graded-replies.ts";
 import { moderatedPosts } from "./discussions/moderated.ts";
 import { organizeThread } from "./discussions/organize-thread.ts";
-import { portableDiscussions } from "./discussions/portable.ts";
+import { discussionsOfWork, portableDiscussions } from "./discussions/portable.ts";
 import { startDiscussion } from "./discussions/start-discussion.ts";
 import { updateForumSettings } from "./discussions/update-forum-settings.ts";
 import { voteForPost } from "./discussions/vote-for-post.ts";
@@ -155,6 +155,7 @@ export const forumSlice = {
     discussionsOfOtherSections,
     staffReplies,
     discussionFiles,
+    discussionsOfWork,
     ...forumActs,
     ...forumNotifications,
     indexedThreads,

@@ -23,6 +23,7 @@ import { onActivities } from "./contents/on-activities.ts";
 import { onModulesShown } from "./contents/on-modules-shown.ts";
 import { placeAssignment } from "./contents/place-assignment.ts";
 import { portableMaterials } from "./contents/portable.ts";
+import { materialsThatWait } from "./contents/portable-release.ts";
 import { publishMaterials } from "./contents/publish-materials.ts";
 import { releaseDue } from "./contents/release-due.ts";
 import { removeMaterial } from "./contents/remove-material.ts";
@@ -219,6 +220,7 @@ export const materialsSlice = {
     materialsWebhooks,
     materialParts,
     ...portableMaterials,
+    materialsThatWait,
     ...materialsActs,
     ...materialsNotifications,
     indexedMaterials,

@@ -5,6 +5,7 @@ import { lastSolved, problemEvidence, problemsLife } from "./contributions.ts";
 import { migrations } from "./migrations.ts";
 import { addSheetFromMaterial, uploadSheet } from "./sheets/add-sheet.ts";
 import { getSheet, getSheetStrips, listSheets } from "./sheets/get-sheet.ts";
+/** The course's own problems: sheets, working on them, and the coach. */ import { sheetsOfWork } from "./sheets/portable-sheets.ts";
 import { saveSheet, setSheetRemoved } from "./sheets/save-sheet.ts";
 import { cutSheet, readSheet } from "./sheets/sheet-jobs.ts";
 import { problemsTables } from "./tables.ts";
@@ -13,7 +14,6 @@ import { getProblem } from "./work/get-problem.ts";
 import { listStuckParts } from "./work/list-stuck-parts.ts";
 import { answerPart, ratePart, restartProblem, revealSteps, takeHint } from "./work/work-on-part.ts";
 
-/** The course's own problems: sheets, working on them, and the coach. */
 export const problemsSlice = {
   name: "problems",
   grpcService: "ProblemsService",
@@ -70,5 +70,5 @@ export const problemsSlice = {
   tables: problemsTables,
   course: problemsLife,
   jobs: [readSheet, cutSheet],
-  contributes: [problemEvidence, lastSolved, coachTrial],
+  contributes: [problemEvidence, lastSolved, coachTrial, sheetsOfWork],
 } as const satisfies Slice;

@@ -185,6 +185,25 @@ test("a discussion that arrives as a draft can be published, and undoing doesn't
   assert.deepEqual(await shown(), ["Debate"]);
 });
 
+test("undoing keeps what a kept page opens after, and removes a chain of pages that nothing needs", async () => {
+  const courseId = await newCourse();
+  const addPage = async (id: string, title: string) =>
+    (await teach("materials.createPage", { courseId: id, title, text: title, published: true })).materialId;
+  const lock = (materialId: string, id: string) =>
+    teach("materials.setMaterialRelease", { materialId, version: 1, after: [{ kind: "material", id }] });
+  // The page that waits comes first, so undoing reaches it last.
+  await lock(await addPage(courseId, "Solutions"), await addPage(courseId, "Task"));
+  const file = await exportOf(courseId);
+  for (const isNeeded of [false, true]) {
+    const targetId = await newCourse();
+    const { report, lineOf } = await importInto(targetId, file);
+    if (isNeeded)
+      await lock(await addPage(targetId, "Own"), lineOf("Solutions")?.path?.split("/").at(-1) ?? "");
+    const { kept } = await importsInto({ ...built, course: { courseId: targetId } }).undo(report);
+    assert.equal(kept, isNeeded ? 2 : 0);
+  }
+});
+
 test("a graded discussion arrives with its assignment, from an assistant too, and again after both were removed", async () => {
   const courseId = await newCourse();
   await teach("forum.startDiscussion", {

@@ -51,8 +51,8 @@ export function checkRows(
         ? isItem(ownerId) || detailIds.has(ownerId)
         : isItem(ownerId) && portable.owners.includes(item.kind);
     if (!isOwn) throw foreign;
-    const requiredId = portable.requiredIdOf?.(row) ?? null;
-    if (requiredId !== null && !keys.has(keyOfId(requiredId)))
+    const requiredId = portable.requiredIdOf?.(row);
+    if (requiredId !== undefined && !keys.has(keyOfId(requiredId)))
       throw new UnusableRow("It opens after something that isn't in the package.");
     if (id === null || portable.complete !== undefined) return;
     if (!uuidPattern.test(id) || isItem(id) || detailIds.has(id)) throw foreign;

@@ -82,7 +82,7 @@ function attack(items: OwnItem[]): void {
     ],
   });
   addSurvey("Changes its kind", { kind: "quiz" });
-  addSurvey("Has a wrong value", { grade_release: "sometimes" });
+  addSurvey("Has a wrong value", { points_max_hundredths: 10_000_000 });
   const file = { file_name: "a.txt", media_type: "text/plain", bytes: 6, sha256: secretHash, added_at: 0 };
   add(assignment, "Steals a file", (id) => [
     ["assignment_attachments", { ...file, attachment_id: idNumber(99), assignment_id: id }],

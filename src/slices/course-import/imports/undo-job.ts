@@ -1,7 +1,7 @@
 /** Removes what an import has added, last first, so that quizzes go before their questions and modules after their items. */
 
 import { z } from "zod";
-import type { ImportStep } from "#contributions/portable.ts";
+import { dependentItems, type ImportStep } from "#contributions/portable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
@@ -10,13 +10,14 @@ import { deletedIdsIn } from "#slices/activities/api.ts";
 import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
-import { travelingParts } from "../carried-rows.ts";
 import { isStaffOfImport } from "../policy.ts";
-import { type CourseImportLinesTable, type CourseImportTables, job } from "../tables.ts";
+import { type CourseImportTables, job, type CourseImportLinesTable as Line } from "../tables.ts";
 import { importStep } from "./apply-lines.ts";
-import { arrivalStep, contentKinds } from "./content-kinds.ts";
+import { contentKinds } from "./content-kinds.ts";
 import { refusalOf } from "./refusal-of.ts";
 import { removeDetails } from "./write-rows.ts";
+
+type Undoing = ImportStep<CourseImportTables>;
 
 /** A page can release many images. */
 const stepLinesMax = 2;
@@ -57,17 +58,12 @@ async function undoNext(
     await stop(tx, importId);
     return false;
   }
-  const lines = await tx
-    .selectFrom("course_import_lines")
-    .selectAll()
-    .where("import_id", "=", importId)
-    .where("status", "=", "added")
-    .orderBy("position", "desc")
-    .limit(stepLinesMax)
-    .execute();
   const acting = await importStep(step, slices, row.course_id, row.undone_by);
   let { kept } = row;
-  for (const line of lines) {
+  let line: Line | undefined;
+  for (let count = 0; count < stepLinesMax; count++) {
+    line = await nextLine(acting, importId);
+    if (line === undefined) break;
     const reason = await whyKept(acting, line);
     if (reason !== null) kept++;
     await tx
@@ -79,23 +75,43 @@ async function undoNext(
   }
   await tx
     .updateTable("course_imports")
-    .set({ kept, undo_state: lines.length > 0 ? "running" : "done" })
+    .set({ kept, undo_state: line === undefined ? "done" : "running" })
     .where("id", "=", importId)
     .execute();
-  return lines.length > 0;
+  return line !== undefined;
+}
+
+const linesOf = (tx: Undoing["tx"], importId: string, status: Line["status"]) =>
+  tx
+    .selectFrom("course_import_lines")
+    .selectAll()
+    .where("import_id", "=", importId)
+    .where("status", "=", status);
+
+/** The last line that is left. If another one needs its item, that goes first, because it may turn out to stay. */
+async function nextLine(step: Undoing, importId: string): Promise<Line | undefined> {
+  const left = linesOf(step.tx, importId, "added").orderBy("position", "desc").limit(1);
+  const passed = new Set<string>();
+  let line = await left.executeTakeFirst();
+  while (line !== undefined) {
+    passed.add(line.item_id);
+    const ids = (await dependentIds(step, line)).filter((id) => !passed.has(id));
+    const dependent =
+      ids.length === 0 ? undefined : await left.where("item_id", "in", ids).executeTakeFirst();
+    if (dependent === undefined) break;
+    line = dependent;
+  }
+  return line;
 }
 
 /** Removes the item of a line, or returns why it stays. */
-async function whyKept(
-  step: ImportStep<CourseImportTables>,
-  line: CourseImportLinesTable,
-): Promise<string | null> {
+async function whyKept(step: Undoing, line: Line): Promise<string | null> {
   const { tx, courseId, slices } = step;
   if (line.kind === "module" && (await anyStays(step, line, await idsInModule(tx, courseId, line.item_id))))
     return "It has other things in it.";
   // Work that someone has moved to the trash stays there, and goes on hiding its discussion or problem sheet.
   if ((await deletedIdsIn(tx, courseId)).includes(line.item_id)) return null;
-  if (await anyStays(step, line, await usersOf(step, line))) return "Other things in the course use it.";
+  if (await anyStays(step, line, await dependentIds(step, line))) return "Other things in the course use it.";
   const kind = contentKinds(slices).get(line.kind);
   const work = { courseId, workId: line.item_id };
   return refusalOf(() =>
@@ -106,41 +122,14 @@ async function whyKept(
   );
 }
 
-/** The ids of the items that need this one, such as a problem sheet whose solutions it keeps closed. */
-function usersOf(
-  step: ImportStep<CourseImportTables>,
-  { kind, item_id }: CourseImportLinesTable,
-): Promise<string[]> {
-  return gather([...travelingParts(step.slices).values()], async ({ portable, read, idOf }) => {
-    const ofOwn =
-      portable.name === kind && "usedBy" in portable ? await portable.usedBy(arrivalStep(step), item_id) : [];
-    const rows =
-      portable.requiredIdOf === undefined
-        ? []
-        : await read({ db: step.tx as never, courseId: step.courseId });
-    const requiring = rows.filter((row) => portable.requiredIdOf?.(row) === item_id);
-    return [
-      ...ofOwn,
-      ...requiring.flatMap((row) =>
-        "ownerOf" in portable ? portable.ownerOf(row) : (idOf(row as never) ?? []),
-      ),
-    ];
-  });
+async function dependentIds({ tx, slices, courseId }: Undoing, { item_id: id }: Line): Promise<string[]> {
+  const items = await gather(dependentItems.of(slices), (find) => find(tx, { courseId, id }));
+  return items.map((item) => item.id);
 }
 
-/** Whether any of these items outlasts this undo. Other slices still list work that it has moved to the trash. */
-async function anyStays(
-  { tx }: ImportStep<CourseImportTables>,
-  { import_id }: CourseImportLinesTable,
-  ids: readonly string[],
-): Promise<boolean> {
+/** Whether any of these items wasn't removed by this undo. Other slices still list work that it has moved to the trash. */
+async function anyStays({ tx }: Undoing, { import_id }: Line, ids: readonly string[]): Promise<boolean> {
   if (ids.length === 0) return false;
-  const removed = await tx
-    .selectFrom("course_import_lines")
-    .select("item_id")
-    .where("import_id", "=", import_id)
-    .where("status", "in", ["added", "removed"])
-    .where("item_id", "in", ids)
-    .execute();
+  const removed = await linesOf(tx, import_id, "removed").where("item_id", "in", ids).execute();
   return removed.length < new Set(ids).size;
 }

@@ -42,10 +42,12 @@ export const assignedRows = coursePartFor<CoursesTables>()({
     ownerOf: (row) => row.id,
     isForNamedStudents: (row) => !row.everyoneElse && row.assignees.length === 0,
     async adapt({ tx, slices, keepsDates, note }, row) {
-      const dates = await workProgress.of(slices)[0]?.settableDates({ database: tx, slices }, row.id);
-      if (keepsDates && row.assignees.every((own) => dates === undefined || fitTogether(own, dates)))
-        return row;
-      if (keepsDates) note("The dates of its sections don't fit its own, so they're left out.");
+      if (keepsDates) {
+        const dates = await workProgress.of(slices)[0]?.settableDates({ database: tx, slices }, row.id);
+        if (dates === undefined || row.assignees.every((own) => fitTogether(own, dates))) return row;
+        note("The dates of its sections don't fit its own, so it's assigned to no one.");
+        return { ...row, everyoneElse: false, assignees: [] };
+      }
       const assignees = row.assignees.map((each) => ({
         ...each,
         opensAt: null,

@@ -1,5 +1,7 @@
 /** How sections are copied with their course, and exported with a person. */
 
+import { dependentItems } from "#contributions/portable.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
@@ -26,15 +28,6 @@ export const sectionRows = coursePartFor<CoursesTables>()({
     titleOf: (row) => row.name,
     path: ({ courseId }) => `/courses/${courseId}/people`,
     adapt: (_step, row) => ({ ...row, name_key: foldKey(row.name) }),
-    async usedBy({ tx, courseId }, id) {
-      const rows = await tx
-        .selectFrom("assignees")
-        .select("activity_id")
-        .where("course_id", "=", courseId)
-        .where("assignee_id", "=", id)
-        .execute();
-      return rows.map((row) => row.activity_id);
-    },
     async remove(step, id) {
       const members = step.tx.selectFrom("section_members").select("person_id").where("section_id", "=", id);
       if (await members.limit(1).executeTakeFirst())
@@ -50,6 +43,16 @@ export const sectionRows = coursePartFor<CoursesTables>()({
         .execute();
   },
 });
+
+/** What is assigned to a section. */
+export const workOfSection = dependentItems((database, { courseId, id }) =>
+  tablesOf<CoursesTables>(database)
+    .selectFrom("assignees")
+    .select("activity_id as id")
+    .where("course_id", "=", courseId)
+    .where("assignee_id", "=", id)
+    .execute(),
+);
 
 export const exportedSections = personSectionFor<CoursesTables>()({
   name: "sections",

@@ -98,9 +98,9 @@ const discussions = part({
     owners: ["discussion"],
     ownerOf: (row) => row.id,
     isForAssistants: true,
-    requiredIdOf: (row) => row.assignment_id,
     async complete({ tx, newIdIfCopied }, { id, assignment_id, ...row }) {
-      const [assignment] = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
+      const named = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
+      const assignment = named.find(({ kind }) => kind === "assignment");
       // An assignment that is a draft hides its discussion, which then appears with it.
       const shown = assignment?.published === false && ({ visibility: "class" } as const);
       await tx

@@ -1,6 +1,7 @@
 /** Discussions in imports and exports: only what instructors have written to start them, and no replies. */
 
-import { emptyPortableItem, portableKindFor } from "#contributions/portable.ts";
+import { dependentItems, emptyPortableItem, portableKindFor } from "#contributions/portable.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { deletedIdsIn } from "#slices/activities/api.ts";
@@ -29,6 +30,15 @@ async function outsideTrash(db: Db, courseId: string) {
   const rows = await byStaff(db, courseId).selectAll().execute();
   return rows.filter((row) => !deletedIds.includes(gradedAs(row) ?? ""));
 }
+
+/** Its assignment decides who sees a graded discussion. */
+export const discussionsOfWork = dependentItems((database, { courseId, id }) =>
+  byStaff(tablesOf<ForumTables>(database), courseId)
+    .select("id")
+    .where("kind", "=", "discussion")
+    .where("assignment_id", "=", id)
+    .execute(),
+);
 
 export const portableDiscussions = portableKindFor<ForumTables>()({
   kind: "discussion",

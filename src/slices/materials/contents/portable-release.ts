@@ -1,6 +1,8 @@
 /** How release rules travel in Lyceum's own export. A material that has any is added as a draft, and they publish it. */
 
 import { z } from "zod";
+import { dependentItems } from "#contributions/portable.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
 import { prerequisitesMax, releaseGroupsMax } from "../schema.ts";
@@ -66,6 +68,18 @@ export const portablePrerequisites: PortablePart<MaterialsTables, Prerequisite, 
   nameOf: (row) => row.required_id,
   requiredIdOf: (row) => row.required_id,
 };
+
+/** A material no longer waits for something that was removed. */
+export const materialsThatWait = dependentItems((database, { courseId, id }) =>
+  tablesOf<MaterialsTables>(database)
+    .selectFrom("materials")
+    .innerJoin("material_prerequisites", "material_prerequisites.material_id", "materials.id")
+    .select("materials.id as id")
+    .where("materials.course_id", "=", courseId)
+    .where("materials.removed_at", "is", null)
+    .where("required_id", "=", id)
+    .execute(),
+);
 
 type Group = MaterialsTables["material_groups"];
 

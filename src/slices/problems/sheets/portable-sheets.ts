@@ -1,6 +1,8 @@
 /** How sheets travel in Lyceum's own export, with their files and their problems. */
 import { z } from "zod";
+import { dependentItems } from "#contributions/portable.ts";
 import { stripLimits } from "#engines/documents/cutting/cut.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
@@ -37,7 +39,6 @@ export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, Pr
   max: sheetsMax,
   titleOf: (row) => row.title,
   path: ({ courseId, id }) => `/courses/${courseId}/problems/${id}`,
-  requiredIdOf: (row) => row.activity_id,
   adapt({ mayPublish, newIdIfCopied, note }, row) {
     if (row.state === "confirmed" && mayPublish && losesCover(row, newIdIfCopied))
       note("It's a draft, because the work or module that kept its solutions closed isn't imported.");
@@ -61,6 +62,17 @@ export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, Pr
     emit(problemsChanged, { courseId, sheetId });
   },
 };
+
+/** Without the work that it's graded as, a sheet would show its solutions. */
+export const sheetsOfWork = dependentItems((database, { courseId, id }) =>
+  tablesOf<ProblemsTables>(database)
+    .selectFrom("problem_sheets")
+    .select("id")
+    .where("course_id", "=", courseId)
+    .where("activity_id", "=", id)
+    .where("removed_at", "is", null)
+    .execute(),
+);
 
 export const portableSheetFiles: PortablePart<ProblemsTables, ProblemFilesTable, ProblemFilesTable> = {
   name: "problem_files",
