@@ -174,7 +174,13 @@ test("a discussion that arrives as a draft can be published, and undoing doesn't
   assert.deepEqual(await shown(), ["Hello"]);
 
   await teach("forum.replyToThread", { threadId: idOf("Debate"), body: "The model answer" });
+  const content = { courseId: targetId, kind: "thread", contentId: idOf("Debate") };
+  await built.test.must(built.people.assistant.token, "moderation.hideContent", content);
   await importsInto({ ...built, course: { courseId: targetId } }).undo(report);
+  await built.test.must(built.people.assistant.token, "moderation.hideContent", {
+    ...content,
+    hidden: false,
+  });
   assert.deepEqual(await shown(), []);
   const activityId =
     items
@@ -183,6 +189,22 @@ test("a discussion that arrives as a draft can be published, and undoing doesn't
       .at(-1) ?? "";
   await teach("activities.updateActivity", { activityId, published: true });
   assert.deepEqual(await shown(), ["Debate"]);
+});
+
+test("a discussion stays hidden if a package grades it as a survey, or as something that it lacks", async () => {
+  const courseId = await newCourse();
+  await teach("forum.startDiscussion", { courseId, title: "Hello", body: "Who are you?" });
+  const survey = { courseId, title: "Feedback", isAnonymous: true };
+  const { surveyId } = await teach<{ surveyId: string }>("surveys.createSurvey", survey);
+  for (const id of [surveyId, "01900000-0000-7000-8000-000000000001"]) {
+    const file = await exportOf(courseId, "instructor", (items) => {
+      for (const { part, row } of items.flatMap(({ rows }) => rows))
+        if (part === "discussion_settings") row.assignment_id = id;
+    });
+    const targetId = await newCourse();
+    await importInto(targetId, file, { asDrafts: id === surveyId });
+    assert.deepEqual(await titlesForStudent(targetId, "forum.listThreads"), []);
+  }
 });
 
 test("undoing keeps what a kept page opens after, and removes a chain of pages that nothing needs", async () => {
@@ -227,6 +249,35 @@ test("a graded discussion arrives with its assignment, from an assistant too, an
     assert.match(JSON.stringify(await teach("forum.getThread", { threadId })), new RegExp(activityId), time);
     await teach("activities.deleteActivity", { activityId });
   }
+});
+
+test("work whose sections' dates don't fit its own is a draft, and what opens after it stays locked", async () => {
+  const courseId = await newCourse();
+  const { sectionId: id } = await teach("courses.createSection", { courseId, name: "Evening" });
+  const assignTo = {
+    everyoneElse: true,
+    assignees: [{ kind: "section", id, dueAt: built.test.clock.now() + 2 * dayMs }],
+  };
+  const { assignmentId } = await addAssignment(courseId, "Homework", { assignTo });
+  const page = { courseId, title: "Solutions", text: "It's B.", published: true };
+  const { materialId } = await teach("materials.createPage", page);
+  await teach("materials.setMaterialRelease", {
+    materialId,
+    version: 1,
+    after: [{ kind: "assignment", id: assignmentId }],
+  });
+  const file = await exportOf(courseId, "instructor", (items) => {
+    for (const { part, row } of items.flatMap(({ rows }) => rows))
+      if (part === "assign_to")
+        row.assignees = [{ kind: "section", id, opensAt: built.test.clock.now() + 3 * dayMs }];
+  });
+  const targetId = await newCourse();
+  const { lineOf } = await importInto(targetId, file);
+  assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), []);
+  const arrived = { materialId: lineOf("Solutions")?.path?.split("/").at(-1) ?? "" };
+  await assert.rejects(built.test.must(built.people.student.token, "materials.getPage", arrived), {
+    kind: "forbidden",
+  });
 });
 
 test("a package can't have letters, a section's dates or a survey that the operations refuse", async () => {

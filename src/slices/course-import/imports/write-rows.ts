@@ -4,6 +4,7 @@ import type { ImportStep, PortableItem } from "#contributions/portable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ArrivalStep } from "#kernel/imports/portable-part.ts";
+import { canBeDraft, kindsOf, setActivity } from "#slices/activities/api.ts";
 import { importCourseImages, loadCourseAccess, manages, portableImageAddress } from "#slices/courses/api.ts";
 import { type CarriedRow, type TravelingPart, travelingParts } from "../carried-rows.ts";
 import type { PlannedRows } from "../stored-values.ts";
@@ -53,7 +54,11 @@ export async function prepareRows(step: Step, { line, choices, skippedIds }: Arr
     for (const name of new Set(rows.map(({ part }) => part))) {
       if (name === line.kind) continue;
       const reason = await refusalOf(() => writePart(arrival, partOf(name), rowsOf(rows, name)));
-      if (reason !== null) notes.push(`A part of it is left out. ${reason}`);
+      if (reason === null) continue;
+      notes.push(`A part of it is left out. ${reason}`);
+      // What is missing may have kept students out.
+      const kind = kindsOf(step.slices).get(line.kind);
+      if (kind && canBeDraft(kind)) await setActivity(step.tx, line.item_id, { published: false });
     }
     return notes;
   }

@@ -3,6 +3,7 @@
 import { workProgress } from "#contributions/work-limits.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import { areInOrder, fitTogether } from "./checks.ts";
@@ -41,12 +42,11 @@ export const assignedRows = coursePartFor<CoursesTables>()({
     owners: "any",
     ownerOf: (row) => row.id,
     isForNamedStudents: (row) => !row.everyoneElse && row.assignees.length === 0,
-    async adapt({ tx, slices, keepsDates, note }, row) {
+    async adapt({ tx, slices, keepsDates }, row) {
       if (keepsDates) {
         const dates = await workProgress.of(slices)[0]?.settableDates({ database: tx, slices }, row.id);
         if (dates === undefined || row.assignees.every((own) => fitTogether(own, dates))) return row;
-        note("The dates of its sections don't fit its own, so it's assigned to no one.");
-        return { ...row, everyoneElse: false, assignees: [] };
+        throw new Refusal("failed_precondition", "The dates of its sections don't fit its own.");
       }
       const assignees = row.assignees.map((each) => ({
         ...each,

@@ -98,6 +98,8 @@ const discussions = part({
     owners: ["discussion"],
     ownerOf: (row) => row.id,
     isForAssistants: true,
+    // An ungraded discussion needs nothing but itself.
+    requiredIdOf: (row) => row.assignment_id ?? row.id,
     async complete({ tx, newIdIfCopied }, { id, assignment_id, ...row }) {
       const named = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
       const assignment = named.find(({ kind }) => kind === "assignment");
