@@ -10,8 +10,8 @@ import { join } from "node:path";
 import { DatabaseSync, StatementSync } from "node:sqlite";
 import { mock, test } from "node:test";
 import { isThorough } from "#base/thorough.ts";
-import { openSchool, unpack } from "./kept-school.ts";
-import { compareAfterUpdate, keptTerms } from "./kept-terms.ts";
+import { afterUpdate, openSchool, unpack } from "./kept-school.ts";
+import { keptTerms } from "./kept-terms.ts";
 import type { KeptTerm } from "./term/kept-term.ts";
 
 /** Updates a new copy of the school, and calls `beforeCommit` with the number of each commit, from 1. */
@@ -73,5 +73,7 @@ for (const term of keptTerms)
     assert(copies.size > 1, "the start was interrupted");
 
     for (const [number, copy] of copies)
-      await t.test(`at commit ${number} of ${inAll}`, () => compareAfterUpdate(term, copy, kept));
+      await t.test(`at commit ${number} of ${inAll}`, () =>
+        afterUpdate(copy, kept.now, (school) => term.compare(school, kept)),
+      );
   });

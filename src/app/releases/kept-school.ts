@@ -2,6 +2,7 @@
  * A small school as a release left it, with jobs and events still waiting. It is kept as one ZIP file: the data folder,
  * and what that release answered once it had done the waiting work itself.
  */
+import assert from "node:assert/strict";
 import { createWriteStream } from "node:fs";
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
@@ -74,6 +75,21 @@ export async function openSchool(
     for (let round = 0; round < 3; round++) await kernel.settle();
   }
   return { kernel, clock, tokens: kernel.services.tokens, errors, call, finishWork, close };
+}
+
+/** Starts this version on the school in `folder`, and reads it once the update and all waiting work are done. Fails if it logs an error. */
+export async function afterUpdate<Result>(
+  folder: string,
+  now: number,
+  read: (school: OpenSchool) => Promise<Result>,
+): Promise<Result> {
+  const school = await openSchool(folder, now);
+  const result = await school
+    .finishWork()
+    .then(() => read(school))
+    .finally(school.close);
+  assert.deepEqual(school.errors, []);
+  return result;
 }
 
 export async function pack<Kept = Release>(folder: string, release: Kept, file: string): Promise<void> {

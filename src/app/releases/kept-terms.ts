@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { gradedTermZip, gradeReadings, gradesFile } from "./graded-term/readings.ts";
-import { type OpenSchool, openSchool } from "./kept-school.ts";
+import type { OpenSchool } from "./kept-school.ts";
 import { differencesIn, intended } from "./term/compare.ts";
 import { type KeptTerm, termZip } from "./term/kept-term.ts";
 import { readTerm } from "./term/read-term.ts";
@@ -13,7 +13,7 @@ export interface TermOfRelease {
   /** The release's commit. */
   readonly commit: string;
   readonly zip: string;
-  /** Fails if the updated school answers something else than the release did, unless that is on purpose. */
+  /** Fails if the updated school answers differently than that release did, apart from intended changes. */
   compare(school: Pick<OpenSchool, "call">, kept: KeptTerm): Promise<void>;
 }
 
@@ -37,13 +37,3 @@ export const keptTerms: readonly TermOfRelease[] = [
     },
   },
 ];
-
-/** Starts this version on the school in `folder`, waits until the update and all waiting work are done, and compares. */
-export async function compareAfterUpdate(term: TermOfRelease, folder: string, kept: KeptTerm): Promise<void> {
-  const school = await openSchool(folder, kept.now);
-  await school
-    .finishWork()
-    .then(() => term.compare(school, kept))
-    .finally(school.close);
-  assert.deepEqual(school.errors, []);
-}

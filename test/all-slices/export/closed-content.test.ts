@@ -126,7 +126,7 @@ test("removing homework and importing it again doesn't open the solutions on its
   assert.partialDeepStrictEqual(sheets, [{ withheldFor: ["Homework"], withheld: sheets[0]?.problems }]);
   assert.deepEqual(await titlesForStudent(targetId, "assignments.listAssignments"), []);
 
-  const withheldIn = async (id: string) =>
+  const openProblemsIn = async (id: string) =>
     (await teach<{ sheets: Listed[] }>("problems.listSheets", { courseId: id })).sheets.map(
       ({ problems, withheld }) => problems - withheld,
     );
@@ -143,12 +143,23 @@ test("removing homework and importing it again doesn't open the solutions on its
     activityId: secondId,
   });
   await importsInto({ ...built, course: { courseId: targetId } }).undo(second.report);
-  assert.deepEqual(await withheldIn(targetId), [0], "after undoing");
+  assert.deepEqual(await openProblemsIn(targetId), [0], "after undoing");
+
+  const againId = await newCourse();
+  const again = await importInto(againId, file);
+  const trashed = { activityId: again.lineOf("Homework")?.path?.split("/").at(-1) ?? "" };
+  await teach("activities.deleteActivity", trashed);
+  await importsInto({ ...built, course: { courseId: againId } }).undo(again.report);
+  // Undoing has left it in the trash, where it still hides what belongs to it.
+  await teach("activities.restoreActivity", trashed);
 
   await teach("activities.deleteActivity", { activityId });
+  const copy = { courseId, code: "COPY", term: "Autumn 2026", choices: ["practice", "assignments"] };
+  const { course } = await teach<{ course: { courseId: string } }>("courses.copyCourse", copy);
+  assert.deepEqual(await openProblemsIn(course.courseId), [0], "in a copy");
   const thirdId = await newCourse();
   const third = await importInto(thirdId, await exportOf(courseId));
-  assert.deepEqual(await withheldIn(thirdId), [0], "in an export without the homework");
+  assert.deepEqual(await openProblemsIn(thirdId), [0], "in an export without the homework");
   assert.equal(third.lineOf(title)?.outcome, "degraded");
 });
 
@@ -170,7 +181,16 @@ test("a discussion that arrives as a draft can be published, and undoing doesn't
       .at(-1) ?? "";
   const shown = () => titlesForStudent(targetId, "forum.listThreads");
   assert.deepEqual(await shown(), []);
-  await teach("forum.setThreadVisibility", { threadId: idOf("Hello"), visibility: "class" });
+  const publishing = { threadId: idOf("Hello"), visibility: "class" };
+  const assistant = { courseId: targetId, email: built.people.assistant.email, role: "teaching_assistant" };
+  const { enrollmentId } = await teach<{ enrollmentId: string }>("courses.enrollPerson", assistant);
+  await teach("courses.limitAssistant", { enrollmentId, isLimited: true });
+  for (const who of ["student", "assistant"] as const)
+    await assert.rejects(built.test.must(built.people[who].token, "forum.setThreadVisibility", publishing), {
+      kind: /forbidden|not_found/,
+    });
+  await teach("courses.limitAssistant", { enrollmentId, isLimited: false });
+  await teach("forum.setThreadVisibility", publishing);
   assert.deepEqual(await shown(), ["Hello"]);
 
   await teach("forum.replyToThread", { threadId: idOf("Debate"), body: "The model answer" });

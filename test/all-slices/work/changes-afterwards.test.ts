@@ -93,11 +93,16 @@ test("changes afterwards", async (t) => {
       for (const who of ["ada", "ben"] as const) {
         await work.take(who, "Quiz", "7");
         await staff.writePaper(who, "Exam");
-        await staff.gradePaper("Exam", who, { points: 5 });
+        await staff.gradePaper("Exam", who, { points: who === "ada" ? 5 : 8 });
       }
       const submissionId = await work.submit("ben", "Report");
       await term.teach("paper-exams.returnPapers", { examId });
-      await term.act("ben", "paper-exams.requestPaperRegrade", { examId, questionId, reason: "Why 5?" });
+      await term.act("ben", "paper-exams.requestPaperRegrade", { examId, questionId, reason: "Why 8?" });
+      const { total } = await term.teach<OutputOf<"paper-exams.getPaperStatistics">>(
+        "paper-exams.getPaperStatistics",
+        { examId },
+      );
+      assert.equal(total.standardDeviation, 2.12, "that of a sample, as for quizzes");
       await course.remove("ben");
 
       const teach = <Name extends OperationName>(name: Name, input: JsonObject) =>

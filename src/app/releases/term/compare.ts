@@ -1,25 +1,8 @@
-/** Updates the school with a term's work, and compares what it answers then with what 0.3 answered. */
-import assert from "node:assert/strict";
+/** Compares what the school with a term's work answers after an update with what 0.3 answered. */
 import { readFileSync } from "node:fs";
-import { openSchool } from "../kept-school.ts";
-import { type KeptTerm, termFile } from "./kept-term.ts";
-import { readTerm } from "./read-term.ts";
+import { termFile } from "./kept-term.ts";
 import type { Part } from "./readings.ts";
 import { differences } from "./tables.ts";
-
-/** Starts this version on the school in `folder`, waits until the update and all waiting work are done, and reads it. */
-export async function differencesAfterUpdate(
-  folder: string,
-  kept: KeptTerm,
-): Promise<Record<Part, string[]>> {
-  const school = await openSchool(folder, kept.now);
-  const answers = await school
-    .finishWork()
-    .then(() => readTerm(school, kept))
-    .finally(school.close);
-  assert.deepEqual(school.errors, []);
-  return differencesIn(answers);
-}
 
 /** How the answers from `readTerm` differ from those of 0.3. */
 export function differencesIn(answers: Record<Part, string>): Record<Part, string[]> {

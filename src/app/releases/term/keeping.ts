@@ -2,7 +2,7 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { installSnapshot } from "#engines/store/sqlite/restore/restore.ts";
-import { openSchool, pack, unpack } from "../kept-school.ts";
+import { afterUpdate, openSchool, pack, unpack } from "../kept-school.ts";
 import type { Course } from "./course.ts";
 import type { KeptTerm } from "./kept-term.ts";
 import { readTerm } from "./read-term.ts";
@@ -79,7 +79,5 @@ export async function keepTerm(term: Term, keeping: Keeping): Promise<Record<Par
 
   const copy = `${folder}-copy`;
   await unpack(zip, copy);
-  const school = await openSchool(copy, kept.now);
-  await school.finishWork();
-  return readTerm(school, kept, keeping.readings).finally(school.close);
+  return afterUpdate(copy, kept.now, (school) => readTerm(school, kept, keeping.readings));
 }

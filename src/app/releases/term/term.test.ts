@@ -9,15 +9,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import type { OperationName, OutputOf } from "#app/client-types.ts";
-import { openSchool, unpack } from "../kept-school.ts";
-import { differencesAfterUpdate, intended, intendedFile } from "./compare.ts";
+import { afterUpdate, openSchool, unpack } from "../kept-school.ts";
+import { differencesIn, intended, intendedFile } from "./compare.ts";
 import { type KeptTerm, termZip } from "./kept-term.ts";
+import { readTerm } from "./read-term.ts";
 
 test("a school of 0.3 with a term's work is updated", async (t) => {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-term-"));
   t.after(() => rm(folder, { recursive: true, force: true }));
   const kept = await unpack<KeptTerm>(termZip, folder);
-  const found = await differencesAfterUpdate(folder, kept);
+  const found = differencesIn(await afterUpdate(folder, kept.now, (school) => readTerm(school, kept)));
 
   await t.test("all dates, points, totals and settings are the same", () =>
     assert.deepEqual(found.facts, []),

@@ -21,7 +21,7 @@ type Db = Kysely<GradesTables>;
 
 const linesAtOnce = 200;
 
-/** A finding isn't always a mistake, so none of them prevents finalizing. Only anonymous work does. */
+/** A finding isn't always a mistake, so an instructor can finalize anyway, unless work is still anonymous. */
 export const checkFinalGrades = operation({
   name: "grades.checkFinalGrades",
   summary: "Lists what could make a course's final grades wrong, such as a missed exam or a mistyped grade.",

@@ -137,6 +137,18 @@ test("no one is missing extra credit, and a small timed quiz is no exam", () => 
   assert.deepEqual(check(grades, { all }), ["zero, Quiz, Student 0"]);
 });
 
+test("grades are compared after their curve", () => {
+  const curve = { method: "multiply", amount: 10, isCapped: true } as const;
+  const all = work.with(3, Object.assign({ curve }, exam));
+  assert.deepEqual(
+    check(
+      withExam((points) => points / 10),
+      { all },
+    ),
+    [],
+  );
+});
+
 test("an override is a finding if it isn't one of the course's letters", () =>
   assert.deepEqual(check(ordinary(), { letters: ["A", "Cc"] }), ["unknown_letter, Student 1"]));
 

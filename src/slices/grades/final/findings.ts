@@ -35,12 +35,12 @@ export interface CheckedCourse {
 type WeighedColumn = CheckedColumn & { readonly weight: number };
 type WeighedCourse = Omit<CheckedCourse, "columns"> & { readonly columns: readonly WeighedColumn[] };
 
-/** Many exams are columns or assignments in Lyceum, and many timed quizzes are small. So its weight says what an exam is. */
+/** Many exams are columns or assignments in Lyceum, and many timed quizzes are small. So work counts as an exam from this weight on. */
 const examWeightMin = 0.1;
 /** A mistake that moves a total by less than a percentage point isn't worth a false alarm. */
 const effectMin = 0.01;
 
-/** All that the gradebook itself shows. Within each kind, the work with the most weight comes first. */
+/** The findings that follow from the gradebook alone. Within each kind, the work with the most weight comes first. */
 export function findingsIn(given: CheckedCourse): Finding[] {
   const course = { ...given, columns: weighed(given).sort((one, other) => other.weight - one.weight) };
   return [
@@ -55,14 +55,16 @@ function weighed({ scheme, columns }: CheckedCourse): WeighedColumn[] {
   const pointsOf = (some: readonly CheckedColumn[]) =>
     sum(some.map(({ counts, pointsMax }) => (counts ? pointsMax : 0)));
   const allWeights = sum(scheme.categories.map(({ weight }) => weight));
-  return columns.map((column) => {
-    if (scheme.method === "points")
-      return { ...column, weight: pointsOf([column]) / (pointsOf(columns) || 1) };
-    const category = scheme.categories.find(({ categoryId }) => categoryId === column.categoryId);
-    const ofCategory =
-      pointsOf([column]) / (pointsOf(columns.filter((each) => each.categoryId === column.categoryId)) || 1);
-    return { ...column, weight: (ofCategory * (category?.weight ?? 0)) / (allWeights || 1) };
-  });
+  const isWeighted = scheme.method === "weighted";
+  // Without weights, all work is one group.
+  return [...Map.groupBy(columns, ({ categoryId }) => (isWeighted ? categoryId : null))].flatMap(
+    ([id, group]) => {
+      const weight = scheme.categories.find(({ categoryId }) => categoryId === id)?.weight ?? 0;
+      const ofGroup = isWeighted ? weight / (allWeights || 1) : 1;
+      const points = pointsOf(group) || 1;
+      return group.map((column) => ({ ...column, weight: ofGroup * (pointsOf([column]) / points) }));
+    },
+  );
 }
 
 /** A missing grade counts as 0 even if it's dropped, because it then uses up a drop. */
@@ -71,7 +73,7 @@ const isZero = (cell: GradeCell) =>
 const lacksGrade = (cell: GradeCell) =>
   isZero(cell) || cell.fate === "missing_ignored" || hasState(cell, "empty");
 
-function kindsOf(cell: GradeCell, column: WeighedColumn): FindingKind[] {
+function findingKindsOf(cell: GradeCell, column: WeighedColumn): FindingKind[] {
   if (!column.counts) return cell.isUnassigned ? [] : ["not_counted"];
   if (column.hidesNames) return ["anonymous"];
   const { pointsMax, weight } = column;
@@ -98,7 +100,9 @@ function aboutCells({ courseId, columns, students }: WeighedCourse): Finding[] {
   return columns.flatMap((column) => {
     const found = students.flatMap(({ name, cells }) => {
       const cell = cells.get(column.columnId);
-      return cell === undefined ? [] : kindsOf(cell, column).map((kind) => ({ kind, student: { name } }));
+      return cell === undefined
+        ? []
+        : findingKindsOf(cell, column).map((kind) => ({ kind, student: { name } }));
     });
     return [...Map.groupBy(found, ({ kind }) => kind)].map(([kind, some]) =>
       finding(
@@ -170,7 +174,7 @@ function aboutDrops({ courseId, scheme, columns }: WeighedCourse): Finding[] {
   });
 }
 
-/** It's twice as large as the rest. Or it's no smaller, and unlike most of them it's an exam or was never given a category. */
+/** Work stands out if it's twice as large as the rest. So does an exam or uncategorized work of at least their size, if most of them are neither. */
 function isOutOfPlace(column: CheckedColumn, others: readonly CheckedColumn[]): boolean {
   if (others.length === 0) return false;
   const size = column.pointsMax / median(others.map(({ pointsMax }) => pointsMax));

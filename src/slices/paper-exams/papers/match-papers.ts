@@ -21,7 +21,7 @@ type Student = z.output<typeof Student>;
 
 const papersPerPage = 20;
 
-/** Whose paper it can be: the students that the exam is for, and those who have left the course since. */
+/** The students that a paper can be matched with: everyone the exam was assigned to, even if they have left the course. */
 async function loadCandidates(db: Db, exam: ExamRow) {
   const { studentIds, isEnrolled } = await loadClass(db, exam.course_id);
   const assigned = await loadAssigned(db, [exam.course_id]);
@@ -91,7 +91,7 @@ export const listToMatch = operation({
     withoutPaper: z.array(Student).meta({ description: "By name." }),
     formerStudents: z
       .array(Student)
-      .meta({ description: "Those without a paper who have left the course. They may have written one." }),
+      .meta({ description: "Students who have left the course and have no paper yet." }),
   }),
   policy: isStaffOfExam,
   async handle({ input: { show, after }, found: { row: exam }, db }) {
