@@ -132,11 +132,7 @@ function nameOf({ nth }: Pick<PersonFacts, "nth">): string {
 export function changesOf(table: string, row: Row): ((facts: PersonFacts) => Changes) | null {
   if (table === "people") return personChanges;
   if (table === "courses") return courseChanges;
-  if (table === "grades")
-    return (facts) => ({
-      ...pointsOf(row, "points_hundredths", facts),
-      ...pointsOf(row, "raw_hundredths", facts),
-    });
+  if (table === "scores") return (facts) => pointsOf(row, "hundredths", facts);
   if (table === "grade_changes")
     return (facts) => ({
       ...pointsOf(row, "to_hundredths", facts),

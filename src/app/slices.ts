@@ -18,6 +18,7 @@ import { coursesSlice } from "#slices/courses/slice.ts";
 import { forumSlice } from "#slices/forum/slice.ts";
 import { gamesSlice } from "#slices/games/slice.ts";
 import { gradesSlice } from "#slices/grades/slice.ts";
+import { gradingSlice } from "#slices/grading/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import { liveClassesSlice } from "#slices/live-classes/slice.ts";
@@ -56,6 +57,7 @@ const owners = [
   ssoSlice,
   observersSlice,
   activitiesSlice,
+  gradingSlice,
   materialsSlice,
   assignmentsSlice,
   moderationSlice,

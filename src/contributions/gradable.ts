@@ -1,4 +1,5 @@
 /** Work that people grade. The ai-grading slice proposes grades for it, and hands each decision back to its owner. */
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
@@ -57,6 +58,7 @@ export interface GradableAnswer {
 export interface Deciding extends Omit<Step<never>, "tx"> {
   readonly actor: Actor;
   readonly access: CourseAccess;
+  readonly slices: Contributors;
 }
 
 /** Its methods use the snapshot or transaction that it was opened on. */

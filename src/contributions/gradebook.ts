@@ -3,6 +3,7 @@
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventType } from "#kernel/declare/event.ts";
+import type { LateDayRule } from "#shared/grade-totals/late-days.ts";
 import type { ClassQuestion } from "./membership.ts";
 
 export interface TotalsQuestion extends ClassQuestion {
@@ -48,19 +49,11 @@ export interface GradebookCell {
   readonly version: number;
 }
 
-/** The days by which each student of a course may be late without a deduction. */
-export interface LateDayRule {
-  /** For the whole term. */
-  readonly days: number;
-  /** The most for one activity, or null. */
-  readonly daysEach: number | null;
-}
-
 /** Says in which category an activity counts, and whether that gives it no weight. */
-export type CategoryOf = (activity: {
-  readonly category_id: string | null;
-  readonly skips_default_category: boolean;
-}) => { readonly categoryId: string | null; readonly isWeightless: boolean };
+export type CategoryOf = (activity: { readonly category_id: string | null }) => {
+  readonly categoryId: string | null;
+  readonly isWeightless: boolean;
+};
 
 /** Without a gradebook, no one is excused, and there are no categories and no totals. */
 export const gradebookFacts = contributionPoint<{

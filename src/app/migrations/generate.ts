@@ -62,7 +62,9 @@ export async function addMigration(folder: string, what: string, mayDrop = false
   const reasons = [...problems, ...(mayDrop ? [] : unconfirmedDrops(changes))];
   if (reasons.length > 0) return reasons;
   if (changes.length === 0) return ["The migrations already match what tables.ts exports as <slice>Tables."];
-  const number = String(migrations.length + 1).padStart(4, "0");
+  // A migration that is written by hand can skip numbers, to run after one of another slice.
+  const last = Number(/\/(\d+)/.exec(migrations.at(-1)?.name ?? "")?.[1] ?? 0);
+  const number = String(last + 1).padStart(4, "0");
   append(join(folder, "migrations.ts"), `${basename(folder)}/${number}-${what}`, changes);
   return [];
 }

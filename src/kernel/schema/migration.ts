@@ -27,7 +27,7 @@ export type SchemaChange =
   | CreateIndex
   | { readonly addColumn: string; readonly to: string; readonly as: ColumnDefinition }
   | { readonly leaveRoomIn: string }
-  /** Written by hand: an `insert` or `update` that runs on both databases, and gives the same rows on every node. */
+  /** Written by hand: an `insert`, `update` or `delete` that runs on both databases, and gives the same rows on every node. */
   | { readonly moveRows: string }
   | { readonly dropIndex: string }
   | { readonly dropColumn: string; readonly from: string }

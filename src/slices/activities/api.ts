@@ -7,6 +7,7 @@ export {
   workOpenTo,
   workSeenBy,
 } from "./activity/course-work.ts";
+export { CountedAttempt, LateSettings, lateColumnsOf, lateSettingsOf } from "./activity/late-settings.ts";
 export { activityPositions } from "./activity/places.ts";
 export {
   activitiesByIds,
@@ -56,6 +57,7 @@ export {
 } from "./extensions/extensions.ts";
 export { instructorSettings } from "./guards/assistant-limits.ts";
 export { otherStudentsHave } from "./guards/other-sections.ts";
+export { dropKeptGrades, loadKeptGrades } from "./kept-grades/kept-grades.ts";
 export {
   type ActivityChanges,
   type ActivityCommand,
@@ -93,6 +95,8 @@ export {
 } from "./standing/dates.ts";
 export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
 export { loadClass } from "./standing/former-students.ts";
+export { LateCost, lateCostOf, requireCostSeen, seenCostFields } from "./standing/late-cost.ts";
+export { latePolicyOf, startedDaysLate } from "./standing/lateness.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
 export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
 export { dueFor, dueSoon, loadDatesOfAll } from "./standing/reminders.ts";

@@ -17,7 +17,6 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { AssignTo, InCourse } from "#slices/courses/api.ts";
 import type { ExtensionRules } from "./extensions/extensions.ts";
 import type { DateName } from "./schema.ts";
-import type { Standing } from "./standing/standing.ts";
 import type { ActivityRow, Facts } from "./tables.ts";
 
 /** A command of any slice, with what its policy found. */
@@ -78,19 +77,6 @@ export interface CorrectedFacts {
   readonly facts: Partial<Facts>;
 }
 
-/** One student's work in an activity that deducts points for being late. */
-export interface LateWork {
-  /** The days by which it's late. 0 if it's on time, not submitted, or the grader has waived the deduction. */
-  readonly days: number;
-  /** The deduction in percent if this many late days are spent. */
-  percentAfter(lateDays: number): number;
-  /** Their grade if this many are spent. Null without one. */
-  hundredthsAfter(lateDays: number): number | null;
-}
-
-/** Returns null for an activity that deducts nothing. It must not reveal a grade that the standing doesn't have. */
-export type LateWorkOf = (activityId: string, studentId: string, standing: Standing) => LateWork | null;
-
 export interface ActivityKind {
   /** From `activitySubject`. */
   readonly about: Subject;
@@ -133,10 +119,6 @@ export interface ActivityKind {
   ): Promise<void> | void;
   /** For extensions that give more than a later deadline, or have rules of their own. */
   readonly extensions?: ExtensionRules;
-  /** Lets students spend late days on it. It's only asked in courses that have them. */
-  lateWork?(database: Database, courseId: string, studentIds: readonly string[]): Promise<LateWorkOf>;
-  /** The students whose stored late deduction no longer fits the dates and the policy. */
-  outdatedDeductions?(database: Database, activity: ActivityRow): Promise<readonly string[]>;
   /** The task, so that the tutor recognizes it. */
   loadText?(database: Database, activity: ActivityRow): Promise<string>;
   /** What a student has open. By default, that follows from their standing. */
@@ -176,6 +158,11 @@ export function kindOf(slices: Contributors, { kind }: Pick<ActivityRow, "kind">
 export function isDue(kind: ActivityKind, activity: ActivityRow): boolean {
   const hasDeadline = (activity.due_at ?? activity.closes_at) !== null;
   return !kind.isOnlyColumn && (kind.isDue?.(activity) ?? (activity.graded || hasDeadline));
+}
+
+/** Whether it has a due date after which work is still accepted, and can lose points. */
+export function acceptsLateWork(kind: ActivityKind, activity: ActivityRow): boolean {
+  return kind.dates.includes("dueAt") || activity.due_after_ms !== null;
 }
 
 /** Whether the tutor has a mode for it. */

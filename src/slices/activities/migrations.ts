@@ -105,4 +105,37 @@ export const migrations = [
   migration("activities/0002-open-materials", [
     { addColumn: "open_materials", to: "activities", as: "json" },
   ]),
+  migration("activities/0003-add-late-policies", [
+    { addColumn: "late_policy", to: "activities", as: "text not null default 'none'" },
+    { addColumn: "late_percent", to: "activities", as: "integer not null default 0" },
+    { addColumn: "late_floor_percent", to: "activities", as: "integer not null default 0" },
+    { addColumn: "counted_attempt", to: "activities", as: "text not null default 'best'" },
+    { addColumn: "has_kept_grades", to: "activities", as: "flag not null default 0" },
+    { addColumn: "update_cursor", to: "activities", as: "text" },
+    {
+      createIndex: "activities_by_update_cursor",
+      on: "activities",
+      columns: ["update_cursor"],
+      where: "update_cursor is not null",
+    },
+    { addColumn: "attempts", to: "activity_facts", as: "json" },
+    {
+      createTable: "kept_grades",
+      columns: {
+        activity_id: "text not null",
+        student_id: "text not null",
+        course_id: "text not null",
+        reason: "text not null",
+        hundredths: "integer",
+        late_percent: "integer not null",
+        late_days: "integer not null",
+        is_missing: "flag not null",
+        graded_at: "integer",
+        given_hundredths: "integer",
+      },
+      key: ["activity_id", "student_id"],
+    },
+    { createIndex: "kept_grades_by_course", on: "kept_grades", columns: ["course_id"] },
+    { createIndex: "kept_grades_by_student", on: "kept_grades", columns: ["student_id"] },
+  ]),
 ];

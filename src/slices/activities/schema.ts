@@ -3,6 +3,7 @@ import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { assignedDatesField, idField } from "#slices/courses/api.ts";
+import { LateSettings } from "./activity/late-settings.ts";
 
 /** In one course, with those in the trash. */
 export const activitiesMax = 5_000;
@@ -77,6 +78,7 @@ const ActivityAbilities = z
       .boolean()
       .meta({ description: "Whether it can be duplicated, or copied to another course." }),
     place: z.boolean().meta({ description: "Whether it can be in a module." }),
+    acceptLateWork: z.boolean().meta({ description: "Whether it can have a late policy." }),
   })
   .meta({ id: "ActivityAbilities" });
 
@@ -107,6 +109,7 @@ export const CourseActivity = z
     pointsMax: z.number(),
     categoryId: z.string().nullable().meta({ description: "The category in which it counts." }),
     countsInTotal: z.boolean().meta({ description: "False if it's left out of the total." }),
+    ...LateSettings.shape,
     can: ActivityAbilities,
     mine: OwnStanding.nullable().meta({ description: "Only for students." }),
     counts: WorkCounts.nullable().meta({

@@ -14,6 +14,7 @@ import { listExtensions, removeExtension, setExtension } from "./extensions/oper
 import { assistantGuard } from "./guards/assistant-limits.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
 import { otherSectionsGuard } from "./guards/other-sections.ts";
+import { keepOldGrades } from "./kept-grades/update.ts";
 import { migrations } from "./migrations.ts";
 import { activitiesPerson } from "./person-life.ts";
 import { dropFactsJob } from "./standing/drop-facts.ts";
@@ -65,7 +66,7 @@ export const activitiesSlice = {
   migrations,
   tables: activitiesTables,
   person: activitiesPerson,
-  schedules: [recordFactsAgain],
+  schedules: [recordFactsAgain, keepOldGrades],
   jobs: [dropFactsJob],
   contributes: [
     hiddenActivityGuard,

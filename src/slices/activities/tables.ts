@@ -4,9 +4,27 @@ import { z } from "zod";
 import { flag, integer, json, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import type { CountedAttempt, LatePolicyKind } from "./activity/late-settings.ts";
+
+/**
+ * Why an earlier version had another grade. `deduction`: it stored the late deduction, and the dates or the policy changed afterwards.
+ * `late_days`: it spent them differently. `team` and `review`: it had other rules for missed group work and peer reviews.
+ */
+export type KeptReason = "deduction" | "late_days" | "team" | "review";
 
 /** When students see a grade that its kind has released. */
 export type GradeRelease = "after_submit" | "after_close" | "on_release" | "never";
+
+/** One attempt of a student. `hundredths` are its points before any late deduction. */
+const AttemptFacts = z.object({
+  attempt: z.number(),
+  submittedAt: z.number().nullable(),
+  hundredths: z.number().nullable(),
+  /** Whether a grader has waived its late deduction. */
+  isWaived: z.boolean().optional(),
+  /** Whether staff have chosen it as the one that counts. */
+  isChosen: z.boolean().optional(),
+});
 
 /** What a kind knows about one student's work. */
 const factColumns = {
@@ -21,7 +39,7 @@ const factColumns = {
   group_id: text.orNull,
   /** How many attempts wait for a grader. */
   to_grade: integer,
-  /** Their grade, even if they can't see it yet. */
+  /** Their points before any late deduction, even if they can't see them yet. Of several `attempts`, the latest that has any. */
   hundredths: integer.orNull,
   /** What unfinished work earns once its time is up. */
   partial_hundredths: integer.orNull,
@@ -31,6 +49,8 @@ const factColumns = {
   released_at: integer.orNull,
   /** For work with `due_after_ms`: their due date, once they have been given something to do. */
   own_due_at: integer.orNull,
+  /** The attempts that could count, oldest first. Null if `submitted_at` and `hundredths` say all there is. */
+  attempts: json(z.array(AttemptFacts)).orNull,
 };
 export type Facts = RowOf<typeof factColumns>;
 
@@ -71,9 +91,20 @@ export const activitiesTables = declareTables({
       points_max_hundredths: integer,
       /** Null for none. With weights, that means the course's default category. */
       category_id: text.orNull,
-      /** Set by the update from 0.3, which gave work without a category no weight. See `grades/corrections`. */
+      late_policy: text.as<LatePolicyKind>().withDefault("none"),
+      /** Percent of the given points, per started day or once. */
+      late_percent: integer.withDefault(0),
+      /** For `per_day`: the percentage that always remains. */
+      late_floor_percent: integer.withDefault(0),
+      /** For kinds whose facts have `attempts`. */
+      counted_attempt: text.as<CountedAttempt>().withDefault("best"),
+      /** Whether `kept_grades` can have rows for it. Few activities do, and the others save a query. */
+      has_kept_grades: flag.withDefault(false),
+      /** Null unless the update from 0.4 is still comparing its grades. Then it's the last student who is done. */
+      update_cursor: text.orNull,
+      /** Only for that update: 0.3 gave it no weight, because it had no category. */
       skips_default_category: flag.withDefault(false),
-      /** Set by the update: 0.3's rules decide who has missed this peer review or group work. See `grades/corrections`. */
+      /** Only for that update: 0.3's rules decided who had missed this peer review or group work. */
       has_old_rules: flag.withDefault(false),
       /** False if someone chose to leave it out of the total. */
       in_total: flag.withDefault(true),
@@ -95,6 +126,7 @@ export const activitiesTables = declareTables({
       activities_by_due_date: ["due_at"],
       activities_by_closing: ["closes_at"],
       activities_by_facts_cursor: ["facts_cursor"],
+      activities_by_update_cursor: { columns: ["update_cursor"], where: "update_cursor is not null" },
     },
     personal: ["updated_by"],
     person: { authored: ["updated_by"], inView: true },
@@ -118,11 +150,38 @@ export const activitiesTables = declareTables({
       activity_facts_by_due_date: ["own_due_at"],
     },
     leavesRoom: true,
-    personal: ["owner_id", "hundredths", "partial_hundredths", "graded_by"],
+    personal: ["owner_id", "hundredths", "partial_hundredths", "attempts", "graded_by"],
     person: {
       theirs: ["owner_id"],
       authored: ["graded_by"],
       shown: { never: "a summary of work that is included in full" },
+      inView: true,
+    },
+  }),
+
+  /** A grade as an earlier version calculated it, where that differs from today's calculation. See `kept-grades/`. */
+  kept_grades: table({
+    columns: {
+      activity_id: text,
+      student_id: text,
+      course_id: text,
+      reason: text.as<KeptReason>(),
+      /** The old grade, with its late deduction and late days. Null for work without a grade. */
+      hundredths: integer.orNull,
+      late_percent: integer,
+      late_days: integer,
+      /** For work without a grade: whether it counted as missing. */
+      is_missing: flag,
+      /** The facts that it was calculated from. Once they are different, the work has been graded again. */
+      graded_at: integer.orNull,
+      given_hundredths: integer.orNull,
+    },
+    key: ["activity_id", "student_id"],
+    indexes: { kept_grades_by_course: ["course_id"], kept_grades_by_student: ["student_id"] },
+    personal: ["student_id", "hundredths", "given_hundredths"],
+    person: {
+      theirs: ["student_id"],
+      shown: { never: "how a grade was decided. The grade itself is included once it's released" },
       inView: true,
     },
   }),
@@ -167,6 +226,7 @@ export const activitiesTables = declareTables({
 export type ActivitiesTables = RowsOf<typeof activitiesTables>;
 export type ActivityRow = ActivitiesTables["activities"];
 export type FactsRow = ActivitiesTables["activity_facts"];
+export type KeptGrade = ActivitiesTables["kept_grades"];
 export type ExtensionRow = ActivitiesTables["extensions"];
 
 /** Declares an operation with these tables. */

@@ -1,5 +1,16 @@
 /** What other slices may use from assignments. Everything else in this folder is private. */
 
+export {
+  afterChange,
+  Deducted,
+  type DeductedPoints,
+  deduct,
+  deductionFields,
+  fromHundredths,
+  hasTwoDecimals,
+  shownDeductions,
+  toHundredths,
+} from "#slices/grading/api.ts";
 export { Annotation, annotationFields, annotationIdField } from "./annotations/annotation-schema.ts";
 export { isBlankAnnotation, requireFittingShape } from "./annotations/annotations.ts";
 export { assignmentsSeenBy, hiddenTaskIds } from "./assignment/seen-assignments.ts";
@@ -12,14 +23,6 @@ export {
   textRefusals,
 } from "./assignment/text-work.ts";
 export { datesOf } from "./deadlines/extensions.ts";
-export {
-  afterChange,
-  Deducted,
-  type DeductedPoints,
-  deduct,
-  deductionFields,
-  shownDeductions,
-} from "./deductions/deducted.ts";
 export { deductionsPart } from "./deductions/deduction-life.ts";
 export { applyDeductions, deductionIdsField } from "./deductions/deductions.ts";
 export { detailsOf, requireNoDetails } from "./deductions/grade-details.ts";
@@ -34,6 +37,7 @@ export {
   submissionReceived,
   submissionWithdrawn,
 } from "./events.ts";
+export { attemptForGraders } from "./grading/counted-grades.ts";
 export { gradableAssignment } from "./grading/gradable.ts";
 export {
   acceptsField,
@@ -46,8 +50,14 @@ export {
   reasonField,
   regradeRequestDaysMax,
 } from "./grading/grading-schema.ts";
-export { fromHundredths, hasTwoDecimals, toHundredths } from "./grading/points.ts";
-export { latestAttemptsAfter, loadHistory, setStartPoints } from "./grading/tested-work.ts";
+export { testScores } from "./grading/test-scores.ts";
+export {
+  applyTestScores,
+  attemptsAfter,
+  loadHistory,
+  loadTestedWork,
+  noteNewTestScore,
+} from "./grading/tested-work.ts";
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
 export { isStaffOfAssignment, seesAssignment, seesSubmission } from "./policy.ts";
 export { signerOf } from "./receipts/signing.ts";

@@ -9,8 +9,6 @@ import { assignmentRow } from "./assignment/assignments.ts";
 import { changeAssignment } from "./assignment/update-assignment.ts";
 import { assignmentTiming } from "./deadlines/extensions.ts";
 import { grant } from "./deadlines/grant-extension.ts";
-import { outdatedDeductions } from "./deadlines/late-deductions.ts";
-import { lateAssignments } from "./deadlines/late-work.ts";
 import { revoke } from "./deadlines/revoke-extension.ts";
 import { assignmentCreated, assignmentDeleted, assignmentRestored } from "./events.ts";
 import { gradableAssignment } from "./grading/gradable.ts";
@@ -28,11 +26,6 @@ export const assignmentKind = activityKind({
   ...assignmentTiming,
   part: "assignments",
   facts: assignmentFacts,
-  lateWork: lateAssignments,
-  async outdatedDeductions(database, activity) {
-    const outdated = await outdatedDeductions(tablesOf(database), await rowOf(database, activity));
-    return outdated.map(({ grade }) => grade.student_id);
-  },
   gradingPath: (address) => `${assignmentSubject.path(address)}/submissions`,
   gradableTask: gradableAssignment,
   openRegradeRequests,

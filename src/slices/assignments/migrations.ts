@@ -552,4 +552,70 @@ export const migrations = [
     },
     { createIndex: "seen_work_by_student", on: "seen_work", columns: ["student_id"] },
   ]),
+  migration("assignments/0006-move-points-to-scores", [
+    { addColumn: "chosen_attempt", to: "submissions", as: "integer" },
+    {
+      moveRows: `update activities set late_policy = own.late_policy, late_percent = own.late_percent,
+          late_floor_percent = own.late_floor_percent, facts_cursor = ''
+        from assignments as own where own.id = activities.id`,
+    },
+    {
+      moveRows: `insert into scores (work_id, student_id, attempt, part_id, activity_id, course_id, source, hundredths,
+          hundredths_max, replaces_tests, waives_lateness, rubric_version, graded_by, graded_at, levels, deductions, feedback)
+        select submission_id, student_id, attempt, '', assignment_id, grades.course_id, 'grader', raw_hundredths,
+          points_max_hundredths, 1, late_waived, rubric_version, graded_by, graded_at, levels, deductions, feedback
+        from grades join activities on activities.id = grades.assignment_id`,
+    },
+    // A late revision knew what the work had earned on time. That becomes the score of the attempt that had earned it.
+    {
+      moveRows: `insert into scores (work_id, student_id, attempt, part_id, activity_id, course_id, source, hundredths,
+          hundredths_max, replaces_tests, waives_lateness, graded_by, graded_at, feedback)
+        select submission_id, student_id, attempt, '', assignment_id, course_id, 'grader', on_time_hundredths,
+          points_max_hundredths, 1, 0, changed_by, changed_at, feedback
+        from (
+          select grades.submission_id, grades.student_id, earlier.attempt, grades.assignment_id, grades.course_id,
+            on_time_hundredths, points_max_hundredths, changed_by, changed_at, earlier.feedback,
+            row_number() over (
+              partition by grades.submission_id, grades.student_id order by made.late, earlier.id desc
+            ) as choice
+          from grades
+          join activities on activities.id = grades.assignment_id
+          join grade_changes as earlier on earlier.submission_id = grades.submission_id
+            and earlier.student_id = grades.student_id and earlier.attempt < grades.attempt
+          join submission_attempts as made on made.submission_id = earlier.submission_id and made.attempt = earlier.attempt
+          where on_time_hundredths is not null and earlier.kind in ('graded', 'agreed') and earlier.late_percent = 0
+        ) as ranked where choice = 1`,
+    },
+    // Every stored deduction is kept at first. `activities.keepOldGrades` then forgets those that are the same today.
+    {
+      moveRows: `insert into kept_grades (activity_id, student_id, course_id, reason, hundredths, late_percent, late_days,
+          is_missing, graded_at, given_hundredths)
+        select grades.assignment_id, grades.student_id, grades.course_id, 'deduction', points_hundredths, grades.late_percent, 0,
+          0, graded_at, raw_hundredths
+        from grades
+        join assignments on assignments.id = grades.assignment_id
+        join submissions as work on work.id = grades.submission_id
+        left join counted_submissions as counted on counted.assignment_id = grades.assignment_id
+          and counted.student_id = grades.student_id
+        where (late_policy <> 'none' or points_hundredths <> raw_hundredths)
+          and (counted.submission_id = work.id or (counted.submission_id is null and work.group_id is null))`,
+    },
+    {
+      moveRows: `update activities set has_kept_grades = 1, update_cursor = ''
+        where has_old_rules = 1 or id in (select activity_id from kept_grades)`,
+    },
+    ...dropColumns("assignments", ["late_policy", "late_percent", "late_floor_percent"]),
+    ...dropColumns("grades", [
+      "points_hundredths",
+      "raw_hundredths",
+      "on_time_hundredths",
+      "late_percent",
+      "late_due_at",
+      "late_waived",
+      "levels",
+      "deductions",
+      "rubric_version",
+      "feedback",
+    ]),
+  ]),
 ];

@@ -2,9 +2,9 @@
 
 import { z } from "zod";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { WorkCounts, WorkState } from "#slices/activities/api.ts";
+import { CountedAttempt, LateSettings, WorkCounts, WorkState } from "#slices/activities/api.ts";
 import { assignedDatesField, idField } from "#slices/courses/api.ts";
-import { LatePolicyKind, Resubmission, SubmissionKind, Withdrawal } from "./assignment/settings-schema.ts";
+import { Resubmission, SubmissionKind, Withdrawal } from "./assignment/settings-schema.ts";
 
 /** Assignments per course. */
 export const assignmentsMax = 1_000;
@@ -64,9 +64,8 @@ export const Assignment = z
       .nullable()
       .meta({ description: "Milliseconds UTC. Null if it's available as soon as it's published." }),
     untilAt: z.int().nullable().meta({ description: "Milliseconds UTC. Null if it never closes." }),
-    latePolicy: LatePolicyKind,
-    latePercent: z.int(),
-    lateFloorPercent: z.int(),
+    ...LateSettings.shape,
+    countedAttempt: CountedAttempt,
     acceptedKinds: z.array(SubmissionKind),
     acceptedEndings: z.array(z.string()),
     fileBytesMax: z.int(),

@@ -23,10 +23,13 @@ import { replaceAssignmentAttachment } from "./attachments/replace-assignment-at
 import { dropUnsentAttachments } from "./attachments/unsent-attachments.ts";
 import { assignmentsLife } from "./course-life.ts";
 import { grantExtension } from "./deadlines/grant-extension.ts";
+import {
+  lateDeductionsJob,
+  previewLateDeductions,
+  recalculateLateDeductions,
+} from "./deadlines/late-deductions.ts";
 import { listExtensions } from "./deadlines/list-extensions.ts";
 import { previewDates } from "./deadlines/preview-dates.ts";
-import { previewLateDeductions } from "./deadlines/preview-late-deductions.ts";
-import { lateDeductionsJob, recalculateLateDeductions } from "./deadlines/recalculate-late-deductions.ts";
 import { revokeExtension } from "./deadlines/revoke-extension.ts";
 import { addDeduction } from "./deductions/add-deduction.ts";
 import { deleteDeduction, updateDeduction } from "./deductions/change-deduction.ts";
@@ -41,6 +44,7 @@ import { saveDraft } from "./drafts/save-draft.ts";
 import { submitDraft } from "./drafts/submit-draft.ts";
 import { addFeedbackFile } from "./grading/add-feedback-file.ts";
 import { agreeGrade } from "./grading/agree-grade.ts";
+import { chooseAttempt } from "./grading/choose-attempt.ts";
 import { downloadFeedbackFile } from "./grading/download-feedback-file.ts";
 import { getGradeHistory } from "./grading/get-grade-history.ts";
 import { getGrades } from "./grading/get-grades.ts";
@@ -92,7 +96,7 @@ import { assignmentsWebhooks } from "./webhooks.ts";
 export const assignmentsSlice = {
   name: "assignments",
   grpcService: "AssignmentsService",
-  uses: ["identity", "courses", "activities", "observers", "materials"],
+  uses: ["identity", "courses", "activities", "grading", "observers", "materials"],
   summary: "Assignments, submissions and grades.",
   operations: [
     createAssignment,
@@ -161,6 +165,7 @@ export const assignmentsSlice = {
     deleteDeduction,
     getGradingReport,
     submitForStudent,
+    chooseAttempt,
   ],
   staysOpen: [
     { reason: "Checking a receipt, and a grader's saved comments. Neither belongs to a course." },
@@ -228,6 +233,7 @@ export const assignmentsSlice = {
         downloadSubmission,
         gradeSubmission,
         agreeGrade,
+        chooseAttempt,
         getGradeHistory,
         addFeedbackFile,
         saveAnnotation,

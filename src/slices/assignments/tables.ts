@@ -6,15 +6,8 @@ import { flag, integer, json, text, textList } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import {
-  type LatePolicyKind,
-  type Resubmission,
-  SubmissionKind,
-  type Withdrawal,
-} from "./assignment/settings-schema.ts";
-import { Deducted } from "./deductions/deducted.ts";
+import { type Resubmission, SubmissionKind, type Withdrawal } from "./assignment/settings-schema.ts";
 import { gradingTables } from "./grading/grading-tables.ts";
-import { Choice } from "./rubrics/rubric.ts";
 
 export const assignmentsTables = declareTables({
   /** What an assignment has beyond its activity. */
@@ -25,9 +18,6 @@ export const assignmentsTables = declareTables({
       instructions: text,
       created_by: text,
       created_at: integer,
-      late_policy: text.as<LatePolicyKind>().withDefault("none"),
-      late_percent: integer.withDefault(0),
-      late_floor_percent: integer.withDefault(0),
       /** If both are empty, all file types are accepted. */
       accepted_kinds: json(z.array(SubmissionKind)).withDefault([]),
       accepted_endings: textList.withDefault([]),
@@ -136,6 +126,8 @@ export const assignmentsTables = declareTables({
       group_id: text.orNull,
       /** When the latest attempt was withdrawn, or null. */
       withdrawn_at: integer.orNull,
+      /** The attempt that counts, if staff have chosen one since the latest came in. */
+      chosen_attempt: integer.orNull,
     },
     key: ["id"],
     parent: { table: "assignments", column: "assignment_id" },
@@ -234,36 +226,21 @@ export const assignmentsTables = declareTables({
     personal: [],
   }),
 
-  /** The grade of a submission. The student's id is part of the key, so it can never appear next to another name. */
+  /** That a student's part in a submission is graded, and whether they can see it. The points are in the grading slice's `scores`. */
   grades: table({
     columns: {
       submission_id: text,
       student_id: text,
       course_id: text,
       assignment_id: text,
+      /** The latest attempt that has a score. */
       attempt: integer,
-      /** What counts, after the late deduction. */
-      points_hundredths: integer,
-      feedback: text,
+      /** Who last gave points or applied the tests' scores, and when. */
       graded_by: text,
       graded_at: integer,
       released_at: integer.orNull,
-      /** What the grader gave. */
-      raw_hundredths: integer,
-      late_percent: integer.withDefault(0),
-      /** The student's due date, if there was a late deduction. */
-      late_due_at: integer.orNull,
-      /** The chosen levels with comments. Null if graded by points. */
-      levels: json(z.array(Choice).readonly()).orNull,
-      rubric_version: integer.orNull,
       /** The release that showed it. */
       release_id: text.orNull,
-      /** Whether the grader waived the late deduction. */
-      late_waived: flag,
-      /** For a late revision: what the work had earned on time. It never gets less. */
-      on_time_hundredths: integer.orNull,
-      /** Already taken off `raw_hundredths`. Null if there are none. */
-      deductions: json(Deducted).orNull,
     },
     key: ["submission_id", "student_id"],
     indexes: {
@@ -272,16 +249,7 @@ export const assignmentsTables = declareTables({
       grades_by_assignment: ["assignment_id", "submission_id"],
       grades_by_release: ["release_id", "submission_id", "student_id"],
     },
-    personal: [
-      "student_id",
-      "points_hundredths",
-      "raw_hundredths",
-      "on_time_hundredths",
-      "levels",
-      "deductions",
-      "feedback",
-      "graded_by",
-    ],
+    personal: ["student_id", "graded_by"],
     person: { theirs: ["student_id"], authored: ["graded_by"], shown: { by: "grades" }, inView: true },
   }),
 

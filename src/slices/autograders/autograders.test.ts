@@ -16,6 +16,7 @@ import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
+import { gradingSlice } from "#slices/grading/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { sendFile } from "#slices/materials/fixtures.ts";
 import { autograderZip, hostileArchives, scriptedRunner, zipOf } from "./fixtures.ts";
@@ -44,6 +45,7 @@ before(async () => {
     identitySlice({ coursesTaughtBy }),
     coursesSlice,
     activitiesSlice,
+    gradingSlice,
     assignmentsSlice,
     autogradersSlice,
   ];

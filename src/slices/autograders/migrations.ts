@@ -66,4 +66,40 @@ export const migrations = [
       key: ["id"],
     },
   ]),
+  // It has this number so that it runs after `assignments/0006`.
+  migration("autograders/0007-move-test-points-to-scores", [
+    // 0.4 took the score out of the grade each time. This does it one last time, and the sum stays the same.
+    {
+      moveRows: `insert into scores (work_id, student_id, attempt, part_id, activity_id, course_id, source, hundredths,
+          hundredths_max, replaces_tests, waives_lateness, graded_by, graded_at, feedback)
+        select work_id, student_id, attempt, 'tests', activity_id, course_id, 'tests',
+          case when tests < 0 then 0 when tests > hundredths_max then hundredths_max else tests end,
+          hundredths_max, 0, 0, graded_by, graded_at, ''
+        from (
+          select own.*, case
+              when run.grade_hundredths is not null and (own.deductions is not null or own.hundredths = run.grade_hundredths)
+              then run.grade_hundredths - run.hand_hundredths else run.score_hundredths end as tests
+          from scores as own join test_runs as run on run.submission_id = own.work_id and run.attempt = own.attempt
+          where own.levels is null and own.hundredths <= own.hundredths_max and not (own.deductions is not null and exists (
+            select 1 from scores as other
+            where other.work_id = own.work_id and other.attempt = own.attempt and other.hundredths <> own.hundredths))
+        ) as found where tests is not null and (hundredths > 0 or tests <= 0 or deductions is not null)`,
+    },
+    {
+      moveRows: `update scores set hundredths = scores.hundredths - tests.hundredths, replaces_tests = 0
+        from scores as tests
+        where scores.source = 'grader' and tests.source = 'tests' and tests.work_id = scores.work_id
+          and tests.student_id = scores.student_id and tests.attempt = scores.attempt`,
+    },
+    // Where no grader added anything, only the tests' part remains.
+    {
+      moveRows: `delete from scores
+        where source = 'grader' and replaces_tests = 0 and hundredths = 0 and deductions is null and feedback = ''
+          and waives_lateness = 0 and not exists (
+            select 1 from scores as other
+            where other.work_id = scores.work_id and other.student_id = scores.student_id and other.attempt <> scores.attempt)`,
+    },
+    { dropColumn: "grade_hundredths", from: "test_runs" },
+    { dropColumn: "hand_hundredths", from: "test_runs" },
+  ]),
 ];

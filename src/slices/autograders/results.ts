@@ -8,6 +8,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import {
   assignmentIdField,
+  attemptForGraders,
   datesOf,
   fromHundredths,
   loadAttempt,
@@ -129,18 +130,22 @@ export const getResults = operation({
     newGrade: z
       .number()
       .nullable()
-      .meta({ description: "For graders: as in `listTestScores`, for the latest attempt." }),
+      .meta({ description: "For graders: as in `listTestScores`, for this attempt." }),
     runsLeft: z.int().nullable().meta({
       description: "For a student with a daily limit: how many more attempts would get results now.",
     }),
     nextRunAt: z.int().nullable().meta({ description: "If none would: when one will." }),
   }),
   policy: seesSubmission,
-  async handle({ input, db, actor, now, found: { row, access } }) {
+  async handle({ input, db, actor, now, slices, found: { row, access } }) {
     const isStaff = teaches(access);
     const settings = await settingsOf(db, row.assignment_id);
     const history = settings && (await loadHistory(db, row.id, isStaff ? null : personOf(actor).personId));
-    const wanted = isStaff && history?.assignment.hides_names ? undefined : input.attempt;
+    const looking = { database: db, slices, now };
+    const wanted =
+      isStaff && history
+        ? await attemptForGraders(looking, history.assignment, row, input.attempt)
+        : input.attempt;
     const attempt = history?.attempts.findLast(
       (each) => wanted === undefined || each.attempt === wanted,
     )?.attempt;
@@ -156,7 +161,7 @@ export const getResults = operation({
       return {
         ...nothing,
         run: withoutFileNames(all, files),
-        newGrade: await newGradeOf(db, history.assignment, row.id),
+        newGrade: await newGradeOf(looking, history.assignment, { submissionId: row.id, attempt }),
       };
     }
 

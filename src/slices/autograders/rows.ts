@@ -75,8 +75,6 @@ export const selectRuns = (db: Db) =>
       "edition",
       "score_hundredths",
       "failure",
-      "grade_hundredths",
-      "hand_hundredths",
     ]);
 
 export const runsOfSubmission = (db: Db, submissionId: string) =>

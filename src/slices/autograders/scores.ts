@@ -1,87 +1,66 @@
 /**
- * How scores become grades. A grade ends a student's attempts, so a person decides when. It's the score plus what a grader
- * gave by hand, and that part stays when the score changes.
+ * How scores become grades. A person decides when, and sees what would change. The assignments slice keeps the tests' points apart
+ * from a grader's, so neither is ever guessed from the other.
  */
 
 import { z } from "zod";
-import { present } from "#base/assert.ts";
-import type { GivenGrade, GradableTask } from "#contributions/gradable.ts";
+import type { Looking } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import {
+  applyTestScores,
   assignmentIdField,
-  fromHundredths,
-  gradableAssignment,
   isStaffOfAssignment,
+  loadTestedWork,
   pointsField,
-  setStartPoints,
   submissionIdField,
-  toHundredths,
+  testScores,
 } from "#slices/assignments/api.ts";
-import { changedBy } from "#slices/courses/api.ts";
-import { selectRuns, setRun, settingsOf } from "./rows.ts";
+import { fromHundredths, toHundredths } from "#slices/grading/api.ts";
+import { selectRuns, settingsOf } from "./rows.ts";
 import { TestFailure } from "./stored-values.ts";
-import type { Db, RunRow } from "./tables.ts";
+import type { AutogradersTables } from "./tables.ts";
 import { operation } from "./tables.ts";
 
-type Scored = Pick<RunRow, "score_hundredths" | "grade_hundredths" | "hand_hundredths">;
+type Assignment = Parameters<typeof loadTestedWork>[1];
 
-/** Before deductions. */
-const startOf = (grade: GivenGrade) => toHundredths(grade.details?.startPoints ?? grade.points);
+/** A run keeps its score while it's repeated. */
+export const scoresOfRuns = testScores(async (database, submissionIds) => {
+  const runs = await selectRuns(tablesOf(database)).where("submission_id", "in", submissionIds).execute();
+  return runs.flatMap(({ submission_id: submissionId, attempt, score_hundredths: hundredths }) =>
+    hundredths === null ? [] : { submissionId, attempt, hundredths },
+  );
+});
 
-const within = ({ pointsMax }: GradableTask, hundredths: number) =>
-  Math.min(Math.max(0, hundredths), toHundredths(pointsMax));
-
-/**
- * The part of a grade that was given by hand. A grader who has entered points since the score last changed saw that score.
- * Null if the grade has nothing to do with the tests: it's from a rubric, or was given without a score.
- */
-function byHand(run: Scored, grade: GivenGrade, task: GradableTask): number | null {
-  if (grade.levels.length > 0) return null;
-  if (startOf(grade) === run.grade_hundredths) return run.hand_hundredths;
-  return run.score_hundredths === null ? null : startOf(grade) - within(task, run.score_hundredths);
-}
-
-const taskOf = (db: Db, courseId: string, workId: string) =>
-  gradableAssignment(db, { courseId, workId, partId: "" });
-
-/** What to store with a run just before its score changes. */
-export async function handPointsOf(db: Db, run: RunRow): Promise<Partial<Scored>> {
-  const task = await taskOf(db, run.course_id, run.assignment_id);
-  const [answer] = (await task?.answers([run.submission_id])) ?? [];
-  if (task === null || !answer?.grade || answer.edition !== String(run.attempt)) return {};
-  return { grade_hundredths: startOf(answer.grade), hand_hundredths: byHand(run, answer.grade, task) };
-}
-
-/** Each submission with its latest run, and the points that its grade should have if it has others. */
-async function loadScores(
-  db: Db,
-  { id, course_id }: { readonly id: string; readonly course_id: string },
-  ids?: readonly string[],
-) {
-  const task = present(await taskOf(db, course_id, id), "the policy has found it");
-  const all = selectRuns(db).where("assignment_id", "=", id);
-  const runs = await (ids === undefined ? all : all.where("submission_id", "in", ids)).execute();
-  const byAttempt = new Map(runs.map((run) => [`${run.submission_id} ${run.attempt}`, run]));
-  const scores = (await task.answers(ids)).map((answer) => {
-    const run = byAttempt.get(`${answer.id} ${answer.edition}`);
-    const start = answer.grade && startOf(answer.grade);
-    const hand = run === undefined ? null : answer.grade === null ? 0 : byHand(run, answer.grade, task);
-    const score = run?.state === "done" && task.byHandBecause === null ? run.score_hundredths : null;
-    const sum = score === null || hand === null ? start : within(task, within(task, score) + hand);
-    return { answer, run, start, hand, next: sum === start ? null : sum };
+/** Each submission with its runs, and what applying their scores would do. Nothing is applied while one of them is still to come. */
+async function loadScores(looking: Looking, assignment: Assignment, ids?: readonly string[]) {
+  const { tested, hasTwoGraders } = await loadTestedWork(looking, assignment, ids);
+  const all = selectRuns(tablesOf<AutogradersTables>(looking.database)).where(
+    "assignment_id",
+    "=",
+    assignment.id,
+  );
+  const found = await (ids === undefined ? all : all.where("submission_id", "in", ids)).execute();
+  const runsOf = Map.groupBy(found, (run) => run.submission_id);
+  const scores = tested.map((work) => {
+    const runs = runsOf.get(work.submissionId) ?? [];
+    const run = runs.find(({ attempt }) => attempt === work.attempt);
+    const isDone = run !== undefined && runs.every(({ state }) => state === "done");
+    return { ...work, run, isDone, next: isDone ? work.next : null };
   });
-  return { scores, hasTwoGraders: task.byHandBecause !== null };
+  return { scores, hasTwoGraders };
 }
 
 const pointsOf = (hundredths: number | null | undefined) =>
   typeof hundredths === "number" ? fromHundredths(hundredths) : null;
 
-/** What a grader starts from: the points that applying the score would give. Null if that would change nothing. */
+/** What a grader of this attempt starts from: its points with today's score. Null if that's what its grade already has. */
 export async function newGradeOf(
-  db: Db,
-  assignment: Parameters<typeof loadScores>[1],
-  submissionId: string,
+  looking: Looking,
+  assignment: Assignment,
+  { submissionId, attempt }: { readonly submissionId: string; readonly attempt: number },
 ): Promise<number | null> {
-  return pointsOf((await loadScores(db, assignment, [submissionId])).scores[0]?.next);
+  const [work] = (await loadTestedWork(looking, assignment, [submissionId])).tested;
+  return work?.next == null ? null : pointsOf(work.startOf(attempt));
 }
 
 export const listScores = operation({
@@ -99,33 +78,34 @@ export const listScores = operation({
           isDone: z.boolean(),
           isOutdated: z.boolean().meta({ description: "The tests have changed since." }),
           failure: TestFailure.nullable(),
-          score: z.number().nullable(),
+          score: z.number().nullable().meta({ description: "Of the attempt that would count." }),
           grade: z.number().nullable().meta({ description: "Before deductions and late deductions." }),
           isGradedByHand: z
             .boolean()
             .meta({ description: "With a rubric or without a score, so the tests don't change it." }),
           newGrade: z.number().nullable().meta({ description: "Null if nothing would change." }),
+          hasMoreTime: z.boolean().meta({
+            description:
+              "Whether they have a later deadline than the class, which hasn't passed. False while names are hidden.",
+          }),
         })
         .meta({ id: "TestScore" }),
     ),
   }),
   policy: isStaffOfAssignment,
-  async handle({ db, found: { row } }) {
+  async handle({ db, slices, now, found: { row } }) {
     const settings = await settingsOf(db, row.id);
     if (settings === undefined) return { hasTwoGraders: false, scores: [] };
-    const { scores, hasTwoGraders } = await loadScores(db, row);
+    const { scores, hasTwoGraders } = await loadScores({ database: db, slices, now }, row);
     return {
       hasTwoGraders,
       scores: scores
-        .map(({ answer, run, start, hand, next }) => ({
-          submissionId: answer.id,
-          name: answer.label,
-          isDone: run?.state === "done",
+        .map(({ submissionId, name, isDone, isGradedByHand, hasMoreTime, run, start, next }) => ({
+          ...{ submissionId, name, isDone, isGradedByHand, hasMoreTime },
           isOutdated: run?.state === "done" && run.edition !== settings.edition,
           failure: run?.failure ?? null,
           score: pointsOf(run?.score_hundredths),
           grade: pointsOf(start),
-          isGradedByHand: start !== null && hand === null,
           newGrade: pointsOf(next),
         }))
         .sort((a, b) => a.name.localeCompare(b.name) || a.submissionId.localeCompare(b.submissionId)),
@@ -136,7 +116,7 @@ export const listScores = operation({
 export const applyScores = operation({
   name: "autograders.applyTestScores",
   summary:
-    "Turns test scores into grades. Points given by hand, deductions and feedback stay. It releases nothing.",
+    "Turns test scores into grades. Points given by hand, deductions and feedback stay. It releases nothing, and ends no one's time to submit.",
   kind: "command",
   leavesWorkAlone: true,
   input: z.strictObject({
@@ -156,23 +136,14 @@ export const applyScores = operation({
   output: z.object({ applied: z.int() }),
   policy: isStaffOfAssignment,
   async handle(context) {
-    const { tx, input, found, actor } = context;
+    const { tx, input, found, slices, now } = context;
     const seen = new Map(
       input.changes.map(({ submissionId, newGrade }) => [submissionId, toHundredths(newGrade)]),
     );
     let applied = 0;
-    for (const { answer, run, hand, next } of (await loadScores(tx, found.row, [...seen.keys()])).scores) {
-      if (
-        run === undefined ||
-        next === null ||
-        next !== seen.get(answer.id) ||
-        answer.authorIds.includes(changedBy(actor))
-      )
-        continue;
-      await setStartPoints(tx, { ...context, access: found.access }, answer.id, next);
-      await setRun(tx, run, { grade_hundredths: next, hand_hundredths: hand });
-      applied++;
-    }
+    const { scores } = await loadScores({ database: tx, slices, now }, found.row, [...seen.keys()]);
+    for (const work of scores.filter(({ submissionId, next }) => next === seen.get(submissionId)))
+      applied += Number(await applyTestScores(tx, { ...context, access: found.access }, work));
     return { applied };
   },
 });

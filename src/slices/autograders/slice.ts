@@ -25,7 +25,7 @@ import { getResults, getTerms } from "./results.ts";
 import { acceptLimits, checkRunner, getRunner } from "./runner.ts";
 import { followSubmissions, rerunJob } from "./runs/follow-submissions.ts";
 import { checkJob, runJob, trialJob } from "./runs/queue.ts";
-import { applyScores, listScores } from "./scores.ts";
+import { applyScores, listScores, scoresOfRuns } from "./scores.ts";
 import type { AutogradersTables } from "./tables.ts";
 import { autogradersTables } from "./tables.ts";
 
@@ -57,7 +57,7 @@ const testsPart = courseParts(async (database, courseId) => {
 export const autogradersSlice = {
   name: "autograders",
   grpcService: "AutogradersService",
-  uses: ["identity", "courses", "activities", "assignments"],
+  uses: ["identity", "courses", "activities", "grading", "assignments"],
   audience: "none",
   summary: "Programming assignments that are tested when students submit.",
   operations: [
@@ -100,5 +100,5 @@ export const autogradersSlice = {
   jobs: [runJob, trialJob, checkJob, rerunJob, deleteRunsJob],
   course: autogradersLife,
   person: autogradersPerson,
-  contributes: [testsFailedNotification, testsPart],
+  contributes: [scoresOfRuns, testsFailedNotification, testsPart],
 } as const satisfies Slice;

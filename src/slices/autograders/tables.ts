@@ -69,9 +69,6 @@ export const autogradersTables = declareTables({
       failure: text.as<TestFailure>().orNull,
       /** Null before the first run ends, and for old attempts. */
       results: json(Results).orNull,
-      /** The grade when the score last changed, and how much of it was given by hand. See `scores.ts`. */
-      grade_hundredths: integer.orNull,
-      hand_hundredths: integer.orNull,
     },
     key: ["submission_id", "attempt"],
     indexes: {
@@ -79,7 +76,7 @@ export const autogradersTables = declareTables({
       test_runs_in_line: ["assignment_id", "state", "is_rerun", "ticket"],
       test_runs_stalled: { columns: ["ticket"], where: "state = 'stalled'" },
     },
-    personal: ["score_hundredths", "results", "grade_hundredths", "hand_hundredths"],
+    personal: ["score_hundredths", "results"],
   }),
 
   /** One row: what the runner last said about itself. Pages read it here, because their node may have no runner. */

@@ -19,6 +19,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
+import { gradingSlice } from "#slices/grading/slice.ts";
 import { identitySlice } from "../identity/slice.ts";
 import { coursesTaughtBy } from "./api.ts";
 import { type BuiltCourse, buildCourse, type Persona, personas } from "./fixtures.ts";
@@ -71,7 +72,13 @@ export function eachCourse(
     const closing: (() => Promise<void>)[] = [];
     before(async () => {
       const all = [
-        ...new Set([identitySlice({ coursesTaughtBy }), coursesSlice, activitiesSlice, ...slices]),
+        ...new Set([
+          identitySlice({ coursesTaughtBy }),
+          coursesSlice,
+          activitiesSlice,
+          gradingSlice,
+          ...slices,
+        ]),
       ];
       const store = await engine.open(
         { after: (close) => closing.push(close) },

@@ -1,11 +1,11 @@
 /**
- * Totals that faults of 0.3 made wrong. The update leaves every total as it was, and an instructor sees the differences
+ * Totals that faults of earlier versions made wrong. An update leaves every total as it was, and an instructor sees the differences
  * here before they accept them.
  */
 import { z } from "zod";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { activityKind, allActivitiesIn, setActivity } from "#slices/activities/api.ts";
+import { activityKind, allActivitiesIn, dropKeptGrades, loadKeptGrades } from "#slices/activities/api.ts";
 import {
   archivedSince,
   courseIdField,
@@ -22,10 +22,10 @@ import { operation } from "./tables.ts";
 
 const studentsShownMax = 200;
 
-const Reason = z.enum(["category", "team", "enrollment", "review"]).meta({
+const Reason = z.enum(["category", "team", "enrollment", "review", "deduction", "late_days"]).meta({
   id: "CorrectionReason",
   description:
-    "`category`: work without one had no weight. `team`: an earlier team's grade counted, or leaving a team erased missing work. `enrollment`: adding them again erased their missing work. `review`: they missed the peer review of work that was excused or graded by hand.",
+    "`deduction`: the dates or the late policy changed after grading. `late_days`: they were spent on other work. `team`: an earlier team's grade counted, or leaving a team erased missing work. `enrollment`: adding them again erased their missing work. `review`: they missed the peer review of work that was excused or graded by hand. `category` no longer occurs.",
 });
 
 const Correction = z
@@ -50,56 +50,45 @@ export const listCorrections = operation({
   output: z.object({
     uncategorized: z
       .array(z.object({ activityId: z.string(), title: z.string() }).meta({ id: "UncategorizedWork" }))
-      .meta({ description: "Work that has no weight yet, and would count in the default category." }),
+      .meta({
+        description: "Always empty. Work that 0.3 gave no weight is now simply left out of the total.",
+      }),
     studentCount: z.int(),
     students: z
       .array(Correction)
-      .meta({ description: `The first ${studentsShownMax} whose total would change.` }),
+      .meta({ description: `The first ${studentsShownMax} whose total or grades would change.` }),
   }),
   policy: managesCourse,
   async handle({ input: { courseId }, db, now, slices }) {
     if ((await archivedSince(db, [courseId])).size > 0)
       return { uncategorized: [], studentCount: 0, students: [] };
     const book = await loadBook(db, courseId, slices);
-    const { defaultCategoryId } = book.scheme;
-    const uncategorized = book.activities.filter(
-      (row) => row.skips_default_category && row.in_total && defaultCategoryId !== null,
-    );
-    const isUncategorized = (columnId: string) => uncategorized.some(({ id }) => id === columnId);
-    const columns = book.columns.map((each) =>
-      isUncategorized(each.columnId) ? { ...each, categoryId: defaultCategoryId } : each,
-    );
-    const oldRules = new Map(
-      book.activities.flatMap((row) =>
-        row.has_old_rules ? [[row.id, row.group_set_id === null ? "review" : "team"]] : [],
-      ),
-    );
-    const activities = book.activities.map((row) => ({ ...row, has_old_rules: false }));
+    const kept = await loadKeptGrades({ database: db }, book.activities);
+    const withKept = new Set([...kept.values()].map((row) => row.student_id));
     const corrected = {
       facts: await gather(correctedKinds(slices), ({ find }) => find(db, courseId)),
       since: await overwrittenStarts(db, courseId),
     };
     const changedTeams = new Set(corrected.facts.map(({ studentId }) => studentId));
     const studentIds = [...(await studentIdsOf(db, courseId))].filter(
-      (id) => uncategorized.length + oldRules.size > 0 || changedTeams.has(id) || corrected.since.has(id),
+      (id) => withKept.has(id) || changedTeams.has(id) || corrected.since.has(id),
     );
     const question = { studentIds, reader: "staff", now } as const;
     const before = await loadLines(db, book, question);
-    const after = await loadLines(db, { ...book, columns, activities }, { ...question, corrected });
+    const after = await loadLines(db, book, { ...question, isCorrected: true, corrected });
     const nameOf = await namesForStaff(db, studentIds);
     const students = studentIds.flatMap((personId) => {
       const [old, right] = [before.get(personId), after.get(personId)];
-      if (old === undefined || right === undefined || old.total.percent === right.total.percent) return [];
-      const byOldRules = old.cells.flatMap((cell, at) =>
-        cell.isMissing === right.cells[at]?.isMissing ? [] : oldRules.get(cell.columnId),
+      if (old === undefined || right === undefined) return [];
+      // A grade can differ although the total doesn't, if it's dropped or doesn't count.
+      const hasOtherGrade = old.cells.some(({ points }, at) => points !== right.cells[at]?.points);
+      if (!hasOtherGrade && old.total.percent === right.total.percent) return [];
+      const found = new Set<z.output<typeof Reason>>(
+        book.activities.flatMap(({ id }) => old.standingIn(id).kept?.reason ?? []),
       );
-      const applies = {
-        category: old.cells.some(({ columnId, fate }) => fate === "weightless" && isUncategorized(columnId)),
-        team: changedTeams.has(personId) || byOldRules.includes("team"),
-        enrollment: corrected.since.has(personId),
-        review: byOldRules.includes("review"),
-      };
-      const reasons = Reason.options.filter((reason) => applies[reason]);
+      if (changedTeams.has(personId)) found.add("team");
+      if (corrected.since.has(personId)) found.add("enrollment");
+      const reasons = Reason.options.filter((reason) => found.has(reason));
       return {
         student: { personId, name: nameOf(personId) },
         before: old.total.percent,
@@ -108,7 +97,7 @@ export const listCorrections = operation({
       };
     });
     return {
-      uncategorized: uncategorized.map(({ id, title }) => ({ activityId: id, title })),
+      uncategorized: [],
       studentCount: students.length,
       students: students
         .sort((one, other) => one.student.name.localeCompare(other.student.name, "en"))
@@ -126,9 +115,7 @@ export const acceptCorrections = operation({
   output: z.object({}),
   policy: managesCourse,
   async handle({ input: { courseId }, tx, slices, emit }) {
-    for (const row of await allActivitiesIn(tx, [courseId]))
-      if (row.skips_default_category || row.has_old_rules)
-        await setActivity(tx, row.id, { skips_default_category: false, has_old_rules: false });
+    await dropKeptGrades(tx, await allActivitiesIn(tx, [courseId]));
     for (const { accept } of correctedKinds(slices)) await accept(tx, courseId);
     await restoreStarts(tx, courseId);
     emit(schemeUpdated, { courseId });

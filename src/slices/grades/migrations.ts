@@ -234,4 +234,20 @@ export const migrations = [
     { createIndex: "final_grades_by_course", on: "final_grades", columns: ["course_id", "student_id"] },
     { addColumn: "file_columns", to: "grade_imports", as: "json" },
   ]),
+  // It has this number so that it runs after `assignments/0006`.
+  migration("grades/0007-end-old-rules", [
+    // Where 0.4 spent late days, the stored deduction wasn't the one that counted.
+    {
+      moveRows: `delete from kept_grades where activity_id in (
+        select id from activities where late_policy <> 'none' and in_total = 1
+          and course_id in (select course_id from grading_schemes where late_days > 0))`,
+    },
+    // Work without a category had no weight in 0.3. Leaving it out of the total says the same with an ordinary setting.
+    {
+      moveRows: `update activities set skips_default_category = 0
+        where skips_default_category = 1 and (in_total = 0 or category_id in (select id from grade_categories)
+          or course_id not in (select course_id from grading_schemes where method = 'weighted'))`,
+    },
+    { moveRows: "update activities set in_total = 0 where skips_default_category = 1" },
+  ]),
 ];

@@ -54,9 +54,8 @@ export async function loadScheme(database: Database, courseId: string): Promise<
 /** With weights, work without a category counts in the default one. So does work whose category was removed. */
 export function categoryIn({ method, categories, defaultCategoryId }: GradingScheme): CategoryOf {
   const byId = new Map(categories.map((category) => [category.categoryId, category]));
-  return ({ category_id, skips_default_category }) => {
-    const category =
-      byId.get(category_id ?? "") ?? byId.get(skips_default_category ? "" : (defaultCategoryId ?? ""));
+  return ({ category_id }) => {
+    const category = byId.get(category_id ?? "") ?? byId.get(defaultCategoryId ?? "");
     return {
       categoryId: category?.categoryId ?? null,
       isWeightless: method === "weighted" && !category?.weight,

@@ -12,6 +12,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { personToken } from "#kernel/testing.ts";
 import { recordAllFacts } from "#slices/activities/api.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
+import { saveScore } from "#slices/grading/api.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import type {
@@ -190,18 +191,24 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
                   student_id,
                   attempt: attempts.indexOf(graded) + 1,
                 },
-                ...{
-                  points_hundredths: points * 100,
-                  raw_hundredths: points * 100,
-                  late_waived: false,
-                  late_percent: 0,
-                  late_due_at: null,
-                },
-                ...{ levels: null, rubric_version: null, feedback: "", graded_by: people.instructor.id },
+                graded_by: people.instructor.id,
                 ...{ graded_at: receivedAt, released_at: receivedAt, release_id: null },
               })),
             )
             .execute();
+        for (const student_id of graded?.members ?? [])
+          await saveScore(tx, {
+            ...{ work_id: submissionId, student_id, attempt: attempts.indexOf(graded ?? last) + 1, part_id: "" },
+            ...{ activity_id: assignmentId, course_id: place.course_id, source: "grader" },
+            ...{
+              hundredths: points * 100,
+              hundredths_max: 10_000,
+              replaces_tests: true,
+              waives_lateness: false,
+            },
+            ...{ levels: null, rubric_version: null, deductions: null, feedback: "" },
+            ...{ graded_by: people.instructor.id, graded_at: receivedAt },
+          });
       });
       for (const studentId of studentIds) {
         const hasGrade = graded?.members.includes(studentId) === true;

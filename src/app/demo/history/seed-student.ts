@@ -3,6 +3,7 @@ import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { AssignmentsTables } from "#slices/assignments/tables.ts";
+import { saveScore, scoresOfWork } from "#slices/grading/api.ts";
 import type { MaterialsTables } from "#slices/materials/tables.ts";
 import { sigmoid } from "#slices/predictions/api.ts";
 import type { QuizzesTables } from "#slices/quizzes/tables.ts";
@@ -122,6 +123,8 @@ export class SimulatedStudent {
         .set({ graded_at: gradedAt, released_at: gradedAt })
         .where("submission_id", "=", submissionId)
         .execute();
+      for (const score of await scoresOfWork(db, [submissionId]))
+        await saveScore(db, { ...score, graded_at: gradedAt });
     });
   }
 

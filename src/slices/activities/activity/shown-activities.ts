@@ -16,7 +16,15 @@ import {
   teaches,
 } from "#slices/courses/api.ts";
 import type { ActivityCommand, ActivityKind } from "../kind.ts";
-import { canBeDraft, canBeDuplicated, isPlaceable, kindOf, kindsOf, pathsOf } from "../kind.ts";
+import {
+  acceptsLateWork,
+  canBeDraft,
+  canBeDuplicated,
+  isPlaceable,
+  kindOf,
+  kindsOf,
+  pathsOf,
+} from "../kind.ts";
 import { seesActivity } from "../policy.ts";
 import { activityIdField, CourseActivity, type ExtensionPart } from "../schema.ts";
 import { countWork } from "../standing/counts.ts";
@@ -25,6 +33,7 @@ import { ownStandings } from "../standing/load-standings.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
+import { lateSettingsOf } from "./late-settings.ts";
 import { allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
 import { loadIsInHiddenModule, withParents } from "./visibility.ts";
 
@@ -80,12 +89,14 @@ export async function shownActivities(
       pointsMax: row.points_max_hundredths / 100,
       categoryId: category?.categoryId ?? null,
       countsInTotal: row.graded && row.in_total && category?.isWeightless !== true,
+      ...lateSettingsOf(row),
       can: {
         dates: [...kind.dates],
         extension: extensionParts(kind),
         publish: canBeDraft(kind),
         duplicate: canBeDuplicated(kind, row),
         place: isPlaceable(kind, row),
+        acceptLateWork: acceptsLateWork(kind, row),
       },
       mine:
         own === undefined || own.isConcealed

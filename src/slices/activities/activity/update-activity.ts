@@ -1,7 +1,9 @@
 /** Changes what all activities have. A kind with rules of its own applies them, as if its own operation had been called. */
 
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import { cleanLine } from "#base/folding.ts";
+import { isSameJson } from "#base/json.ts";
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
@@ -15,7 +17,7 @@ import {
   versionField,
 } from "#slices/courses/api.ts";
 import type { ActivityChanges, ActivityCommand } from "../kind.ts";
-import { canBeDraft, isPlaceable, kindOf } from "../kind.ts";
+import { acceptsLateWork, canBeDraft, isPlaceable, kindOf } from "../kind.ts";
 import { anyActivityRows, isStaffOfActivity } from "../policy.ts";
 import {
   activityIdField,
@@ -28,6 +30,7 @@ import {
 import { settableDates } from "../standing/dates.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
+import { LateSettings, lateColumnsOf } from "./late-settings.ts";
 import { activitiesByIds, saveActivity, setActivity } from "./rows.ts";
 import { shownActivity } from "./shown-activities.ts";
 
@@ -71,10 +74,7 @@ export async function saveCategory(
     if (!known.includes(categoryId))
       throw invalidField("categoryId", "This course doesn't have this category. Use null for no category.");
   }
-  await setActivity(tx, id, {
-    category_id: categoryId,
-    ...(categoryId !== null && { skips_default_category: false }),
-  });
+  await setActivity(tx, id, { category_id: categoryId });
 }
 
 /** Counts an activity in the total, or leaves it out. Does nothing for undefined. */
@@ -87,6 +87,28 @@ export async function saveInTotal(
   if (in_total && kindOf(slices, row).isSelfReported)
     throw new Refusal("invalid_input", `To count “${row.title}”, open it and choose Edit.`);
   await setActivity(tx, row.id, { in_total });
+}
+
+/** Saves what `given` changes about the late policy. */
+async function saveLatePolicy(
+  command: ActivityCommand,
+  activityId: string,
+  given: z.output<ReturnType<typeof LateSettings.partial>>,
+): Promise<void> {
+  if (Object.values(given).every((value) => value === undefined)) return;
+  // The same command can have given it a due date.
+  const row = present((await activitiesByIds(command.tx, [activityId]))[0], "the policy has found it");
+  const {
+    latePolicy = row.late_policy,
+    latePercent = row.late_percent,
+    lateFloorPercent = row.late_floor_percent,
+  } = given;
+  if (latePolicy !== "none" && !acceptsLateWork(kindOf(command.slices, row), row))
+    throw invalidField("latePolicy", `“${row.title}” accepts no late work.`);
+  if (latePolicy !== "none" && (row.due_at ?? row.due_after_ms) === null)
+    throw invalidField("dueAt", "Set a due date. Without one, nothing is late.");
+  const columns = lateColumnsOf({ latePolicy, latePercent, lateFloorPercent });
+  if (!isSameJson(row, { ...row, ...columns })) await saveActivity(command, row, columns);
 }
 
 async function change(command: ActivityCommand, row: ActivityRow, changes: ActivityChanges): Promise<void> {
@@ -105,7 +127,7 @@ async function change(command: ActivityCommand, row: ActivityRow, changes: Activ
 export const updateActivity = operation({
   name: "activities.updateActivity",
   summary:
-    "Renames or publishes an activity of any kind, or changes its dates, its category or who it's for.",
+    "Renames or publishes an activity of any kind, or changes its dates, its late policy, its category or who it's for.",
   kind: "command",
   input: z.strictObject({
     activityId: activityIdField,
@@ -116,15 +138,18 @@ export const updateActivity = operation({
     assignTo: AssignTo.optional(),
     categoryId: categoryIdField,
     countsInTotal: z.boolean().optional().meta({ description: "False leaves it out of the total." }),
+    ...LateSettings.partial().shape,
   }),
   output: CourseActivity,
   policy: isStaffOfActivity,
   refusals,
   async handle(context) {
     const { row } = context.found;
-    const { activityId, version = row.version, categoryId, countsInTotal, ...changes } = context.input;
+    const { activityId, version = row.version, categoryId, countsInTotal, ...others } = context.input;
+    const { latePolicy, latePercent, lateFloorPercent, ...changes } = others;
     await anyActivityRows.requireVersion(context.tx, row, version);
     await change(context, row, changes);
+    await saveLatePolicy(context, activityId, { latePolicy, latePercent, lateFloorPercent });
     await saveCategory(context, row, categoryId);
     await saveInTotal(context, row, countsInTotal);
     return shownActivity(context, activityId);

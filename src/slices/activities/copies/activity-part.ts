@@ -96,6 +96,8 @@ export function activityPartFor<Tables>() {
             },
             skips_default_category: false,
             has_old_rules: false,
+            has_kept_grades: false,
+            update_cursor: null,
             released_at: null,
             facts_cursor: null,
             ...nextVersion({ version: 0 }, by, now),

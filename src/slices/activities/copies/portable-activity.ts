@@ -6,6 +6,7 @@ import { lineField } from "#kernel/declare/line-field.ts";
 import type { ArrivalStep, PortablePart } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { areInOrder } from "#slices/courses/api.ts";
+import { LateSettings } from "../activity/late-settings.ts";
 import { activitiesByIds, moveToTrash, removeActivity, setActivity } from "../activity/rows.ts";
 import { hasWork } from "../guards/assistant-limits.ts";
 import { canBeDraft, kindOf } from "../kind.ts";
@@ -51,6 +52,12 @@ const common = rowSchema(activitiesTables.activities, {
   grade_release: reset("after_submit"),
   skips_default_category: reset(false),
   has_old_rules: reset(false),
+  has_kept_grades: reset(false),
+  update_cursor: reset(null),
+  late_policy: LateSettings.shape.latePolicy.default("none"),
+  late_percent: LateSettings.shape.latePercent.default(0),
+  late_floor_percent: LateSettings.shape.lateFloorPercent.default(0),
+  counted_attempt: reset("best"),
   released_at: reset(null),
   facts_cursor: reset(null),
   deleted_at: reset(null),

@@ -1,100 +1,71 @@
 /**
- * Late days for the term. They are never stored: each student's are spent again on every read, in the order of their due
- * dates. So the order of grading can't matter, and an extension or an excuse gives days back.
+ * Late days for the term. They are never stored: each student's are spent again on every read. This file finds the work that shares
+ * them, and `src/shared/grade-totals/late-days.ts` has the rule.
  */
 
-import { gradebookFacts, type LateDayRule } from "#contributions/gradebook.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { School } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { activitiesIn, dueKey } from "../activity/rows.ts";
-import { kindsOf, type LateWork, type LateWorkOf } from "../kind.ts";
+import type { LateDayRule, LateWork } from "#shared/grade-totals/late-days.ts";
+import { spendLateDays } from "#shared/grade-totals/late-days.ts";
+import { activitiesIn } from "../activity/rows.ts";
 import type { ActivityRow } from "../tables.ts";
-import type { Standing } from "./standing.ts";
+import { type Standing, withLateDays } from "./standing.ts";
 
 type StandingIn = (activityId: string, studentId: string) => Standing;
 
-/** One activity of one student, before late days. */
-export interface Candidate {
-  readonly id: string;
-  readonly standing: Standing;
-  readonly work: LateWork;
+interface CourseLateDays {
+  readonly rule: LateDayRule;
+  /** The work whose late deduction can change a total. */
+  readonly activities: readonly ActivityRow[];
 }
 
-/** The standings after late days, by activity. A day is only spent if it gains something. */
-export function spendLateDays(
-  { days, daysEach }: LateDayRule,
-  candidates: readonly Candidate[],
-): Map<string, Standing> {
-  let left = days;
-  const spending = candidates
-    .toSorted(
-      (one, other) =>
-        dueKey(one.standing.lateAfter) - dueKey(other.standing.lateAfter) || (one.id < other.id ? -1 : 1),
-    )
-    .map((candidate) => {
-      const { standing, work } = candidate;
-      const available = Math.min(left, daysEach ?? left);
-      const most = standing.isExcused ? 0 : Math.min(available, work.days);
-      // With a grade, its points decide: a revision may already be protected by what it earned on time.
-      const worthOf = (lateDays: number) => work.hundredthsAfter(lateDays) ?? -work.percentAfter(lateDays);
-      const spent = worthOf(most) > worthOf(0) ? most : 0;
-      left -= spent;
-      return { ...candidate, available, spent };
-    });
-  return new Map(
-    spending.map(({ id, standing, work, available, spent }) => {
-      const isOwnGrade = standing.hundredths !== null && !standing.isOverride;
-      const hundredths = isOwnGrade ? work.hundredthsAfter(spent) : standing.hundredths;
-      const lateDays = { available, spent, left, percent: work.percentAfter(spent) };
-      return [id, { ...standing, hundredths, lateDays }];
-    }),
-  );
-}
+const canLosePoints = (row: ActivityRow) =>
+  row.late_policy !== "none" && row.graded && row.in_total && row.points_max_hundredths > 0;
 
-/**
- * What late days need for the standings in `activities`. `related` is all the work that shares them, whose standings
- * must be loaded too. `apply` turns standings before late days into those after.
- */
-export async function loadLateDays(
+/** The courses of these activities in which late days can matter for them, by id. */
+export async function coursesWithLateDays(
   { database, slices }: School,
   activities: readonly ActivityRow[],
-  studentIds: readonly string[],
-): Promise<{ readonly related: readonly ActivityRow[]; apply(before: StandingIn): StandingIn }> {
-  const kinds = kindsOf(slices);
-  const takesLateDays = (row: ActivityRow) => row.in_total && kinds.get(row.kind)?.lateWork !== undefined;
-  const courseIds = [...new Set(activities.filter(takesLateDays).map((row) => row.course_id))].sort();
-  const rules = new Map(
-    await gather(courseIds.length === 0 ? [] : gradebookFacts.of(slices), async ({ lateDayRules }) => [
-      ...(await lateDayRules(database, courseIds)),
-    ]),
+): Promise<Map<string, CourseLateDays>> {
+  const courseIds = [...new Set(activities.filter(canLosePoints).map((row) => row.course_id))].sort();
+  const courses = await gather(courseIds.length === 0 ? [] : gradebookFacts.of(slices), async (gradebook) =>
+    gather([...(await gradebook.lateDayRules(database, courseIds))], async ([courseId, rule]) => {
+      const categoryOf = await gradebook.loadCategoryOf(database, courseId);
+      const all = await activitiesIn(database, [courseId]);
+      const sharing = all.filter((row) => canLosePoints(row) && !categoryOf(row).isWeightless);
+      return [[courseId, { rule, activities: sharing }] as const];
+    }),
   );
-  const related = (await activitiesIn(database, [...rules.keys()])).filter(takesLateDays);
-  const courses = await gather([...rules], async ([courseId, rule]) => {
-    const rows = related.filter((row) => row.course_id === courseId);
-    const sources = new Map<string, LateWorkOf | undefined>();
-    for (const { kind } of rows)
-      if (!sources.has(kind))
-        sources.set(kind, await kinds.get(kind)?.lateWork?.(database, courseId, studentIds));
-    return [{ rule, rows, sources }];
-  });
-  const courseOf = new Map(courses.flatMap((course) => course.rows.map(({ id }) => [id, course] as const)));
+  return new Map(courses);
+}
 
-  function apply(before: StandingIn): StandingIn {
-    const known = new Map<string, ReadonlyMap<string, Standing>>();
-    return (activityId, studentId) => {
-      const course = courseOf.get(activityId);
-      if (course === undefined) return before(activityId, studentId);
-      const key = `${course.rows[0]?.course_id} ${studentId}`;
-      if (!known.has(key)) {
-        const candidates = course.rows.flatMap(({ id, kind }) => {
-          const standing = before(id, studentId);
-          const work = course.sources.get(kind)?.(id, studentId, standing) ?? null;
-          return work === null ? [] : [{ id, standing, work }];
-        });
-        known.set(key, spendLateDays(course.rule, candidates));
-      }
-      return known.get(key)?.get(activityId) ?? before(activityId, studentId);
-    };
-  }
-  return { related, apply };
+/** One student's work that takes late days. An excuse or an entered grade has no deduction, so days would gain nothing there. */
+export function lateWorkOf({ activities }: CourseLateDays, standingIn: (id: string) => Standing): LateWork[] {
+  return activities.flatMap(({ id }) => {
+    const { work, usualDueAt, isExcused, isOverride } = standingIn(id);
+    return work === null || isExcused || isOverride ? [] : { id, usualDueAt, work };
+  });
+}
+
+/** Turns standings before late days into those after. `before` must know all activities of `courses`. */
+export function afterLateDays(courses: ReadonlyMap<string, CourseLateDays>, before: StandingIn): StandingIn {
+  const courseOf = new Map(
+    [...courses].flatMap(([courseId, { activities }]) => activities.map(({ id }) => [id, courseId] as const)),
+  );
+  const known = new Map<string, ReadonlyMap<string, Standing>>();
+  return (activityId, studentId) => {
+    const courseId = courseOf.get(activityId) ?? "";
+    const course = courses.get(courseId);
+    if (course === undefined) return before(activityId, studentId);
+    const key = `${courseId} ${studentId}`;
+    if (!known.has(key)) {
+      const own = new Map(course.activities.map(({ id }) => [id, before(id, studentId)]));
+      const standingIn = (id: string) => own.get(id) ?? before(id, studentId);
+      for (const [id, lateDays] of spendLateDays(course.rule, lateWorkOf(course, standingIn)))
+        own.set(id, withLateDays(standingIn(id), lateDays));
+      known.set(key, own);
+    }
+    return known.get(key)?.get(activityId) ?? before(activityId, studentId);
+  };
 }

@@ -10,6 +10,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
   changedBy,
+  courseTimeZone,
   formerMemberships,
   groupsOfPersonAnywhere,
   loadAssigned,
@@ -18,18 +19,21 @@ import {
 } from "#slices/courses/api.ts";
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
+import { loadKeptGrades } from "../kept-grades/kept-grades.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
 import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
-import { loadLateDays } from "./late-days.ts";
+import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
 import type { Reader, Situation, Standing } from "./standing.ts";
 import { noFacts, standingOf } from "./standing.ts";
 
 export interface StandingsQuestion {
   readonly studentIds: readonly string[];
   readonly reader: Reader;
+  /** Leaves out the grades that were kept from an earlier version, to show today's. */
+  readonly isCorrected?: boolean;
   /** Replaces what is stored, to preview the corrections after the update from 0.3. */
   readonly corrected?: {
     readonly facts: readonly CorrectedFacts[];
@@ -41,14 +45,15 @@ export interface StandingsQuestion {
 export async function loadStandings(
   looking: Looking,
   activities: readonly ActivityRow[],
-  { studentIds, reader, corrected }: StandingsQuestion,
+  { studentIds, reader, isCorrected, corrected }: StandingsQuestion,
 ): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
   const { database, slices, now } = looking;
   const kinds = kindsOf(slices);
   const asked = studentIds.length === 0 ? [] : activities;
   // Counts don't depend on points.
-  const lateDays = await loadLateDays(looking, reader === "counter" ? [] : asked, studentIds);
-  const byId = await withParents(database, [...lateDays.related, ...asked]);
+  const lateDays = await coursesWithLateDays(looking, reader === "counter" ? [] : asked);
+  const related = [...lateDays.values()].flatMap((course) => course.activities);
+  const byId = await withParents(database, [...related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
@@ -76,6 +81,11 @@ export async function loadStandings(
     }),
   );
   const cells = new Map(cellRows.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
+  const kept = await loadKeptGrades(looking, isCorrected ? [] : all, studentIds);
+  const deducting = new Set(all.flatMap((row) => (row.late_policy === "none" ? [] : row.course_id)));
+  const timeZones = new Map(
+    await gather([...deducting].sort(), async (id) => [[id, await courseTimeZone(database, id)] as const]),
+  );
 
   const prepared = new Map(
     all.map((activity) => {
@@ -113,6 +123,8 @@ export async function loadStandings(
       stoppedAt,
       facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,
       cell: cells.get(gradeKey(id, studentId)),
+      kept: kept.get(gradeKey(id, studentId)),
+      timeZone: timeZones.get(activity.course_id) ?? "UTC",
       shownFrom: shown,
       parent:
         parentId === null || activity.due_after_ms === null
@@ -121,7 +133,7 @@ export async function loadStandings(
     };
     return standingOf(situation, asReader, now);
   }
-  const standings = lateDays.apply((id, studentId) => standingIn(id, studentId, reader));
+  const standings = afterLateDays(lateDays, (id, studentId) => standingIn(id, studentId, reader));
   return ({ id }, studentId) => standings(id, studentId);
 }
 

@@ -6,25 +6,29 @@
 import { hasCome, hasPassed, type Time } from "#base/time.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import type { GradebookCell } from "#contributions/gradebook.ts";
+import type { LateDays } from "#shared/grade-totals/late-days.ts";
+import { gradeOfWork, type Work, type WorkGrade } from "#shared/grade-totals/work-grade.ts";
 import type { Absence } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
-import { isDue } from "../kind.ts";
+import { acceptsLateWork, isDue } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
-import type { ActivityRow, Facts } from "../tables.ts";
+import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
 import { shownDates } from "./dates.ts";
+import { workOf } from "./lateness.ts";
 
 /**
  * Who is looking. `own` is the student or their observer, who see released grades only. `staff` see all grades, but
  * nothing of anonymous work, and `staff_as_student` have both limits. `counter` is for numbers without names.
+ * `system` sees everything, so its standings are never shown as they are.
  */
-export type Reader = "own" | "staff" | "staff_as_student" | "counter";
+export type Reader = "own" | "staff" | "staff_as_student" | "counter" | "system";
 
 /** Everything that a standing depends on. */
 export interface Situation {
   readonly kind: ActivityKind;
   readonly activity: ActivityRow;
   /** What an owner was assigned, and their extensions. An owner is a student or a group. */
-  termsOf(ownerId: string): { readonly dates: Dates; readonly isExtended: boolean };
+  termsOf(ownerId: string): { readonly dates: Dates; readonly base: Dates; readonly isExtended: boolean };
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
   readonly ownerId: string | null;
@@ -42,6 +46,9 @@ export interface Situation {
   readonly stoppedAt: number | null;
   readonly facts: Facts;
   readonly cell: GradebookCell | undefined;
+  readonly kept: KeptGrade | undefined;
+  /** The course's. It only matters with a late policy. */
+  readonly timeZone: string;
   /** From when the class sees its grades. */
   readonly shownFrom: number;
   /** Their standing in the parent, for work that follows it. */
@@ -61,6 +68,13 @@ export interface Standing extends Dates {
   readonly isLate: boolean;
   /** The due date that their submission is held to. For group work, it's that of the group that submitted. */
   readonly lateAfter: number | null;
+  /** That due date without extensions. */
+  readonly usualDueAt: number | null;
+  /** Their attempts with the rules for them, and the steps to the work's own grade. Both are null if its points simply count. */
+  readonly work: Work | null;
+  readonly steps: WorkGrade | null;
+  /** Set while the grade is the one from an earlier version. */
+  readonly kept: KeptGrade | null;
   /** Null unless the course has late days, and this work takes them. */
   readonly lateDays: LateDays | null;
   readonly isExcused: boolean;
@@ -71,6 +85,8 @@ export interface Standing extends Dates {
   readonly toGrade: number;
   /** The grade that the reader may see. */
   readonly hundredths: number | null;
+  /** The points of the latest graded attempt, before any late deduction. */
+  readonly givenHundredths: number | null;
   readonly gradedAt: number | null;
   readonly gradedBy: string | null;
   /** Whether the grade was entered in the gradebook. */
@@ -84,17 +100,6 @@ export interface Standing extends Dates {
   readonly cellVersion: number;
   /** The maximum when the grade was entered in the gradebook, if it's another one now. */
   readonly earlierHundredthsMax: number | null;
-}
-
-/** A student's late days, as they concern one activity. */
-export interface LateDays {
-  /** What it can take, after the work that is due before it. */
-  readonly available: number;
-  readonly spent: number;
-  /** The deduction that remains, in percent. */
-  readonly percent: number;
-  /** What they have left for the term, after all their work. */
-  readonly left: number;
 }
 
 /** A student who has done nothing yet. */
@@ -111,6 +116,7 @@ export const noFacts: Facts = {
   graded_by: null,
   released_at: null,
   own_due_at: null,
+  attempts: null,
 };
 
 /** The standing at `now`, as far as the reader may know it. */
@@ -122,9 +128,10 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const cell = reader === "counter" && activity.hides_names ? undefined : situation.cell;
   const recorded = isConcealed ? noFacts : situation.facts;
 
-  const { dates, isExtended } = ownDates(situation, recorded, situation.ownerId);
+  const own = ownDates(situation, recorded, situation.ownerId);
+  const { dates, isExtended } = own;
   const deadline = dates.dueAt ?? dates.closesAt;
-  const acceptsLate = kind.dates.includes("dueAt") || activity.due_after_ms !== null;
+  const acceptsLate = acceptsLateWork(kind, activity);
   // A due date includes its last millisecond. A window that only closes doesn't.
   const isAfter = (at: Time, limit: number | null) =>
     limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
@@ -137,12 +144,23 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isReleased = activity.posted && (override !== null || isShown);
   const isExcused = cell?.excused === true;
   const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
-  const isExpected = !isConcealed && isExpectedOf(situation, facts, dates, isAfter);
+  const seesGrade = !isStudents || isShown;
+  const kept =
+    isConcealed || (!seesGrade && facts.hundredths !== null) ? null : keptFor(facts, situation.kept);
+  const isExpected =
+    kept?.hundredths === null
+      ? kept.is_missing
+      : !isConcealed && isExpectedOf(situation, facts, dates, isAfter);
   const isMissing = isExpected && isOverdue && !isDone;
   // The group that submitted it. The student may be in another one now.
   const ownerId = facts.group_id ?? situation.ownerId;
-  const dueAt = facts.group_id === null ? dates.dueAt : ownDates(situation, facts, ownerId).dates.dueAt;
+  const held = facts.group_id === null ? own : ownDates(situation, facts, ownerId);
+  const { dueAt } = held.dates;
   const isLate = acceptsLate && facts.submitted_at !== null && isAfter(facts.submitted_at, dueAt);
+  // Most cells of a gradebook need none of this.
+  const isPlain = activity.late_policy === "none" && facts.attempts === null && kept === null;
+  const work = isPlain ? null : workOf(activity, facts, { dueAt, timeZone: situation.timeZone, seesGrade });
+  const steps = work && stepsOf(work, 0, kept);
 
   // The order of the checks matters.
   function stateOf(): WorkState {
@@ -170,12 +188,17 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     submittedAt: facts.submitted_at,
     isLate,
     lateAfter: dueAt,
+    usualDueAt: held.usualDueAt,
+    work,
+    steps,
+    kept,
     lateDays: null,
     isExcused,
     isDone,
     ownerId,
     toGrade: facts.to_grade,
-    hundredths: isStudents && !isReleased ? null : (override ?? facts.hundredths),
+    hundredths: isStudents && !isReleased ? null : (override ?? steps?.hundredths ?? facts.hundredths),
+    givenHundredths: seesGrade ? facts.hundredths : null,
     gradedAt: isStudents && !isShown ? null : facts.graded_at,
     gradedBy: isStudents && !isShown ? null : facts.graded_by,
     isOverride: override !== null,
@@ -190,12 +213,40 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   };
 }
 
+/** The standing once its work has these late days. */
+export function withLateDays(standing: Standing, lateDays: LateDays): Standing {
+  const { work, kept, hundredths } = standing;
+  const steps = work && stepsOf(work, lateDays.spent, kept);
+  return {
+    ...standing,
+    steps,
+    hundredths: hundredths === null ? null : (steps?.hundredths ?? hundredths),
+    lateDays: { ...lateDays, spent: kept?.late_days ?? lateDays.spent },
+  };
+}
+
+/** A kept grade ends when the work is graded again. */
+function keptFor(facts: Facts, kept: KeptGrade | undefined): KeptGrade | null {
+  return kept?.graded_at === facts.graded_at && kept.given_hundredths === facts.hundredths ? kept : null;
+}
+
+/** A kept grade takes the place of the latest graded attempt's. */
+function stepsOf(work: Work, lateDays: number, kept: KeptGrade | null): WorkGrade {
+  const steps = gradeOfWork(work, lateDays);
+  const latest = steps.attempts.findLast(({ hundredths }) => hundredths !== null);
+  if (kept === null || latest === undefined) return steps;
+  const old = { ...latest, latePercent: kept.late_percent, hundredths: kept.hundredths };
+  const attempts = steps.attempts.map((each) => (each === latest ? old : each));
+  return { attempts, countedAttempt: old.attempt, hundredths: old.hundredths };
+}
+
 function ownDates({ kind, activity, parent, termsOf }: Situation, facts: Facts, ownerId: string | null) {
-  const { dates, isExtended } = termsOf(ownerId ?? "");
-  if (activity.due_after_ms === null) return { dates: shownDates(kind, activity, dates), isExtended };
+  const { dates, base, isExtended } = termsOf(ownerId ?? "");
+  if (activity.due_after_ms === null)
+    return { dates: shownDates(kind, activity, dates), usualDueAt: base.dueAt, isExtended };
   const start = parent?.dueAt ?? parent?.closesAt ?? null;
   const dueAt = facts.own_due_at ?? (start === null ? null : start + activity.due_after_ms);
-  return { dates: { ...dates, dueAt }, isExtended };
+  return { dates: { ...dates, dueAt }, usualDueAt: dueAt, isExtended };
 }
 
 /** Unfinished work that has earned something counts as submitted once its time is up. */
@@ -214,15 +265,13 @@ function isExpectedOf(
 ): boolean {
   const deadline = dueAt ?? closesAt;
   // Leaving a group after its deadline doesn't undo having missed it.
-  const hadGroup =
-    !activity.has_old_rules &&
-    formerGroups.some((group) => {
-      const { dates } = termsOf(group.group_id);
-      return (
-        !isAfter(group.since, dates.dueAt ?? dates.closesAt) &&
-        isAfter(group.until, dates.dueAt ?? dates.closesAt)
-      );
-    });
+  const hadGroup = formerGroups.some((group) => {
+    const { dates } = termsOf(group.group_id);
+    return (
+      !isAfter(group.since, dates.dueAt ?? dates.closesAt) &&
+      isAfter(group.until, dates.dueAt ?? dates.closesAt)
+    );
+  });
   if (
     !isAssigned ||
     (ownerId === null && !hadGroup) ||
@@ -233,7 +282,6 @@ function isExpectedOf(
   if (activity.due_after_ms === null)
     return !isAfter(since, deadline) && !(activity.ended_at !== null && isAfter(opensAt ?? 0, deadline));
   // A student who was given nothing to do has only missed it if they missed the work that it follows.
-  const isParentDone = activity.has_old_rules ? parent?.isSubmitted : parent?.isDone;
-  const hasMissedParent = parent !== undefined && parent.missingAfter !== null && !isParentDone;
+  const hasMissedParent = parent !== undefined && parent.missingAfter !== null && !parent.isDone;
   return facts.own_due_at !== null || (activity.graded && hasMissedParent);
 }

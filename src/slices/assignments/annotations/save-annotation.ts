@@ -54,9 +54,6 @@ export const saveAnnotation = operation({
   },
 });
 
-/** Attempts can be unlimited, but graders only ever open the latest one. */
-const attemptsSearched = 20;
-
 /** The latest attempt with this file or text. */
 async function findAttempt(db: Db, submissionId: string, sha256: string): Promise<number> {
   const attempts = await db
@@ -64,7 +61,6 @@ async function findAttempt(db: Db, submissionId: string, sha256: string): Promis
     .selectAll()
     .where("submission_id", "=", submissionId)
     .orderBy("attempt", "desc")
-    .limit(attemptsSearched)
     .execute();
   const files = await filesOfAttempts(db, attempts);
   const found = attempts.find(

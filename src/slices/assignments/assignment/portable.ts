@@ -6,12 +6,11 @@ import { emptyPortableItem, type PortableItem, portableKindFor } from "#contribu
 import { Refusal } from "#kernel/declare/errors.ts";
 import { activitiesIn, selectExtensions } from "#slices/activities/api.ts";
 import { changedBy, courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
+import { requireSound, toHundredths } from "#slices/grading/api.ts";
 import { assignmentDeleted } from "../events.ts";
 import { CriterionInput, criteriaMax } from "../grading/grading-schema.ts";
-import { toHundredths } from "../grading/points.ts";
 import { assignmentRows } from "../policy.ts";
 import { fitRubric } from "../rubrics/fit-rubric.ts";
-import { requireSound } from "../rubrics/rubric.ts";
 import { putRubric } from "../rubrics/rubric-change.ts";
 import { criteriaOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject } from "../subjects.ts";

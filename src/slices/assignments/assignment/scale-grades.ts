@@ -1,21 +1,29 @@
 /** Scales the grades of an assignment whose maximum changes, so that each keeps its percentage. */
 
 import { z } from "zod";
+import { gradeKey } from "#contributions/grades.ts";
+import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
 import { changedBy, manages, nextVersion } from "#slices/courses/api.ts";
-import { countedHundredths } from "../deadlines/late-policy.ts";
-import { scaledPoints } from "../deductions/deducted.ts";
-import { gradeChanged } from "../events.ts";
-import { gradeFacts } from "../grading/grade-facts.ts";
-import { addChange, givenPoints } from "../grading/grade-writer.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
-import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
+import {
+  fromHundredths,
+  type Score,
+  type ScoredAttempt,
+  scaledPoints,
+  scoredAttempts,
+  scorePoints,
+  selectScores,
+  startOf,
+  toHundredths,
+} from "#slices/grading/api.ts";
+import { changeScores } from "../grading/change-scores.ts";
+import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 
-export const scalesGradesField = z.boolean().optional().meta({
+export const scalesGradesField = z.boolean().default(true).meta({
   description:
-    "If the maximum changes: whether grades keep their percentage instead of their points. Only for instructors.",
+    "If the maximum changes: whether grades keep their percentage. With false, they keep their points.",
 });
 
 type Scale = (hundredths: number) => number;
@@ -27,7 +35,7 @@ export function scaleBetween(earlierMax: number, hundredthsMax: number): Scale |
 }
 
 /** Levels get their points from the rubric, so only points between them are scaled. */
-function scaledLevels(levels: GradesTable["levels"], scaled: Scale): GradesTable["levels"] {
+function scaledLevels(levels: Score["levels"], scaled: Scale): Score["levels"] {
   return (
     levels?.map((choice) =>
       choice.points === undefined
@@ -37,16 +45,14 @@ function scaledLevels(levels: GradesTable["levels"], scaled: Scale): GradesTable
   );
 }
 
-/** The columns of a grade that change with the maximum. */
-export function scaledGrade(grade: GradesTable, scaled: Scale) {
-  const { hundredths, deductions } = scaledPoints(givenPoints(grade), scaled);
-  const given = {
-    raw_hundredths: hundredths,
-    deductions,
-    levels: scaledLevels(grade.levels, scaled),
-    on_time_hundredths: grade.on_time_hundredths === null ? null : scaled(grade.on_time_hundredths),
-  };
-  return { ...given, points_hundredths: countedHundredths(given, grade.late_percent) };
+/** A score for the new maximum. */
+export function scaledScore(score: Score, scaled: Scale, hundredths_max: number): Score {
+  const applied = (score.deductions?.applied ?? []).map((each) => ({
+    ...each,
+    hundredths: scaled(each.hundredths),
+  }));
+  const points = scorePoints(scaled(startOf(score)), applied);
+  return { ...score, ...points, hundredths_max, levels: scaledLevels(score.levels, scaled) };
 }
 
 /** Each grade gets an entry in its history. */
@@ -59,25 +65,19 @@ export async function scaleGrades(
   const { id, points_max_hundredths: earlierMax } = assignment;
   const scaled = scaleBetween(earlierMax, hundredthsMax);
   if (scaled === null) return;
-  if (!manages(command.found.access)) throw new Refusal("forbidden", "Only an instructor can scale grades.");
   const tx = tablesOf<AssignmentsTables>(command.tx);
+  const scores = await selectScores(tx).where("activity_id", "=", id).execute();
+  if (scores.length > 0 && !manages(command.found.access))
+    throw new Refusal("forbidden", "Only an instructor can scale grades.");
   const by = changedBy(actor);
 
   const reason = `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`;
-  for (const grade of await tx.selectFrom("grades").selectAll().where("assignment_id", "=", id).execute()) {
-    const change = scaledGrade(grade, scaled);
-    await tx
-      .updateTable("grades")
-      .set(change)
-      .where("submission_id", "=", grade.submission_id)
-      .where("student_id", "=", grade.student_id)
-      .execute();
-    await addChange(
-      { tx, now, by, newId },
-      { kind: "scaled", grade: { ...grade, ...change }, from: grade.points_hundredths, reason },
-    );
-    if (grade.released_at !== null) emit(gradeChanged, await gradeFacts(tx, grade));
-  }
+  const changed = scores.map((score) => scaledScore(score, scaled, hundredthsMax));
+  await changeScores({ tx, now, by, newId, emit }, changed, {
+    kind: "scaled",
+    reason,
+    maxima: [earlierMax, hundredthsMax],
+  });
   const provisional = await tx
     .selectFrom("provisional_grades")
     .selectAll()
@@ -107,4 +107,16 @@ export async function scaleGrades(
     .set((each) => ({ version: each("version", "+", 1), updated_by: by, updated_at: now }))
     .where("assignment_id", "=", id)
     .execute();
+}
+
+/** The most points that any of the attempts has for which `isAsked` holds. */
+export async function highestPoints(
+  database: Database,
+  assignment: AssignmentsTable,
+  isAsked: (attempt: ScoredAttempt) => boolean,
+): Promise<number> {
+  const scores = await selectScores(database).where("activity_id", "=", assignment.id).execute();
+  return [...Map.groupBy(scores, (each) => gradeKey(each.work_id, each.student_id)).values()]
+    .flatMap((own) => scoredAttempts(own, assignment.points_max_hundredths))
+    .reduce((highest, each) => (isAsked(each) ? Math.max(highest, each.hundredths) : highest), 0);
 }

@@ -1,10 +1,12 @@
 /** The API's types and limits for what instructors can set for an assignment. */
+
 import { z } from "zod";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { type FileKindName, fileKinds } from "#kernel/files/file-kinds.ts";
+import { CountedAttempt, LateSettings } from "#slices/activities/api.ts";
 import { idField } from "#slices/courses/api.ts";
-import { hasTwoDecimals } from "../grading/points.ts";
+import { hasTwoDecimals } from "#slices/grading/api.ts";
 
 const titleLengthMax = 200;
 export const instructionsLengthMax = 20_000;
@@ -46,9 +48,6 @@ export const pointsMaxField = z
   .max(pointsMaxMax)
   .refine(hasTwoDecimals, "Use at most two decimals.")
   .meta({ description: `The maximum points, up to ${pointsMaxMax}, with at most two decimals.` });
-/** No deduction, a percentage per started day, or one percentage. */
-export const LatePolicyKind = z.enum(["none", "per_day", "fixed"]).meta({ id: "LatePolicyKind" });
-export type LatePolicyKind = z.output<typeof LatePolicyKind>;
 /** How long students can submit a new attempt. */
 export const Resubmission = z.enum(["until_graded", "after_release"]).meta({ id: "Resubmission" });
 export type Resubmission = z.output<typeof Resubmission>;
@@ -63,12 +62,6 @@ const endingField = z
   .string()
   .max(endingLengthMax)
   .regex(/^[a-z0-9][a-z0-9+_-]*$/, "Use only lowercase letters and digits, without the dot: py.");
-const percentField = (what: string) =>
-  z
-    .int()
-    .min(0)
-    .max(100)
-    .meta({ description: `${what}, 0 to 100.` });
 
 /** The settings of an assignment. */
 const settingsFields = {
@@ -78,9 +71,8 @@ const settingsFields = {
   availableFrom: availableFromField,
   dueAt: dueAtField,
   untilAt: untilAtField,
-  latePolicy: LatePolicyKind,
-  latePercent: percentField("The percentage deducted for late submissions, per day or once"),
-  lateFloorPercent: percentField("With `per_day`: the percentage that is never deducted"),
+  ...LateSettings.shape,
+  countedAttempt: CountedAttempt,
   acceptedKinds: z.array(SubmissionKind).max(submissionKinds.length).meta({
     description:
       "The types of files that students can submit. If this and the file extensions are empty, all files are accepted.",
@@ -118,7 +110,8 @@ export const newSettingsFields = {
   availableFrom: settingsFields.availableFrom.default(null),
   dueAt: settingsFields.dueAt.default(null),
   untilAt: settingsFields.untilAt.default(null),
-  latePolicy: LatePolicyKind.default("none"),
+  latePolicy: settingsFields.latePolicy.default("none"),
+  countedAttempt: CountedAttempt.default("best"),
   latePercent: settingsFields.latePercent.default(0),
   lateFloorPercent: settingsFields.lateFloorPercent.default(0),
   acceptedKinds: settingsFields.acceptedKinds.default([]),

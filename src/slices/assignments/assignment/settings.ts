@@ -1,8 +1,10 @@
 /** Converts an assignment's settings between the API and its row. */
+
 import { cleanLine } from "#base/folding.ts";
 import { type Problem, Refusal } from "#kernel/declare/errors.ts";
+import { lateColumnsOf, lateSettingsOf } from "#slices/activities/api.ts";
+import { fromHundredths, toHundredths } from "#slices/grading/api.ts";
 import { requireConsistentDates } from "../deadlines/dates.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
 import type { AssignmentsTable } from "../tables.ts";
 import type { SettingsInput } from "./settings-schema.ts";
 
@@ -10,7 +12,6 @@ import type { SettingsInput } from "./settings-schema.ts";
 export function columnsOf(settings: SettingsInput) {
   requireConsistentDates(settings);
   requireSensible(settings);
-  const isPerDay = settings.latePolicy === "per_day";
   return {
     title: cleanLine(settings.title),
     instructions: settings.instructions,
@@ -19,9 +20,8 @@ export function columnsOf(settings: SettingsInput) {
     due_at: settings.dueAt,
 
     closes_at: settings.untilAt,
-    late_policy: settings.latePolicy,
-    late_percent: settings.latePolicy === "none" ? 0 : settings.latePercent,
-    late_floor_percent: isPerDay ? settings.lateFloorPercent : 0,
+    ...lateColumnsOf(settings),
+    counted_attempt: settings.countedAttempt,
     accepted_kinds: [...new Set(settings.acceptedKinds)],
     accepted_endings: [...new Set(settings.acceptedEndings)],
     file_bytes_max: settings.fileBytesMax,
@@ -44,9 +44,8 @@ export function settingsOf(row: AssignmentsTable) {
     availableFrom: row.opens_at,
     dueAt: row.due_at,
     untilAt: row.closes_at,
-    latePolicy: row.late_policy,
-    latePercent: row.late_percent,
-    lateFloorPercent: row.late_floor_percent,
+    ...lateSettingsOf(row),
+    countedAttempt: row.counted_attempt,
     acceptedKinds: row.accepted_kinds,
     acceptedEndings: row.accepted_endings,
     fileBytesMax: row.file_bytes_max,
@@ -75,11 +74,6 @@ function requireSensible(settings: SettingsInput): void {
     problems.push({
       field: "filesMax",
       message: "Students couldn't submit anything. Allow files, text, or both.",
-    });
-  if (settings.latePolicy !== "none" && settings.latePercent === 0)
-    problems.push({
-      field: "latePercent",
-      message: "Enter the percentage to deduct, from 1 to 100, or turn off late deductions.",
     });
   if (settings.latePolicy !== "none" && settings.dueAt === null)
     problems.push({ field: "dueAt", message: "Set a due date. Without one, nothing is late." });

@@ -5,6 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
 import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
 import { AssignTo, changedBy, courseTimeZone, saveAssignTo, versionField } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import {
   assignmentAssigned,
   assignmentDueChanged,
@@ -14,7 +15,6 @@ import {
   namesHidden,
 } from "../events.ts";
 import { giveUpHiding, hideNames } from "../grading/grading-settings.ts";
-import { fromHundredths } from "../grading/points.ts";
 import { assignmentRows, isStaffOfAssignment } from "../policy.ts";
 import { currentRubric } from "../rubrics/rubrics.ts";
 import { rubricField, withRubric } from "../rubrics/set-rubric.ts";
@@ -22,7 +22,7 @@ import { Assignment, assignmentIdField } from "../schema.ts";
 import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
-import { scaleGrades, scalesGradesField } from "./scale-grades.ts";
+import { highestPoints, scaleGrades, scalesGradesField } from "./scale-grades.ts";
 import { activityOf, columnsOf, settingsOf, withChanges } from "./settings.ts";
 import { changedSettingsFields, publishedField } from "./settings-schema.ts";
 
@@ -74,18 +74,19 @@ export async function changeAssignment(
   {
     published,
     assignTo,
-    scalesGrades,
+    scalesGrades = true,
     ...changed
-  }: Omit<z.output<typeof Input>, "assignmentId" | "version" | "rubric" | "categoryId">,
+  }: Partial<Omit<z.output<typeof Input>, "assignmentId" | "version" | "rubric" | "categoryId">>,
 ): Promise<AssignmentsTable> {
   const { actor, now, random, emit } = context;
   const tx = tablesOf<AssignmentsTables>(context.tx);
   const isPublished = published ?? row.published;
   if (row.published && !isPublished) await requireNoWork(tx, row.id);
   const columns = columnsOf(withChanges(settingsOf(row), changed));
-  if (scalesGrades) await scaleGrades(context, row, columns.points_max_hundredths);
-  if (columns.points_max_hundredths < row.points_max_hundredths)
-    await requireNoGradeAbove(tx, row.id, columns.points_max_hundredths);
+  if (scalesGrades && columns.points_max_hundredths > 0)
+    await scaleGrades(context, row, columns.points_max_hundredths);
+  else if (columns.points_max_hundredths < row.points_max_hundredths)
+    await requireNoGradeAbove(tx, row, columns.points_max_hundredths);
   if (columns.points_max_hundredths !== row.points_max_hundredths)
     await requireRubricGives(tx, row.id, columns.points_max_hundredths);
   const by = changedBy(actor);
@@ -169,15 +170,10 @@ async function requireNoWork(tx: Kysely<AssignmentsTables>, assignmentId: string
 
 async function requireNoGradeAbove(
   tx: Kysely<AssignmentsTables>,
-  assignmentId: string,
+  assignment: AssignmentsTable,
   hundredthsMax: number,
 ): Promise<void> {
-  const { raw } = await tx
-    .selectFrom("grades")
-    .select((each) => each.fn.max<number | null>("raw_hundredths").as("raw"))
-    .where("assignment_id", "=", assignmentId)
-    .executeTakeFirstOrThrow();
-  const highest = Number(raw ?? 0);
+  const highest = await highestPoints(tx, assignment, () => true);
   if (highest > hundredthsMax)
     throw new Refusal(
       "points_below_grade",

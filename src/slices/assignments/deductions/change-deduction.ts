@@ -3,9 +3,9 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { changedBy, type FoundRow, versionField } from "#slices/courses/api.ts";
+import { appliedIn } from "#slices/grading/api.ts";
 import type { DeductionsTable } from "../grading/grading-tables.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
-import { appliedIn } from "./deducted.ts";
 import { deductionJob } from "./deduction-job.ts";
 import {
   changesDeduction,

@@ -2,8 +2,8 @@
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
+import { appliedIn } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { appliedIn } from "./deducted.ts";
 import { appliedOf } from "./deductions.ts";
 import { papersOfKind } from "./papers.ts";
 

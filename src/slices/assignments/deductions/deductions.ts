@@ -9,10 +9,15 @@ import { lineField } from "#kernel/declare/line-field.ts";
 import { allow, denyForbidden, denyNotFound } from "#kernel/declare/policy.ts";
 import { activitiesByIds } from "#slices/activities/api.ts";
 import { courseRow, idField, manages, teaches } from "#slices/courses/api.ts";
+import {
+  type Applied,
+  AppliedDeduction,
+  fromHundredths,
+  hasTwoDecimals,
+  toHundredths,
+} from "#slices/grading/api.ts";
 import type { DeductionsTable } from "../grading/grading-tables.ts";
-import { fromHundredths, hasTwoDecimals, toHundredths } from "../grading/points.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { type Applied, AppliedDeduction } from "./deducted.ts";
 import type { GradedPart } from "./papers.ts";
 
 /** Deductions per assignment or question. */

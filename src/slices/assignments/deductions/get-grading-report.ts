@@ -2,11 +2,10 @@ import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { managesActivity } from "#slices/activities/api.ts";
 import { PersonName } from "#slices/courses/api.ts";
+import { appliedIn, fromHundredths } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
-import { fromHundredths } from "../grading/points.ts";
 import { operation } from "../tables.ts";
 import { compareGraders } from "./compare-graders.ts";
-import { appliedIn } from "./deducted.ts";
 import { Deduction, deductionOf, deductionsOf, partFields } from "./deductions.ts";
 import { papersOf } from "./papers.ts";
 

@@ -1,9 +1,8 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
+import { afterChange, appliedIn, fromHundredths, toHundredths } from "#slices/grading/api.ts";
 import { operation } from "../tables.ts";
-import { afterChange, appliedIn } from "./deducted.ts";
 import { appliedOf, deductionIdField, deductionPointsField, managesDeduction, partOf } from "./deductions.ts";
 import { papersOf } from "./papers.ts";
 

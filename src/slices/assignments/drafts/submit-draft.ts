@@ -3,15 +3,11 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { latePercentAt, requireSeen } from "../deadlines/late-now.ts";
+import { requireCostSeen, seenCostFields } from "#slices/activities/api.ts";
 import { submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
-import {
-  draftVersionField,
-  SubmissionReceipt,
-  seenLatePercentField,
-} from "../submissions/submission-schema.ts";
+import { draftVersionField, SubmissionReceipt } from "../submissions/submission-schema.ts";
 import {
   loadSubmissionContext,
   requireOpen,
@@ -35,7 +31,7 @@ export const submitDraft = operation({
   input: z.strictObject({
     assignmentId: assignmentIdField,
     version: draftVersionField,
-    seenLatePercent: seenLatePercentField,
+    ...seenCostFields,
     queuedAt: instantField(
       "start",
       "When you submitted it without a network. Graders see this as your claim. Only the time of arrival decides whether it's late.",
@@ -63,11 +59,8 @@ export const submitDraft = operation({
     const files = await filesInDraft(tx, submitter);
     const text = row === undefined || row.text.trim() === "" ? null : row.text;
     requireWork(submitter.assignment, files, text);
-    if (input.seenLatePercent !== undefined)
-      requireSeen(
-        await latePercentAt({ database: tx, actor, now, slices }, submitter),
-        input.seenLatePercent,
-      );
+    const due = { activity: found.row, dueAt: submitter.dates.dueAt };
+    await requireCostSeen({ database: tx, actor, now, slices }, due, input);
     const context = { tx, now, newId, random, emit, blobs };
     const work = { files, text, queuedAt: input.queuedAt };
     const receipt = await takeAttempt(context, submitter, personId, work, facts.sign);

@@ -23,24 +23,24 @@ export const agreeGrade = operation({
   output: SubmittedWork,
   policy: gradesSubmission,
   refusals: { ...gradeRefusals, grades_missing: "failed_precondition", single_grader: "failed_precondition" },
-  async handle({ input, found: { row, access }, actor, tx, now, newId, emit }) {
-    const toGrade = await workToGrade(tx, row, input);
-    const { work, assignment } = toGrade;
+  async handle({ input, found: { row, access }, actor, tx, now, newId, emit, slices }) {
+    const by = changedBy(actor);
+    const context = { tx, now, by, newId, emit, slices };
+    const toGrade = await workToGrade(context, row, input);
     if (toGrade.workflow === "single")
       throw new Refusal(
         "single_grader",
         "This assignment needs only one grader. Grade the submission directly.",
       );
-    const given = await gradesGiven(tx, work.id);
-    const by = changedBy(actor);
+    const given = await gradesGiven(tx, row.id);
     const isGrader = given.some(({ graderId }) => graderId === by);
     if (!isGrader && !manages(access))
       throw new Refusal("not_grader", "Only the two graders or an instructor can set the agreed grade.", {
         kind: "forbidden",
       });
-    requireBothGrades(given, work.attempt);
-    const grade = await givenGrade(tx, assignment, input);
-    await gradeWork({ tx, now, by, newId, emit }, toGrade, { ...input, grade, kind: "agreed" });
-    return workAfterGrading({ tx, now, by }, toGrade);
+    requireBothGrades(given, toGrade.attempt);
+    const grade = await givenGrade(tx, toGrade, input);
+    await gradeWork(context, toGrade, { ...input, grade, kind: "agreed" });
+    return workAfterGrading(context, toGrade);
   },
 });

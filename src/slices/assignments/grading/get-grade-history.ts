@@ -1,15 +1,13 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { fromHundredths, shownDeductions } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import { shownDeductions } from "../deductions/deducted.ts";
 import { gradesSubmission } from "../policy.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
-import { givenPoints } from "./grade-writer.ts";
 import { GradeChange } from "./grading-schema.ts";
-import { fromHundredths } from "./points.ts";
 import { nameView, pseudonymKeyOf } from "./pseudonyms.ts";
 
 /** The points before each change, without the late deduction, for graders who don't see names. */
@@ -86,7 +84,8 @@ export const getGradeHistory = operation({
         reason: row.reason,
         changedBy: { personId: row.changed_by, name: people.get(row.changed_by)?.name ?? "" },
         changedAt: row.changed_at,
-        deductions: shownDeductions(givenPoints(row)).deductions,
+        deductions: shownDeductions({ hundredths: row.raw_hundredths, deductions: row.deductions })
+          .deductions,
       })),
     };
   },

@@ -4,18 +4,17 @@ import { personField } from "#kernel/access/person-field.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
-import { activitiesIn, loadStandings, ownReader } from "#slices/activities/api.ts";
+import { activitiesIn, ownReader } from "#slices/activities/api.ts";
 import { courseIdField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
-import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
-import { afterLateDays } from "../deadlines/late-work.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { assignmentSubject } from "../subjects.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import { GradeEntry } from "../submissions/submission-schema.ts";
-import type { GradesTable } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { hiddenAssignments, hiddenNames, openNames, pseudonymKeys } from "./pseudonyms.ts";
+import { loadShownGrades } from "./shown-grades.ts";
 
 /** Lists grades: all of the course for instructors, and for students their own released ones. */
 export const getGrades = operation({
@@ -80,21 +79,14 @@ export const getGrades = operation({
       );
     }
     const rows = await select.limit(input.limit + 1).execute();
-    const lookups = await gradeLookups(
-      db,
-      rows,
-      rows.map((row) => row.student_id),
+    const reader = isStaff ? "staff" : ownReader(actor);
+    const gradeOf = await loadShownGrades({ database: db, slices, now }, rows, reader);
+    const open = openNames(
+      await peopleByIds(
+        db,
+        rows.map((row) => row.student_id),
+      ),
     );
-    const open = openNames(lookups.people);
-    const standings = await loadStandings({ database: db, slices, now }, [...assignments.values()], {
-      studentIds: [...new Set(rows.map((row) => row.student_id))],
-      reader: isStaff ? "staff" : ownReader(actor),
-    });
-    const counting = (row: GradesTable) => {
-      const standing = standings({ id: row.assignment_id }, row.student_id);
-      // A student who changed groups can have a second grade, which doesn't count.
-      return standing.gradedAt === row.graded_at ? afterLateDays(row, standing) : row;
-    };
     const keys = isStaff
       ? await pseudonymKeys(
           db,
@@ -105,24 +97,25 @@ export const getGrades = operation({
       const key = keys.get(assignmentId);
       return key === undefined ? open : hiddenNames(key);
     };
-    const page = cutPage(
+    const { items, nextCursor } = cutPage(
       rows,
       input.limit,
       (row) => [row.submission_id, row.student_id],
-      (row) => ({
+      (row) => row,
+    );
+    const entries = items.flatMap((row): GradeEntry | [] => {
+      const grade = gradeOf(row);
+      if (grade === null) return [];
+      return {
         assignmentId: row.assignment_id,
         assignmentTitle: assignments.get(row.assignment_id)?.title ?? "",
         submissionId: row.submission_id,
         studentId: namesOf(row.assignment_id).idOf(row.student_id),
         studentName: namesOf(row.assignment_id).nameOf(row.student_id),
-        grade: gradeOf(
-          counting(row),
-          assignments.get(row.assignment_id)?.points_max_hundredths ?? 0,
-          lookups,
-          namesOf(row.assignment_id),
-        ),
-      }),
-    );
+        grade,
+      };
+    });
+    const page = { items: entries, nextCursor };
     if (isStaff) return page;
     // Someone who has moved to another group can have two grades for an assignment. Only one counts.
     const { personId } = personOf(actor);

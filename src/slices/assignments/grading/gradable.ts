@@ -14,16 +14,17 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { fromHundredths, type ScoredAttempt, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
 import { detailsOf, requireNoDetails } from "../deductions/grade-details.ts";
 import { assignmentRows, mayGradeSubmission, submitsAssignment } from "../policy.ts";
-import { choicesOf, currentRubric, rubricOf } from "../rubrics/rubrics.ts";
+import { currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";
 import { filesOfAttempts } from "../submissions/attempts.ts";
-import type { AssignmentsTable, AssignmentsTables, GradesTable } from "../tables.ts";
+import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import { changeScores } from "./change-scores.ts";
 import { gradeWork, markAsChanged, workToGrade } from "./grade-work.ts";
-import { givenGrade, givenPoints, gradesOf, putFeedback } from "./grade-writer.ts";
+import { givenGrade } from "./grade-writer.ts";
 import { gradingRow } from "./grading-settings.ts";
-import { fromHundredths } from "./points.ts";
 import { nameView } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -57,37 +58,40 @@ export async function gradableAssignment(
 
     async grade(deciding, { id, version }, { points, levels, feedback, details }) {
       const { work, context } = await allowedWork(db, deciding, id);
-      const toGrade = await workToGrade(db, work, { version });
-      const earlier = [...(await gradesOf(db, id)).values()].filter(
-        ({ attempt }) => attempt === work.attempt,
-      );
-      if (new Set(earlier.map((grade) => grade.raw_hundredths)).size > 1)
+      const toGrade = await workToGrade(context, work, { version });
+      const earlier = await latestScored(db, toGrade.assignment, [work]);
+      if (new Set(earlier.map((each) => each.hundredths)).size > 1)
         throw new Refusal(
           "grade_by_hand",
           "Members of this group have different points. Open the original to change the grade.",
         );
-      for (const grade of earlier) requireNoDetails(givenIn(grade));
+      for (const each of earlier) requireNoDetails(givenIn(each));
+      // The grade is for the text that was read, even if an earlier attempt counts.
+      const latest = { ...toGrade, attempt: work.attempt };
       const given = levels.length > 0 ? { levels } : { points: details?.startPoints ?? points };
-      await gradeWork(context, toGrade, {
-        grade: await givenGrade(db, assignment, {
+      await gradeWork(context, latest, {
+        grade: await givenGrade(db, latest, {
           ...given,
           deductionIds: details?.deductionIds ?? [],
           feedback,
-          submissionId: id,
           replacesLevels: true,
         }),
         kind: "graded",
         reason: "",
         adjustments: [],
-        waivesLateness: earlier.some((grade) => grade.late_waived === true),
+        waivesLateness: earlier.some((each) => each.isGradedByHand && each.byGrader?.waives_lateness),
       });
       await markAsChanged(context, work);
     },
 
     async setFeedback(deciding, id, feedback) {
       const { work, context } = await allowedWork(db, deciding, id);
-      await putFeedback(context, work, feedback);
-      await markAsChanged(context, work);
+      const max = assignment.points_max_hundredths;
+      const scores = (await scoresOfWork(db, [id])).filter(
+        (each) => each.source === "grader" && each.attempt === work.attempt,
+      );
+      const changed = scores.map((each) => ({ ...each, feedback }));
+      await changeScores(context, changed, { kind: "graded", reason: "", maxima: [max, max] });
     },
 
     async ownGrade({ actor, now }, id) {
@@ -105,20 +109,21 @@ export async function gradableAssignment(
         .where("student_id", "=", changedBy(actor))
         .where("released_at", "is not", null)
         .executeTakeFirst();
-      return grade === undefined
-        ? null
-        : { ...givenIn(grade), edition: String(grade.attempt), by: grade.graded_by };
+      if (grade === undefined) return null;
+      const scores = await scoresOfWork(db, [id], [grade.student_id]);
+      const latest = scoredAttempts(scores, assignment.points_max_hundredths).at(-1);
+      return latest ? { ...givenIn(latest), edition: String(latest.attempt), by: grade.graded_by } : null;
     },
   };
 }
 
 /** The submission, and what writing its grade takes. Refuses someone who may not grade it. */
-export async function allowedWork(tx: Db, { actor, access, now, newId, emit }: Deciding, id: string) {
+export async function allowedWork(tx: Db, { actor, access, now, newId, emit, slices }: Deciding, id: string) {
   const work = await tx.selectFrom("submissions").selectAll().where("id", "=", id).executeTakeFirstOrThrow();
   const found = { row: work, access, courseId: work.course_id };
   const decision = await mayGradeSubmission(found, { actor, now, database: tx, input: {} });
   if (!decision.allowed) throw refusalOfDecision(decision);
-  return { work, context: { tx, now, newId, emit, by: changedBy(actor) } };
+  return { work, context: { tx, now, newId, emit, slices, by: changedBy(actor) } };
 }
 
 /** A query for the submissions that aren't withdrawn, as `work`, with their attempt as `latest`. */
@@ -135,9 +140,10 @@ export function latestAttempts(db: Db, assignmentId: string, ids: readonly strin
 
 async function answersOf(
   db: Db,
-  { id: parentId, course_id: courseId }: AssignmentsTable,
+  assignment: AssignmentsTable,
   ids: readonly string[] | undefined,
 ): Promise<GradableAnswer[]> {
+  const { id: parentId, course_id: courseId } = assignment;
   const latest = latestAttempts(db, parentId, ids);
   const rows = await latest.selectAll("work").execute();
   // Earlier members count too, because their words can still be in the work.
@@ -146,15 +152,11 @@ async function answersOf(
     .select(["work.id", "member.student_id"])
     .execute();
   // Of different points in a group, the highest is kept. That doesn't depend on who submitted.
-  const grades = await latest
-    .innerJoin("grades", (join) =>
-      join.onRef("grades.submission_id", "=", "work.id").onRef("grades.attempt", "=", "work.attempt"),
-    )
-    .selectAll("grades")
-    .orderBy("grades.points_hundredths")
-    .execute();
+  const grades = (await latestScored(db, assignment, rows)).sort(
+    (one, other) => one.hundredths - other.hundredths,
+  );
   const membersOf = Map.groupBy(members, ({ id }) => id);
-  const gradeOf = new Map(grades.map((grade) => [grade.submission_id, grade]));
+  const gradeOf = new Map(grades.map((grade) => [grade.submissionId, grade]));
   const names = await nameView(
     db,
     parentId,
@@ -175,11 +177,29 @@ async function answersOf(
   });
 }
 
-function givenIn(grade: GradesTable): GivenGrade {
+/** The points of the latest attempt of each of `works`, once for each student who has any. */
+async function latestScored(db: Db, assignment: AssignmentsTable, works: readonly SubmissionsTable[]) {
+  const scores = Map.groupBy(
+    await scoresOfWork(
+      db,
+      works.map(({ id }) => id),
+    ),
+    (each) => each.work_id,
+  );
+  return works.flatMap(({ id: submissionId, attempt }) =>
+    [...Map.groupBy(scores.get(submissionId) ?? [], (each) => each.student_id).values()]
+      .flatMap((own) => scoredAttempts(own, assignment.points_max_hundredths))
+      .filter((each) => each.attempt === attempt)
+      .map((each) => ({ ...each, submissionId })),
+  );
+}
+
+function givenIn(scored: ScoredAttempt): GivenGrade {
+  const levels = [...(scored.byGrader?.levels ?? [])];
   return {
-    points: fromHundredths(grade.raw_hundredths),
-    levels: [...choicesOf(grade)],
-    feedback: grade.feedback,
-    ...detailsOf(givenPoints(grade), [...choicesOf(grade)]),
+    points: fromHundredths(scored.hundredths),
+    levels,
+    feedback: scored.byGrader?.feedback ?? "",
+    ...detailsOf(scored, levels),
   };
 }

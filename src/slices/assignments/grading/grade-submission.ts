@@ -1,11 +1,12 @@
 import type { Kysely } from "kysely";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { scoresOfWork } from "#slices/grading/api.ts";
 import { submissionProvisionallyGraded } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
 import { alreadyAgreed } from "../submissions/submission.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
-import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
+import { type AssignmentsTables, operation } from "../tables.ts";
 import {
   GradeInput,
   gradeRefusals,
@@ -14,12 +15,12 @@ import {
   workAfterGrading,
   workToGrade,
 } from "./grade-work.ts";
-import { type GivenGrade, givenGrade } from "./grade-writer.ts";
+import { type AttemptOfWork, type GivenGrade, givenGrade } from "./grade-writer.ts";
 import { gradersOf } from "./grading-settings.ts";
 import { placeFor } from "./two-graders.ts";
 
 /**
- * Grades the latest attempt. The version protects against a newer attempt and another grader. The grade stays private
+ * Grades an attempt. The version protects against a newer attempt and another grader. The grade stays private
  * until it is released, and can be corrected afterwards. If there are two graders, this is one of two grades, and there
  * is no final one until they agree.
  */
@@ -37,20 +38,20 @@ export const gradeSubmission = operation({
     already_agreed: "failed_precondition",
     first_grade_missing: "failed_precondition",
   },
-  async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
-    const toGrade = await workToGrade(tx, row, input);
-    const { work, assignment, workflow } = toGrade;
-    const grade = await givenGrade(tx, assignment, input);
+  async handle({ input, found: { row }, actor, tx, now, newId, emit, slices }) {
     const by = changedBy(actor);
-    if (workflow === "single")
-      await gradeWork({ tx, now, by, newId, emit }, toGrade, { ...input, grade, kind: "graded" });
+    const context = { tx, now, by, newId, emit, slices };
+    const toGrade = await workToGrade(context, row, input);
+    const { work, assignment, workflow } = toGrade;
+    const grade = await givenGrade(tx, toGrade, input);
+    if (workflow === "single") await gradeWork(context, toGrade, { ...input, grade, kind: "graded" });
     else {
       const given = await gradesGiven(tx, work.id);
-      if (await hasGrade(tx, work)) throw alreadyAgreed();
+      if (await hasGrade(tx, toGrade)) throw alreadyAgreed();
       if (input.accepts !== undefined)
         throw invalidField("accepts", "Only the final grade of both graders can accept a regrade request.");
       const graders = await gradersOf(tx, assignment.id);
-      await putProvisionalGrade(tx, work, {
+      await putProvisionalGrade(tx, toGrade, {
         ...grade,
         place: placeFor(by, { workflow, graders, given }),
         by,
@@ -62,30 +63,25 @@ export const gradeSubmission = operation({
         submissionId: work.id,
       });
     }
-    return workAfterGrading({ tx, now, by }, toGrade);
+    return workAfterGrading(context, toGrade);
   },
 });
 
-/** Whether the latest attempt has a final grade. */
-async function hasGrade(tx: Kysely<AssignmentsTables>, work: SubmissionsTable): Promise<boolean> {
-  const row = await tx
-    .selectFrom("grades")
-    .select("attempt")
-    .where("submission_id", "=", work.id)
-    .where("attempt", "=", work.attempt)
-    .limit(1)
-    .executeTakeFirst();
-  return row !== undefined;
+/** Whether the attempt has a final grade. */
+async function hasGrade(tx: Kysely<AssignmentsTables>, { work, attempt }: AttemptOfWork): Promise<boolean> {
+  return (await scoresOfWork(tx, [work.id])).some(
+    (each) => each.attempt === attempt && each.source === "grader",
+  );
 }
 
 async function putProvisionalGrade(
   tx: Kysely<AssignmentsTables>,
-  work: SubmissionsTable,
+  { work, attempt }: AttemptOfWork,
   grade: GivenGrade & { readonly place: "first" | "second"; readonly by: string; readonly now: number },
 ): Promise<void> {
   const row = {
     grader_id: grade.by,
-    attempt: work.attempt,
+    attempt,
     points_hundredths: grade.hundredths,
     levels: grade.levels,
     deductions: grade.deductions,

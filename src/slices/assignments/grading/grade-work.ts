@@ -4,24 +4,28 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { personField } from "#kernel/access/person-field.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { deductionIdsField } from "../deductions/deductions.ts";
 import { acceptRequest } from "../regrade-requests/answer-regrade-request.ts";
+import { attemptRows } from "../submissions/attempts.ts";
 import { requireUnchanged } from "../submissions/changed-work.ts";
 import {
+  attemptToGradeField,
   feedbackField,
   pointsField,
   type SubmittedWork,
   submissionIdField,
 } from "../submissions/submission-schema.ts";
 import { workOf } from "../submissions/work.ts";
-import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import { attemptForGraders } from "./counted-grades.ts";
 import {
+  type AttemptOfWork,
   adjustedBy,
   type GivenGrade,
-  type GradeContext,
-  type PlannedGrade,
+  type Grading,
   putGrades,
   requireGradable,
 } from "./grade-writer.ts";
@@ -39,7 +43,9 @@ import { type NameView, nameView } from "./pseudonyms.ts";
 export const GradeInput = z.strictObject({
   submissionId: submissionIdField,
   studentId: personField("the student, to make sure that the grade goes to the right person").optional(),
-  points: pointsField.optional(),
+  points: pointsField
+    .optional()
+    .meta({ description: "The points before deductions, including those from tests." }),
   levels: z
     .array(ChosenLevelInput)
     .max(criteriaMax)
@@ -52,7 +58,7 @@ export const GradeInput = z.strictObject({
     description: "With points: whether they can replace a grade given with the rubric.",
   }),
   waivesLateness: z.boolean().default(false).meta({
-    description: "Whether to skip the late deduction for this submission.",
+    description: "Whether to skip the late deduction for this attempt.",
   }),
   adjustments: z
     .array(z.strictObject({ studentId: personField("the member"), points: pointsField }))
@@ -61,6 +67,7 @@ export const GradeInput = z.strictObject({
     .meta({ description: "For group work: members whose points differ from the group's." }),
   deductionIds: deductionIdsField,
   accepts: acceptsField,
+  attempt: attemptToGradeField,
 });
 export type GradeInput = z.output<typeof GradeInput>;
 
@@ -75,45 +82,46 @@ export const gradeRefusals = {
   grade_unchanged: "failed_precondition",
 } as const;
 
-export interface WorkToGrade {
-  readonly work: SubmissionsTable;
-  readonly assignment: AssignmentsTable;
+export interface WorkToGrade extends AttemptOfWork {
   readonly names: NameView;
   readonly workflow: GradingWorkflow;
 }
 
 /** The submission to grade. Refuses if there is nothing to grade, or if it has changed since the grader saw it. */
 export async function workToGrade(
-  tx: Kysely<AssignmentsTables>,
+  { tx, slices, now }: Pick<Grading, "tx" | "slices" | "now">,
   work: SubmissionsTable,
-  { studentId, version }: Pick<GradeInput, "studentId" | "version">,
+  { studentId, version, attempt: asked }: Pick<GradeInput, "studentId" | "version" | "attempt">,
 ): Promise<WorkToGrade> {
   const names = await nameView(tx, work.assignment_id, [work.student_id]);
   requireGradable(work, { studentId, names });
   await requireUnchanged(tx, work, { seen: version, names });
   const assignment = await assignmentRow(tx, work.assignment_id);
   const { workflow } = await gradingRow(tx, assignment);
-  return { work, assignment, names, workflow };
+  const attempt = await attemptForGraders({ database: tx, slices, now }, assignment, work, asked);
+  const [made] = await attemptRows.list(tx, { submission_id: work.id, attempt });
+  if (made?.withdrawn_at !== null)
+    throw invalidField("attempt", "This submission has no such attempt, or it was withdrawn.");
+  return { work, assignment, attempt, names, workflow };
 }
 
 /** Makes this the grade of everyone the submission counts for. */
 export async function gradeWork(
-  context: GradeContext,
-  { work, assignment, names }: WorkToGrade,
+  context: Grading,
+  toGrade: WorkToGrade,
   given: Pick<GradeInput, "adjustments" | "reason" | "waivesLateness" | "accepts"> & {
     readonly grade: GivenGrade;
-    readonly kind: PlannedGrade["kind"];
+    readonly kind: "graded" | "agreed";
   },
 ): Promise<void> {
-  const hundredthsMax = assignment.points_max_hundredths;
-  const adjusted = await adjustedBy(context.tx, work, given.adjustments, { names, hundredthsMax });
-  await putGrades(context, { ...given, assignment, work, adjusted });
-  if (given.accepts !== undefined) await acceptRequest(context, work, given.accepts);
+  const adjusted = await adjustedBy(context.tx, toGrade, given.adjustments, toGrade.names);
+  await putGrades(context, toGrade, { ...given, adjusted }, given);
+  if (given.accepts !== undefined) await acceptRequest(context, toGrade.work, given.accepts);
 }
 
 /** Increases the version of a submission, so that others who have it open notice. */
 export async function markAsChanged(
-  { tx, by, now }: Pick<GradeContext, "tx" | "by" | "now">,
+  { tx, by, now }: Pick<Grading, "tx" | "by" | "now">,
   work: SubmissionsTable,
 ): Promise<SubmissionsTable> {
   const moved = nextVersion(work, by, now);
@@ -123,10 +131,15 @@ export async function markAsChanged(
 
 /** The graded submission with its new version. */
 export async function workAfterGrading(
-  { tx, by, now }: Pick<GradeContext, "tx" | "by" | "now">,
-  { work, assignment }: WorkToGrade,
+  { tx, by, now, slices }: Grading,
+  { work, assignment, attempt }: WorkToGrade,
 ): Promise<SubmittedWork> {
-  const [output] = await workOf(tx, assignment, [await markAsChanged({ tx, by, now }, work)]);
+  const [output] = await workOf(
+    { database: tx, slices, now },
+    assignment,
+    [await markAsChanged({ tx, by, now }, work)],
+    attempt,
+  );
   return present(output, "one row makes one submission");
 }
 

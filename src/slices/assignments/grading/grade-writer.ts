@@ -1,27 +1,32 @@
-/** Writes grades: one row for everyone the submission counts for, with the late deduction and the history. */
+/** Writes what a grader gives: scores for everyone the attempt counts for, with the history. */
 
 import type { Kysely } from "kysely";
-import { present } from "#base/assert.ts";
-import type { JsonObject } from "#base/json.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import type { EventType } from "#kernel/declare/event.ts";
-import { courseTimeZone } from "#slices/courses/api.ts";
-import { datesOfWork } from "../deadlines/extensions.ts";
-import { countedHundredths, latePolicyOf, reductionPercent } from "../deadlines/late-policy.ts";
-import { earnedOnTime } from "../deadlines/revisions.ts";
-import { type DeductedPoints, deduct } from "../deductions/deducted.ts";
+import type { Choice, DeductedPoints, Score } from "#slices/grading/api.ts";
+import {
+  bestOf,
+  deduct,
+  pointsOfChoices,
+  saveScore,
+  scoredAttempts,
+  scorePoints,
+  scoresOfWork,
+  startOf,
+  toHundredths,
+  withScores,
+} from "#slices/grading/api.ts";
 import { applyDeductions } from "../deductions/deductions.ts";
 import { gradeChanged, submissionGraded } from "../events.ts";
-import { type Choice, pointsOfChoices } from "../rubrics/rubric.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { recordWork } from "../submissions/facts.ts";
-import { grade } from "../submissions/submission.ts";
+import { requireWithin } from "../submissions/submission.ts";
 import { countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
+import { addChange, type Change, type GradeContext } from "./change-scores.ts";
 import { gradeFacts } from "./grade-facts.ts";
-import type { GradeChangesTable } from "./grading-tables.ts";
-import { toHundredths } from "./points.ts";
 import type { NameView } from "./pseudonyms.ts";
+import { loadNewTestParts } from "./test-scores.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -30,32 +35,29 @@ export interface GivenGrade extends DeductedPoints {
   readonly levels: readonly Choice[] | null;
   readonly rubricVersion: number | null;
   readonly feedback: string;
+  /** Whether it's from a rubric that leaves some of the points to tests. Otherwise it's the attempt's total. */
+  readonly addsToTests: boolean;
 }
 
-/** What it takes to write grades: the context of a command or of a background step. */
-export interface GradeContext {
-  readonly tx: Db;
-  readonly now: number;
-  readonly by: string;
-  readonly newId: () => string;
-  readonly emit: <Data extends JsonObject>(type: EventType<Data>, data: Data) => void;
-}
+/** The context of a command in which someone grades. */
+export type Grading = GradeContext & { readonly slices: Contributors };
 
-/** What the grader gave, before the late deduction. */
-export function givenPoints(row: Pick<GradesTable, "raw_hundredths" | "deductions">): DeductedPoints {
-  return { hundredths: row.raw_hundredths, deductions: row.deductions };
+/** One attempt of a submission. */
+export interface AttemptOfWork {
+  readonly assignment: AssignmentsTable;
+  readonly work: SubmissionsTable;
+  readonly attempt: number;
 }
 
 /** Gets the points from points or levels, less the deductions. Deductions alone are taken off the maximum. */
 export async function givenGrade(
   tx: Db,
-  assignment: AssignmentsTable,
+  { assignment, work, attempt }: AttemptOfWork,
   input: {
     readonly points?: number | undefined;
     readonly levels?: readonly Choice[] | undefined;
     readonly deductionIds: readonly string[];
     readonly feedback: string;
-    readonly submissionId: string;
     readonly replacesLevels: boolean;
   },
 ): Promise<GivenGrade> {
@@ -66,10 +68,10 @@ export async function givenGrade(
   if (levels === undefined ? points === undefined && applied.length === 0 : points !== undefined)
     throw invalidField("points", "Send either points, or a level for each criterion of the rubric.");
   if (levels === undefined) {
-    if (!input.replacesLevels) await requireNoLevels(tx, input.submissionId);
+    if (!input.replacesLevels) await requireNoLevels(tx, work.id, attempt);
     const max = assignment.points_max_hundredths;
     const start = points === undefined ? max : requireWithin(toHundredths(points), max);
-    return { ...deduct(start, applied), levels: null, rubricVersion: null, feedback };
+    return { ...deduct(start, applied), levels: null, rubricVersion: null, feedback, addsToTests: false };
   }
   const { current } = rubrics;
   if (current === null || current.criteria.length === 0)
@@ -79,48 +81,19 @@ export async function givenGrade(
     levels,
     rubricVersion: current.row.version,
     feedback,
+    addsToTests: bestOf(current.criteria) < current.row.points_max_hundredths,
   };
 }
 
 /** Points alone would delete the levels and comments that someone gave and the student may have seen. */
-async function requireNoLevels(tx: Db, submissionId: string): Promise<void> {
-  const chosen = await tx
-    .selectFrom("grades")
-    .select("submission_id")
-    .where("submission_id", "=", submissionId)
-    .where("levels", "is not", null)
-    .limit(1)
-    .executeTakeFirst();
-  if (chosen !== undefined)
+async function requireNoLevels(tx: Db, submissionId: string, attempt: number): Promise<void> {
+  if (
+    (await scoresOfWork(tx, [submissionId])).some((each) => each.attempt === attempt && each.levels !== null)
+  )
     throw new Refusal(
       "graded_by_rubric",
       "This submission was graded with the rubric. Send a level for each criterion, or set replacesLevels to replace the levels with points.",
     );
-}
-
-/** Refuses more points than the assignment has. */
-function requireWithin(hundredths: number, hundredthsMax: number): number {
-  const fresh = { attempt: 1, withdrawn: false, version: 1, grade: null };
-  return present(grade(fresh, { hundredths, hundredthsMax }).grade, "it was just given").hundredths;
-}
-
-/** The late deduction by today's policy and dates, and the due date it is based on. */
-export async function latenessOf(
-  db: Db,
-  assignment: AssignmentsTable,
-  work: SubmissionsTable,
-): Promise<{ readonly percent: number; readonly dueAt: number | null }> {
-  const policy = latePolicyOf(assignment);
-  if (policy.kind === "none") return { percent: 0, dueAt: null };
-  const attempt = await db
-    .selectFrom("submission_attempts")
-    .select("received_at")
-    .where("submission_id", "=", work.id)
-    .where("attempt", "=", work.attempt)
-    .executeTakeFirstOrThrow();
-  const { dueAt } = await datesOfWork(db, assignment, work);
-  const timeZone = await courseTimeZone(db, assignment.course_id);
-  return { percent: reductionPercent(policy, { dueAt, receivedAt: attempt.received_at, timeZone }), dueAt };
 }
 
 /** Refuses a withdrawn submission, and a grade meant for another student. */
@@ -143,9 +116,9 @@ export function requireGradable(
 /** The adjustments by the real ids of the members. */
 export async function adjustedBy(
   db: Db,
-  work: SubmissionsTable,
+  { assignment, work, attempt }: AttemptOfWork,
   given: readonly { readonly studentId: string; readonly points: number }[],
-  { names, hundredthsMax }: { readonly names: NameView; readonly hundredthsMax: number },
+  names: NameView,
 ): Promise<ReadonlyMap<string, number>> {
   if (given.length === 0) return new Map();
   if (names.hidesNames)
@@ -153,158 +126,110 @@ export async function adjustedBy(
       "adjustments",
       "You can give members different points once names are shown. Until then, you don't see who is in the group.",
     );
-  const members = new Set(await countedMembers(db, work));
+  const members = new Set(await countedMembers(db, work, attempt));
   return new Map(
     given.map(({ studentId, points }, at) => {
       if (!members.has(studentId))
         throw invalidField(`adjustments.${at}.studentId`, "This submission doesn't count for this person.");
-      return [studentId, requireWithin(toHundredths(points), hundredthsMax)];
+      return [studentId, requireWithin(toHundredths(points), assignment.points_max_hundredths)];
     }),
   );
 }
 
-export interface PlannedGrade {
-  readonly assignment: AssignmentsTable;
-  readonly work: SubmissionsTable;
+/** What a grader has decided about an attempt. */
+export interface GraderDecision {
   readonly grade: GivenGrade;
-  readonly kind: "graded" | "agreed";
-  readonly reason: string;
   readonly waivesLateness: boolean;
-  /** Points of group members that differ from the group's, by the student's id. */
+  /** Points of group members that differ from the group's, after deductions, by the student's id. */
   readonly adjusted: ReadonlyMap<string, number>;
 }
 
-/** Writes the grade of everyone the submission counts for, with its history. */
-export async function putGrades(context: GradeContext, planned: PlannedGrade): Promise<void> {
-  const { tx, now, by, emit } = context;
-  const { assignment, work, grade } = planned;
-  const members = [...new Set([...(await countedMembers(tx, work)), work.student_id])];
-  const late = await latenessOf(tx, assignment, work);
-  const percent = planned.waivesLateness ? 0 : late.percent;
-  const before = await gradesOf(tx, work.id);
-  // Waiving treats the revision as if it were on time, so the grader's points count even if they're lower.
-  const onTime = planned.waivesLateness ? undefined : await earnedOnTime(tx, assignment, work);
+/** The grader's part of one student's attempt. Graders enter a total, and what the tests gave is taken out of it. */
+function graderPart(
+  { grade, waivesLateness, adjusted }: GraderDecision,
+  studentId: string,
+  { testScore, hundredthsMax }: { readonly testScore: number | undefined; readonly hundredthsMax: number },
+) {
+  const applied = grade.deductions?.applied ?? [];
+  const tests = Math.min(Math.max(0, testScore ?? 0), hundredthsMax);
+  const own = adjusted.get(studentId);
+  const common = startOf(grade) + (grade.addsToTests ? tests : 0);
+  const total =
+    own === undefined || own === deduct(common, applied).hundredths
+      ? common
+      : own - scorePoints(0, applied).hundredths;
+  // A zero in spite of passed tests is a verdict, and a member can get full points in spite of the group's deductions.
+  const isVerdict = (total === 0 && tests > 0) || (own !== undefined && total > hundredthsMax);
+  const replaces_tests =
+    isVerdict || (!grade.addsToTests && (grade.levels !== null || testScore === undefined));
+  return {
+    ...scorePoints(replaces_tests ? total : total - tests, applied),
+    replaces_tests,
+    waives_lateness: waivesLateness,
+    levels: grade.levels,
+    rubric_version: grade.rubricVersion,
+    feedback: grade.feedback,
+  };
+}
+
+/** Grades an attempt for everyone it counts for, and applies today's test scores of all their attempts. Without a decision, only that. */
+export async function putGrades(
+  context: Grading,
+  { assignment, work, attempt }: AttemptOfWork,
+  decision: GraderDecision | null,
+  change: Change,
+): Promise<void> {
+  const { tx, now, by, emit, slices } = context;
+  const { id: submissionId, assignment_id: assignmentId, course_id: courseId } = work;
+  const hundredthsMax = assignment.points_max_hundredths;
+  const counted = await countedMembers(tx, work, attempt);
+  const members = attempt === work.attempt ? [...new Set([...counted, work.student_id])] : counted;
+  if (members.length === 0) throw invalidField("attempt", "This attempt no longer counts for anyone.");
+  const grades = await gradesOf(tx, submissionId);
+  const scores = Map.groupBy(await scoresOfWork(tx, [submissionId]), (each) => each.student_id);
+  const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
+  const graded = { graded_by: by, graded_at: now };
   for (const studentId of members) {
-    const raw = planned.adjusted.get(studentId) ?? grade.hundredths;
-    const earlier = before.get(studentId);
-    const given = { raw_hundredths: raw, on_time_hundredths: onTime?.get(studentId) ?? null };
-    const row = {
-      attempt: work.attempt,
-      points_hundredths: countedHundredths(given, percent),
-      ...given,
-      late_percent: percent,
-      late_due_at: percent === 0 ? null : late.dueAt,
-      late_waived: planned.waivesLateness,
-      levels: grade.levels,
-      // A member's own points are what is left after the deductions.
-      deductions:
-        raw === grade.hundredths
-          ? grade.deductions
-          : grade.deductions && { ...grade.deductions, excessHundredths: 0 },
-      rubric_version: grade.rubricVersion,
-      feedback: grade.feedback,
-      graded_by: by,
-      graded_at: now,
+    const before = scores.get(studentId) ?? [];
+    const parts: Score[] = newTestParts(submissionId, studentId, before).map((part) => ({
+      ...part,
+      ...graded,
+    }));
+    const tests = withScores(before, parts).find(
+      (each) => each.attempt === attempt && each.source === "tests",
+    );
+    if (decision !== null)
+      parts.push({
+        ...{ work_id: submissionId, student_id: studentId, attempt, part_id: "", source: "grader" },
+        ...{ activity_id: assignmentId, course_id: courseId, hundredths_max: hundredthsMax, ...graded },
+        ...graderPart(decision, studentId, { testScore: tests?.hundredths, hundredthsMax }),
+      });
+    const scored = scoredAttempts(withScores(before, parts), hundredthsMax);
+    const latest = scored.at(-1);
+    if (latest === undefined) continue;
+    for (const part of parts) await saveScore(tx, part);
+    const place = {
+      submission_id: submissionId,
+      student_id: studentId,
+      course_id: courseId,
+      assignment_id: assignmentId,
     };
+    const row = { attempt: latest.attempt, ...graded };
     await tx
       .insertInto("grades")
-      .values({
-        submission_id: work.id,
-        student_id: studentId,
-        course_id: work.course_id,
-        assignment_id: work.assignment_id,
-        released_at: null,
-        release_id: null,
-        ...row,
-      })
+      .values({ ...place, ...row, released_at: null, release_id: null })
       .onConflict((conflict) => conflict.columns(["submission_id", "student_id"]).doUpdateSet(row))
       .execute();
-    await addChange(context, {
-      kind: planned.kind,
-      grade: { ...work, ...row, submission_id: work.id, student_id: studentId },
-      from: earlier?.points_hundredths ?? null,
-      reason: planned.reason,
+    const earlier = scoredAttempts(before, hundredthsMax);
+    const from = (earlier.find((each) => each.attempt === attempt) ?? earlier.at(-1))?.hundredths ?? null;
+    await addChange(context, place, scored.find((each) => each.attempt === attempt) ?? latest, {
+      ...change,
+      from,
     });
-    emit(submissionGraded, {
-      assignmentId: work.assignment_id,
-      courseId: work.course_id,
-      submissionId: work.id,
-      studentId,
-      attempt: work.attempt,
-    });
-    if (earlier !== undefined && earlier.released_at !== null)
-      emit(gradeChanged, await gradeFacts(tx, earlier));
+    emit(submissionGraded, { assignmentId, courseId, submissionId, studentId, attempt });
+    if (grades.get(studentId)?.released_at != null) emit(gradeChanged, await gradeFacts(tx, place));
   }
-  await recordWork(tx, work.assignment_id, members);
-}
-
-/** Changes only the feedback, so that late deductions and each member's points stay as they are. */
-export async function putFeedback(
-  context: GradeContext,
-  work: SubmissionsTable,
-  feedback: string,
-): Promise<void> {
-  const grades = await context.tx
-    .updateTable("grades")
-    .set({ feedback })
-    .where("submission_id", "=", work.id)
-    .where("attempt", "=", work.attempt)
-    .returningAll()
-    .execute();
-  for (const grade of grades) {
-    await addChange(context, { kind: "graded", grade, from: grade.points_hundredths, reason: "" });
-    if (grade.released_at !== null) context.emit(gradeChanged, await gradeFacts(context.tx, grade));
-  }
-}
-
-/** Adds an entry to the history of a grade. */
-export async function addChange(
-  { tx, now, by, newId }: Omit<GradeContext, "emit">,
-  change: {
-    readonly kind: GradeChangesTable["kind"];
-    readonly grade: Pick<
-      GradesTable,
-      | "submission_id"
-      | "student_id"
-      | "assignment_id"
-      | "course_id"
-      | "attempt"
-      | "points_hundredths"
-      | "raw_hundredths"
-      | "late_percent"
-      | "levels"
-      | "deductions"
-      | "rubric_version"
-      | "feedback"
-    >;
-    readonly from: number | null;
-    readonly reason: string;
-  },
-): Promise<void> {
-  const { grade: given } = change;
-  await tx
-    .insertInto("grade_changes")
-    .values({
-      id: newId(),
-      submission_id: given.submission_id,
-      student_id: given.student_id,
-      assignment_id: given.assignment_id,
-      course_id: given.course_id,
-      kind: change.kind,
-      attempt: given.attempt,
-      from_hundredths: change.from,
-      to_hundredths: given.points_hundredths,
-      raw_hundredths: given.raw_hundredths,
-      late_percent: given.late_percent,
-      levels: given.levels,
-      deductions: given.deductions,
-      rubric_version: given.rubric_version,
-      feedback: given.feedback,
-      reason: change.reason,
-      changed_by: by,
-      changed_at: now,
-    })
-    .execute();
+  await recordWork(tx, assignmentId, members);
 }
 
 /** The grades of a submission by student, also those for earlier attempts. */

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activitiesByIds, copiedIds, withActivities } from "#slices/activities/api.ts";
-import { bestOf, Criterion, Level, requireSound } from "../rubrics/rubric.ts";
+import { bestOf, Criterion, Level, requireSound } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { assignmentsTables } from "../tables.ts";
 import {
@@ -57,14 +57,16 @@ export const rubricRows = coursePartFor<AssignmentsTables>()({
     ownerOf: (row) => row.assignment_id,
     async adapt({ tx }, row) {
       const [assignment] = await activitiesByIds(tx, [row.assignment_id]);
-      requireSound(row.criteria, assignment?.points_max_hundredths ?? 0);
+      const points_max_hundredths = assignment?.points_max_hundredths ?? 0;
+      // Less than the assignment's points leaves the rest to tests.
+      requireSound(row.criteria, Math.min(bestOf(row.criteria), points_max_hundredths));
       // The assignment's settings can have a rubric too.
       const other = await tx
         .selectFrom("rubrics")
         .select("version")
         .where("assignment_id", "=", row.assignment_id)
         .executeTakeFirst();
-      return other === undefined ? { ...row, points_max_hundredths: bestOf(row.criteria) } : null;
+      return other === undefined ? { ...row, points_max_hundredths } : null;
     },
   },
   async write({ tx, now, courseId, by, newIdOf }, rows) {

@@ -4,8 +4,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
-import { AppliedDeduction, deductionFields } from "../deductions/deducted.ts";
-import { hasTwoDecimals } from "./points.ts";
+import { AppliedDeduction, deductionFields, hasTwoDecimals } from "#slices/grading/api.ts";
 
 export const criteriaMax = 30;
 export const levelsMax = 10;
@@ -78,7 +77,8 @@ export const Rubric = z
     version: z.int(),
     state: z.enum(["proposed", "applying", "current", "past"]).meta({ id: "RubricState" }),
     criteria: z.array(RubricCriterion).meta({ description: "Empty if there is no rubric." }),
-    pointsMax: z.number().meta({ description: "The total of the best levels." }),
+    pointsMax: z.number().meta({ description: "The total of the best levels, and `testPoints`." }),
+    testPoints: z.number().meta({ description: "The points that it leaves to automatic tests." }),
     grades: z.int().meta({
       description: "The number of grades that used the previous rubric when this one was proposed.",
     }),

@@ -4,10 +4,9 @@ import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
 import { flag, integer, json, text, textList, versioned } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { Choice, Criterion, Deducted } from "#slices/grading/api.ts";
 import { AnnotationShape } from "../annotations/annotation-schema.ts";
-import { Deducted } from "../deductions/deducted.ts";
 import { regradeRequestColumns } from "../regrade-requests/regrade-request-columns.ts";
-import { Choice, Criterion } from "../rubrics/rubric.ts";
 
 export const gradingTables = declareTables({
   /** A grader's highlight, comment or drawing on a submitted file or text. */
@@ -44,7 +43,7 @@ export const gradingTables = declareTables({
       course_id: text,
       /** Criteria with their levels. Empty if there is no rubric. */
       criteria: json(z.array(Criterion).readonly()),
-      /** The sum of the best levels. */
+      /** The assignment's points: the sum of the best levels, and what is left to tests. */
       points_max_hundredths: integer,
       /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
       state: text.as<"proposed" | "applying" | "current" | "past">(),
@@ -148,6 +147,7 @@ export const gradingTables = declareTables({
       course_id: text,
       kind: text.as<"graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness" | "scaled">(),
       attempt: integer,
+      /** The attempt's points. Entries from before 0.5 have them after the late deduction, which is then in `late_percent`. */
       from_hundredths: integer.orNull,
       to_hundredths: integer,
       raw_hundredths: integer,

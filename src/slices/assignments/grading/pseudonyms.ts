@@ -5,7 +5,7 @@
 import { createHmac } from "node:crypto";
 import type { Kysely } from "kysely";
 import { namesForStaff, type Person } from "#slices/identity/api.ts";
-import type { AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
+import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
 const keyBytes = 32;
 /** Crockford's digits, which are hard to confuse. */
@@ -116,26 +116,6 @@ const sealedVersionMin = 2 ** 52;
 function sealedVersion(key: string, version: string): number {
   const bytes = createHmac("sha256", Buffer.from(key, "hex")).update(`version ${version}`).digest();
   return sealedVersionMin + bytes.readUIntBE(0, 6);
-}
-
-/**
- * What graders see of a grade while names are hidden. Lateness would reveal the student, because everyone knows who has
- * an extension. The deduction is still made, and appears with the names.
- */
-export function withoutLateness(
-  grade: Pick<GradesTable, "points_hundredths" | "raw_hundredths">,
-): Pick<
-  GradesTable,
-  "points_hundredths" | "raw_hundredths" | "late_percent" | "late_due_at" | "on_time_hundredths"
-> {
-  const raw = grade.raw_hundredths;
-  return {
-    points_hundredths: raw,
-    raw_hundredths: raw,
-    late_percent: 0,
-    late_due_at: null,
-    on_time_hundredths: null,
-  };
 }
 
 /** The assignments of a course with hidden names, as a query. */

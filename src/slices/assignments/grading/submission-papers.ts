@@ -2,18 +2,24 @@
 
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
+import {
+  afterChange,
+  appliedAfter,
+  appliedIn,
+  type DeductionChange,
+  fromHundredths,
+  scoredAttempts,
+  scorePoints,
+  scoresOfWork,
+  selectScores,
+  startOf,
+} from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
-import { countedHundredths } from "../deadlines/late-policy.ts";
-import { afterChange, appliedIn, type DeductionChange } from "../deductions/deducted.ts";
 import { gradedPapers } from "../deductions/papers.ts";
-import { gradeChanged } from "../events.ts";
 import { assignmentSubject } from "../subjects.ts";
-import { recordWork } from "../submissions/facts.ts";
-import type { AssignmentsTables, GradesTable } from "../tables.ts";
-import { gradeFacts } from "./grade-facts.ts";
-import { markAsChanged } from "./grade-work.ts";
-import { addChange, type GradeContext, givenPoints, gradesOf } from "./grade-writer.ts";
-import { fromHundredths } from "./points.ts";
+import type { AssignmentsTables } from "../tables.ts";
+import { changeScores, markAllAsChanged } from "./change-scores.ts";
+import { loadScores } from "./counted-grades.ts";
 import { nameView } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -31,7 +37,7 @@ export const submissionPapers = gradedPapers({
       .innerJoin("submissions as work", (join) =>
         join.onRef("work.id", "=", "grades.submission_id").onRef("work.student_id", "=", "grades.student_id"),
       )
-      .select(["work.id", "work.student_id", "raw_hundredths", "deductions", "graded_by", "released_at"])
+      .select(["work.id", "work.student_id", "grades.submission_id", "graded_by", "released_at"])
       .where("grades.assignment_id", "=", activity.id)
       .orderBy("work.id")
       .execute();
@@ -46,26 +52,32 @@ export const submissionPapers = gradedPapers({
       activity.id,
       grades.map((row) => row.student_id),
     );
-    return grades.map((row) => ({
-      id: row.id,
-      label: names.nameOf(row.student_id),
-      ...givenPoints(row),
-      hundredthsMax: activity.points_max_hundredths,
-      isReleased: row.released_at !== null,
-      givenBy: ofTwoGraders.get(row.id) ?? [{ graderId: row.graded_by, hundredths: row.raw_hundredths }],
-    }));
+    const scoresOf = await loadScores(db, grades);
+    const hundredthsMax = activity.points_max_hundredths;
+    return grades.flatMap((row) => {
+      const { hundredths, deductions } = scoredAttempts(scoresOf(row), hundredthsMax).at(-1) ?? {};
+      if (hundredths === undefined || deductions === undefined) return [];
+      return {
+        ...{ id: row.id, label: names.nameOf(row.student_id), hundredths, deductions, hundredthsMax },
+        isReleased: row.released_at !== null,
+        givenBy: ofTwoGraders.get(row.id) ?? [{ graderId: row.graded_by, hundredths }],
+      };
+    });
   },
 
   async deducted(database, { activity }) {
-    const rowsOf = (table: "grades" | "provisional_grades") =>
-      tablesOf<AssignmentsTables>(database)
-        .selectFrom(table)
-        .select(["submission_id as id", "deductions"])
-        .where("assignment_id", "=", activity.id)
-        .where("deductions", "is not", null)
-        .orderBy("submission_id")
-        .execute();
-    return [...(await rowsOf("grades")), ...(await rowsOf("provisional_grades"))];
+    const scores = await selectScores(database)
+      .where("activity_id", "=", activity.id)
+      .where("deductions", "is not", null)
+      .execute();
+    const provisional = await tablesOf<AssignmentsTables>(database)
+      .selectFrom("provisional_grades")
+      .select(["submission_id as id", "deductions"])
+      .where("assignment_id", "=", activity.id)
+      .where("deductions", "is not", null)
+      .orderBy("submission_id")
+      .execute();
+    return [...scores.map(({ work_id: id, deductions }) => ({ id, deductions })), ...provisional];
   },
 
   async update(step, id, change) {
@@ -74,50 +86,24 @@ export const submissionPapers = gradedPapers({
     // Its student may have been erased since.
     if (work === undefined) return;
     const context = { ...step, tx, by: change.by };
-    const { points_max_hundredths: hundredthsMax } = await assignmentRow(tx, work.assignment_id);
-    const studentIds: string[] = [];
-    for (const grade of (await gradesOf(tx, id)).values())
-      if (await updateGrade(context, grade, change, hundredthsMax)) studentIds.push(grade.student_id);
-    const hasProvisional = await updateProvisionalGrades(tx, id, change, hundredthsMax);
-    await recordWork(tx, work.assignment_id, studentIds);
-    if (studentIds.length > 0 || hasProvisional) await markAsChanged(context, work);
+    const { points_max_hundredths: max } = await assignmentRow(tx, work.assignment_id);
+    const scores = await scoresOfWork(tx, [id]);
+    const changed = scores.flatMap((score) => {
+      const applied = appliedAfter(score.deductions, change);
+      if (applied === null) return [];
+      const after = scorePoints(startOf(score), applied);
+      // A group member with points of their own can be above the group's start.
+      return { ...score, ...after, hundredths: Math.min(after.hundredths, max) };
+    });
+    const [old] = scores.flatMap((score) => appliedIn(score.deductions, change.deductionId) ?? []);
+    const [from, to] = [old, change.current].map((each) => -fromHundredths(each?.hundredths ?? 0));
+    const reason = `${change.current?.title ?? old?.title}: ${from} → ${to}`;
+    await changeScores(context, changed, { kind: "rubric", reason, maxima: [max, max] });
+    if (await updateProvisionalGrades(tx, id, change, max)) await markAllAsChanged(context, [id]);
   },
 });
 
-/** Returns whether it had to change. Its grader and its late deduction stay. */
-async function updateGrade(
-  context: GradeContext,
-  grade: GradesTable,
-  change: DeductionChange,
-  hundredthsMax: number,
-): Promise<boolean> {
-  const after = afterChange(givenPoints(grade), change, hundredthsMax);
-  const old = appliedIn(grade.deductions, change.deductionId);
-  if (after === null || old === undefined) return false;
-  const columns = {
-    raw_hundredths: after.hundredths,
-    points_hundredths: countedHundredths({ ...grade, raw_hundredths: after.hundredths }, grade.late_percent),
-    deductions: after.deductions,
-  };
-  await context.tx
-    .updateTable("grades")
-    .set(columns)
-    .where("submission_id", "=", grade.submission_id)
-    .where("student_id", "=", grade.student_id)
-    .execute();
-  const [from, to] = [old, change.current].map((each) => -fromHundredths(each?.hundredths ?? 0));
-  await addChange(context, {
-    kind: "rubric",
-    grade: { ...grade, ...columns },
-    from: grade.points_hundredths,
-    reason: `${change.current?.title ?? old.title}: ${from} → ${to}`,
-  });
-  if (grade.released_at !== null && columns.points_hundredths !== grade.points_hundredths)
-    context.emit(gradeChanged, await gradeFacts(context.tx, grade));
-  return true;
-}
-
-/** The same for the grades of two graders, which have no history. */
+/** The grades of two graders have no history. Returns whether one had to change. */
 async function updateProvisionalGrades(
   tx: Db,
   submissionId: string,

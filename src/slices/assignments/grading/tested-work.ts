@@ -1,18 +1,25 @@
 /** What automatic tests need to know about a submission, and how their score gets into its grade. */
 
-import type { Kysely } from "kysely";
+import { isSameJson } from "#base/json.ts";
+import { hasPassed } from "#base/time.ts";
 import type { Deciding } from "#contributions/gradable.ts";
+import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { changedBy } from "#slices/courses/api.ts";
+import { startOf } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { datesOfWork } from "../deadlines/extensions.ts";
-import { deduct } from "../deductions/deducted.ts";
 import { assignmentRows } from "../policy.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
-import type { AssignmentsTables } from "../tables.ts";
+import { hadPartIn } from "../submissions/owners.ts";
+import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+import { type CountedGrade, loadWorkToCount } from "./counted-grades.ts";
 import { allowedWork, latestAttempts } from "./gradable.ts";
 import { markAsChanged } from "./grade-work.ts";
 import { gradesOf, putGrades } from "./grade-writer.ts";
+import { gradingRow } from "./grading-settings.ts";
+import { nameView } from "./pseudonyms.ts";
 
 /** A submission's dates and attempts, oldest first, or null. With `studentId`, only what that student may know. */
 export async function loadHistory(database: Database, submissionId: string, studentId: string | null) {
@@ -41,48 +48,100 @@ export async function loadHistory(database: Database, submissionId: string, stud
   };
 }
 
-/** The latest attempts of an assignment's submissions that aren't withdrawn, in the order of their ids. */
-export function latestAttemptsAfter(
+/** The next submissions of an assignment that aren't withdrawn, in the order of their ids, each with all attempts that aren't. */
+export async function attemptsAfter(
   database: Database,
   assignmentId: string,
   afterId: string,
   limit: number,
 ) {
-  return latestAttempts(tablesOf<AssignmentsTables>(database), assignmentId, undefined)
-    .select(["work.id as submissionId", "work.attempt"])
+  const db = tablesOf<AssignmentsTables>(database);
+  const works = await latestAttempts(db, assignmentId, undefined)
+    .select("work.id")
     .where("work.id", ">", afterId)
     .orderBy("work.id")
     .limit(limit)
     .execute();
+  return db
+    .selectFrom("submission_attempts")
+    .select(["submission_id as submissionId", "attempt"])
+    .where("submission_id", "in", ["", ...works.map(({ id }) => id)])
+    .where("withdrawn_at", "is", null)
+    .orderBy("submission_id")
+    .orderBy("attempt", "desc")
+    .execute();
 }
 
-/**
- * Sets the points that deductions are taken from. Deductions, feedback, a waived late deduction and the differences
- * within a group stay. Refuses someone who may not grade it.
- */
-export async function setStartPoints(
+/** The points that the deductions of the attempt to show are taken from. */
+const startOfGrade = ({ shown }: CountedGrade) => (shown === undefined ? null : startOf(shown));
+
+/** What applying today's test scores would do to the submissions of an assignment that aren't withdrawn, or to those with these ids. */
+export async function loadTestedWork(
+  looking: Looking,
+  assignment: AssignmentsTable,
+  ids?: readonly string[],
+) {
+  const db = tablesOf<AssignmentsTables>(looking.database);
+  const works = await latestAttempts(db, assignment.id, ids).selectAll("work").execute();
+  const toCount = await loadWorkToCount(looking, assignment, works);
+  const names = await nameView(
+    db,
+    assignment.id,
+    works.map((work) => work.student_id),
+  );
+  const { workflow } = await gradingRow(db, assignment);
+  const usualEnd = assignment.closes_at ?? assignment.due_at;
+  const pointsIn = ({ scored }: CountedGrade) =>
+    scored.map(({ attempt, hundredths }) => [attempt, hundredths]);
+  const tested = works.map((work) => {
+    const { grade, withTests, attempt } = toCount(work);
+    const end = grade.standing?.closesAt ?? grade.standing?.dueAt ?? null;
+    const isSame = workflow !== "single" || isSameJson(pointsIn(grade), pointsIn(withTests));
+    return {
+      submissionId: work.id,
+      name: names.nameOf(work.student_id),
+      attempt,
+      /** Before deductions. `next` is null if no attempt's points would change. */
+      start: startOfGrade(grade),
+      next: isSame ? null : startOfGrade(withTests),
+      isGradedByHand: grade.shown?.byGrader?.replaces_tests === true,
+      // An extension has a name, so it would tell whose pseudonym this is.
+      hasMoreTime: !names.hidesNames && end !== null && end !== usualEnd && !hasPassed(end, looking.now),
+      startOf: (asked: number) => {
+        const scored = withTests.scored.find((each) => each.attempt === asked);
+        return scored === undefined ? null : startOf(scored);
+      },
+    };
+  });
+  return { tested, hasTwoGraders: workflow !== "single" };
+}
+
+/** Makes today's test scores part of a submission's grade. Returns false if it's the actor's own work. Refuses someone who may not grade it. */
+export async function applyTestScores(
   database: Database,
   deciding: Deciding,
-  submissionId: string,
-  hundredths: number,
-): Promise<void> {
-  const db: Kysely<AssignmentsTables> = tablesOf(database);
-  const { work, context } = await allowedWork(db, deciding, submissionId);
+  { submissionId, attempt }: { readonly submissionId: string; readonly attempt: number },
+): Promise<boolean> {
+  const db = tablesOf<AssignmentsTables>(database);
+  const work = await db
+    .selectFrom("submissions")
+    .selectAll()
+    .where("id", "=", submissionId)
+    .executeTakeFirstOrThrow();
+  const by = changedBy(deciding.actor);
+  if (work.student_id === by || (await hadPartIn(db, submissionId, by))) return false;
+  const { context } = await allowedWork(db, deciding, submissionId);
   const assignment = await assignmentRow(db, work.assignment_id);
-  const earlier = [...(await gradesOf(db, submissionId)).values()]
-    .filter(({ attempt }) => attempt === work.attempt)
-    .sort((a, b) => b.raw_hundredths - a.raw_hundredths);
-  const [best] = earlier;
-  const points = deduct(hundredths, best?.deductions?.applied ?? []);
-  const gain = points.hundredths - (best?.raw_hundredths ?? 0);
-  await putGrades(context, {
-    assignment,
-    work,
-    grade: { ...points, levels: null, rubricVersion: null, feedback: best?.feedback ?? "" },
-    kind: "graded",
-    reason: "",
-    waivesLateness: earlier.some((grade) => grade.late_waived),
-    adjusted: new Map(earlier.map((grade) => [grade.student_id, Math.max(0, grade.raw_hundredths + gain)])),
-  });
+  await putGrades(context, { assignment, work, attempt }, null, { kind: "graded", reason: "" });
   await markAsChanged(context, work);
+  return true;
+}
+
+/** Call it when a test score changes. A grader who has entered a total on top of the old one must look again. */
+export async function noteNewTestScore(database: Database, submissionId: string): Promise<void> {
+  await tablesOf<AssignmentsTables>(database)
+    .updateTable("submissions")
+    .set((each) => ({ version: each("version", "+", 1) }))
+    .where("id", "=", submissionId)
+    .execute();
 }

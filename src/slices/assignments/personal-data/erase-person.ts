@@ -2,7 +2,9 @@
  * Deletes the work of someone who is being erased: their own submissions, with all grades and comments. Group work
  * stays as long as someone else had a part in it, and then belongs to them.
  */
+
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/declare/person-life.ts";
+import { dropScores } from "#slices/grading/api.ts";
 import { draftFiles } from "../drafts/drafts.ts";
 import { submissionDeleted } from "../events.ts";
 import { feedbackFiles } from "../grading/feedback-files.ts";
@@ -105,6 +107,7 @@ async function dropSubmission({ tx, count, emit }: Step, id: string): Promise<bo
     const result = await tx.deleteFrom(table).where("submission_id", "=", id).executeTakeFirst();
     count({ rows: Number(result.numDeletedRows) });
   }
+  count({ rows: await dropScores(tx, id) });
   await tx.deleteFrom("submissions").where("id", "=", id).execute();
   emit(submissionDeleted, { submissionId: id });
   count({ rows: 1 });

@@ -1,14 +1,12 @@
 /** Someone's work in the export of their data: all attempts with their files, and released grades. */
 
 import type { Kysely } from "kysely";
-import { present } from "#base/assert.ts";
 import type { Serializable } from "#base/json.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
 import { annotationsForStudent } from "../annotations/annotations.ts";
-import { shownDeductions } from "../deductions/deducted.ts";
 import { loadFeedbackFiles } from "../grading/feedback-files.ts";
-import { fromHundredths } from "../grading/points.ts";
+import { loadShownGrades } from "../grading/shown-grades.ts";
 import { safeName, uniqueNames } from "../submissions/archive-names.ts";
 import { attemptKey, filesOfAttempts } from "../submissions/attempts.ts";
 import { ownAttempts } from "../submissions/own-attempts.ts";
@@ -85,18 +83,10 @@ export const submissionsSection = section({
 export const gradesSection = section({
   name: "grades",
   title: "Released grades and feedback",
-  async page({ db, personId }, { limit, offset }) {
+  async page({ db, personId, slices, now }, { limit, offset }) {
     const grades = await db
       .selectFrom("grades")
-      .select(["assignment_id", "course_id", "submission_id", "attempt", "points_hundredths"])
-      .select([
-        "grades.late_percent as late_percent",
-        "feedback",
-        "levels",
-        "deductions",
-        "graded_at",
-        "released_at",
-      ])
+      .selectAll()
       .where("student_id", "=", personId)
       .where("released_at", "is not", null)
       .orderBy("submission_id")
@@ -107,12 +97,23 @@ export const gradesSection = section({
       db,
       grades.map((row) => row.assignment_id),
     );
-    const rows = grades.map(({ assignment_id, ...row }) => {
-      const { title, points_max_hundredths } = present(
-        assignments.get(assignment_id),
-        "a grade has its assignment",
-      );
-      return { ...row, title, points_max_hundredths };
+    const gradeOf = await loadShownGrades({ database: db, slices, now }, grades, "own");
+    const rows = grades.flatMap((row) => {
+      const grade = gradeOf(row);
+      if (grade === null) return [];
+      const { course_id, submission_id, graded_at, released_at } = row;
+      return {
+        ...{ course_id, submission_id, graded_at, released_at },
+        assignment: assignments.get(row.assignment_id)?.title ?? "",
+        attempt: grade.attempt,
+        points: grade.points,
+        points_max: grade.pointsMax,
+        late_percent: grade.latePercent,
+        feedback: grade.feedback,
+        rubric_levels: grade.levels,
+        deductions: grade.deductions,
+        attempts: grade.attempts,
+      };
     });
     const filesOf = await loadFeedbackFiles(db, rows);
     const files = rows.flatMap(({ submission_id }) => filesOf({ submission_id, student_id: personId }));
@@ -125,15 +126,7 @@ export const gradesSection = section({
       );
     }
     return {
-      rows: rows.map(({ title, points_hundredths, points_max_hundredths, levels, deductions, ...row }) => ({
-        ...row,
-        assignment: title,
-        points: fromHundredths(points_hundredths),
-        points_max: fromHundredths(points_max_hundredths),
-        rubric_levels: levels,
-        deductions: shownDeductions({ hundredths: points_hundredths, deductions }).deductions,
-        annotations: annotations.get(row.submission_id) ?? [],
-      })),
+      rows: rows.map((row) => ({ ...row, annotations: annotations.get(row.submission_id) ?? [] })),
       files: files.map((file) => ({
         path: `feedback/${file.submission_id.slice(-6)} ${file.file_name}`,
         bytes: file.bytes,

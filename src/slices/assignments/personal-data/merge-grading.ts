@@ -1,8 +1,12 @@
 /** Merges the grades of two submissions that become one. All of them stay in the history, and the better one counts. */
+
+import type { Kysely } from "kysely";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import type { GradeChangesTable } from "../grading/grading-tables.ts";
-import type { AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
+import { dropScores, saveScore, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
+import { addChange } from "../grading/change-scores.ts";
+import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
 type WorkStep = Step<AssignmentsTables>;
 
@@ -14,32 +18,39 @@ interface TwoWorks {
 }
 
 /** A grade that the student has seen wins, then the better one, then the newer submission's. */
-export function gradeThatCounts<Grade extends Pick<GradesTable, "points_hundredths" | "released_at">>(
-  older: Grade | undefined,
-  newer: Grade | undefined,
-): Grade | undefined {
+export function gradeThatCounts<
+  Grade extends { readonly hundredths: number; readonly released_at: number | null },
+>(older: Grade | undefined, newer: Grade | undefined): Grade | undefined {
   if (older === undefined || newer === undefined) return newer ?? older;
   if ((older.released_at === null) !== (newer.released_at === null))
     return older.released_at === null ? newer : older;
-  return older.points_hundredths > newer.points_hundredths ? older : newer;
+  return older.hundredths > newer.hundredths ? older : newer;
+}
+
+/** The grade of a student's own submission, with the points that were last given. */
+export async function givenFor(db: Kysely<AssignmentsTables>, work: SubmissionsTable) {
+  const row = await db
+    .selectFrom("grades")
+    .selectAll()
+    .where("submission_id", "=", work.id)
+    .executeTakeFirst();
+  const scores = await scoresOfWork(db, [work.id]);
+  const latest = scoredAttempts(
+    scores,
+    (await assignmentRow(db, work.assignment_id)).points_max_hundredths,
+  ).at(-1);
+  return (
+    row && latest && { row, scores, latest, hundredths: latest.hundredths, released_at: row.released_at }
+  );
 }
 
 /** Moves grades and their history to the older submission. */
 export async function mergeGrading(step: WorkStep, works: TwoWorks): Promise<void> {
   const { tx } = step;
-  const { older, newer } = works;
+  const { older, newer, merge } = works;
   const attempts = await attemptsMoved(step, works);
   await mergeProvisionalGrades(step, works, attempts);
-  const grades = await tx
-    .selectFrom("grades")
-    .selectAll()
-    .where("submission_id", "in", [older.id, newer.id])
-    .execute();
-  const ofOlder = grades.find((grade) => grade.submission_id === older.id);
-  const ofNewer = moved(
-    grades.find((grade) => grade.submission_id === newer.id),
-    attempts,
-  );
+  const [ofOlder, ofNewer] = [await givenFor(tx, older), await givenFor(tx, newer)];
   const counting = gradeThatCounts(ofOlder, ofNewer);
   for (const [was, now] of attempts)
     await tx
@@ -50,17 +61,27 @@ export async function mergeGrading(step: WorkStep, works: TwoWorks): Promise<voi
       .execute();
   if (counting === undefined) return;
   const other = counting === ofOlder ? ofNewer : ofOlder;
+  const moved = ({ attempt }: { readonly attempt: number }) => ({
+    attempt: (counting === ofNewer && attempts.get(attempt)) || attempt,
+    student_id: merge.into,
+  });
   await tx.deleteFrom("grades").where("submission_id", "in", [older.id, newer.id]).execute();
+  for (const { id } of [older, newer]) await dropScores(tx, id);
   await tx
     .insertInto("grades")
-    .values({ ...counting, submission_id: older.id, student_id: works.merge.into })
+    .values({ ...counting.row, ...moved(counting.row), submission_id: older.id })
     .execute();
+  for (const score of counting.scores) await saveScore(tx, { ...score, ...moved(score), work_id: older.id });
   if (other !== undefined)
-    await note(step, works, {
-      ...counting,
-      from_hundredths: other.points_hundredths,
-      reason: `Two accounts of this person were merged. This grade was kept. The other submission had ${other.points_hundredths / 100} points.`,
-    });
+    await note(
+      step,
+      works,
+      { ...counting.latest, ...moved(counting.latest) },
+      {
+        from: other.hundredths,
+        reason: `Two accounts of this person were merged. This grade was kept. The other submission had ${other.hundredths / 100} points.`,
+      },
+    );
 }
 
 /** Two graders' grades come from the newer submission if it has any. The older ones stay in the history. */
@@ -86,13 +107,15 @@ async function mergeProvisionalGrades(
         .where("submission_id", "=", older.id)
         .where("place", "=", provisional.place)
         .execute();
-      await note(step, works, {
-        ...replaced,
-        from_hundredths: null,
-        raw_hundredths: null,
-        late_percent: 0,
-        reason: `Two accounts of this person were merged. This is the ${provisional.place === "first" ? "first" : "second"} grader's grade for the older submission.`,
-      });
+      await note(
+        step,
+        works,
+        { ...replaced, hundredths: replaced.points_hundredths, byGrader: replaced },
+        {
+          from: null,
+          reason: `Two accounts of this person were merged. This is the ${provisional.place === "first" ? "first" : "second"} grader's grade for the older submission.`,
+        },
+      );
     }
     await tx
       .updateTable("provisional_grades")
@@ -103,48 +126,14 @@ async function mergeProvisionalGrades(
   }
 }
 
-type Noted = Pick<
-  GradeChangesTable,
-  | "attempt"
-  | "from_hundredths"
-  | "late_percent"
-  | "levels"
-  | "deductions"
-  | "rubric_version"
-  | "feedback"
-  | "reason"
-> & { readonly points_hundredths: number; readonly raw_hundredths: number | null };
-
 async function note(
-  { tx, now, newId }: WorkStep,
+  step: WorkStep,
   { older, merge }: TwoWorks,
-  { points_hundredths, raw_hundredths, ...noted }: Noted,
+  points: Parameters<typeof addChange>[2],
+  change: { readonly from: number | null; readonly reason: string },
 ): Promise<void> {
-  const { attempt, from_hundredths, late_percent, levels, deductions, rubric_version, feedback, reason } =
-    noted;
-  await tx
-    .insertInto("grade_changes")
-    .values({
-      id: newId(),
-      submission_id: older.id,
-      student_id: merge.into,
-      assignment_id: older.assignment_id,
-      course_id: older.course_id,
-      kind: "graded",
-      attempt,
-      from_hundredths,
-      to_hundredths: points_hundredths,
-      raw_hundredths: raw_hundredths ?? points_hundredths,
-      late_percent,
-      levels,
-      deductions,
-      rubric_version,
-      feedback,
-      reason,
-      changed_by: merge.by,
-      changed_at: now,
-    })
-    .execute();
+  const place = { ...older, submission_id: older.id, student_id: merge.into };
+  await addChange({ ...step, by: merge.by }, place, points, { ...change, kind: "graded" });
 }
 
 /** The new numbers of the newer submission's attempts, by the old ones. */
@@ -159,13 +148,4 @@ async function attemptsMoved(
     .where("to_submission_id", "=", older.id)
     .execute();
   return new Map(rows.map(({ attempt, to_attempt }) => [attempt, to_attempt]));
-}
-
-function moved(
-  grade: GradesTable | undefined,
-  attempts: ReadonlyMap<number, number>,
-): GradesTable | undefined {
-  return grade === undefined
-    ? undefined
-    : { ...grade, attempt: attempts.get(grade.attempt) ?? grade.attempt };
 }

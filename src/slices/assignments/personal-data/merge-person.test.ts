@@ -5,8 +5,8 @@ import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
 import { gradeThatCounts } from "./merge-grading.ts";
 import { unitedText } from "./merge-person.ts";
 
-const grade = (points_hundredths: number, released_at: number | null = null) => ({
-  points_hundredths,
+const grade = (hundredths: number, released_at: number | null = null) => ({
+  hundredths,
   released_at,
 });
 

@@ -1,12 +1,13 @@
 /** Merges two accounts of one person where it takes more than a new id in the rows. */
 
 import type { Kysely } from "kysely";
+import { gather } from "#kernel/contributions/point.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { gradeThatCounts } from "./merge-grading.ts";
+import { givenFor, gradeThatCounts } from "./merge-grading.ts";
 import { bothSubmitted, mergeWork } from "./merge-work.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -70,18 +71,7 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
     db,
     pairs.map(({ into }) => into.assignment_id),
   );
-  const grades = await db
-    .selectFrom("grades")
-    .selectAll()
-    .where(
-      "submission_id",
-      "in",
-      pairs.flatMap(({ from, into }) => [from.id, into.id]),
-    )
-    .execute();
-  const gradeOf = ({ id }: { readonly id: string }) =>
-    grades.find(({ submission_id }) => submission_id === id);
-  return pairs.flatMap(({ from, into }) => {
+  return gather(pairs, async ({ from, into }) => {
     const about = assignments.get(into.assignment_id)?.title ?? "";
     const work = {
       code: "both_submitted",
@@ -90,9 +80,9 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
       from: String(from.attempt),
       result: String(into.attempt + from.attempt),
     };
-    const [kept, other] = [gradeOf(into), gradeOf(from)];
+    const [kept, other] = [await givenFor(db, into), await givenFor(db, from)];
     if (kept === undefined || other === undefined) return [work];
-    const points = ({ points_hundredths }: typeof kept) => String(points_hundredths / 100);
+    const points = ({ hundredths }: typeof kept) => String(hundredths / 100);
     const counting = gradeThatCounts(kept, other) ?? kept;
     const grades = {
       code: "both_graded",

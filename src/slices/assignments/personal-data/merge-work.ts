@@ -157,6 +157,7 @@ async function endSubmission(
     .set({
       student_id: merge.into,
       withdrawn_at: newer.withdrawn_at,
+      chosen_attempt: null,
       version: Math.max(older.version, newer.version) + 1,
       updated_by: newer.updated_by,
       updated_at: newer.updated_at,

@@ -1,11 +1,12 @@
-import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
+import type { GradeContext } from "../grading/change-scores.ts";
+import { loadCountedGrades } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
-import { type GradeContext, gradesOf } from "../grading/grade-writer.ts";
+import type { Grading } from "../grading/grade-writer.ts";
 import {
   gradesRegradeRequest,
   regradeRequestIdField,
@@ -13,7 +14,7 @@ import {
 } from "../grading/grading-policy.ts";
 import { RegradeRequest, RegradeRequestOutcome, reasonField } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
-import { type AssignmentsTables, operation, type SubmissionsTable } from "../tables.ts";
+import { operation, type SubmissionsTable } from "../tables.ts";
 import { pointsBeforeLateness, regradeRequestsForGraders } from "./regrade-request.ts";
 import { answeredRequest, samePoints } from "./regrade-rules.ts";
 
@@ -35,10 +36,10 @@ export const answerRegradeRequest = operation({
     regrade_request_answered: "failed_precondition",
     grade_unchanged: "failed_precondition",
   },
-  async handle({ input, found: { row }, actor, tx, now, emit }) {
+  async handle({ input, found: { row }, actor, tx, now, emit, slices }) {
     await regradeRequestRows.requireVersion(tx, row, input.version);
     const updated = await saveAnswer({ tx, now, emit, by: changedBy(actor) }, row, input);
-    if (input.outcome === "changed") await requireChanged(tx, row);
+    if (input.outcome === "changed") await requireChanged({ tx, slices, now }, row);
     return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
   },
 });
@@ -59,7 +60,7 @@ async function saveAnswer(
 
 /** Accepts a request in the command that has just saved the new grade. */
 export async function acceptRequest(
-  context: Context,
+  context: Grading,
   work: SubmissionsTable,
   { regradeRequestId, answer }: { readonly regradeRequestId: string; readonly answer: string },
 ): Promise<void> {
@@ -72,18 +73,25 @@ export async function acceptRequest(
     .executeTakeFirst();
   if (row === undefined) throw invalidField("accepts", "This regrade request is about other work.");
   await saveAnswer(context, row, { outcome: "changed", answer });
-  const grade = (await gradesOf(tx, work.id)).get(row.student_id);
+  const { hundredths } = await countedNow(context, row);
   // The points that count aren't enough, or a refusal could tell that anonymous work was very late.
   const isSame =
-    grade?.points_hundredths === row.points_hundredths &&
-    grade.raw_hundredths === (await pointsBeforeLateness(tx, row));
+    hundredths === row.points_hundredths &&
+    (await pointsBeforeLateness(tx, row, "now")) === (await pointsBeforeLateness(tx, row));
   if (isSame) throw samePoints();
 }
 
-async function requireChanged(
-  tx: Kysely<AssignmentsTables>,
-  regradeRequest: RegradeRequestsTable,
-): Promise<void> {
+type Looker = Pick<Grading, "tx" | "slices" | "now">;
+
+async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestsTable) {
+  return (await loadCountedGrades({ database: tx, slices, now }, [request], "own"))(request);
+}
+
+/** An extension changes a grade too, and leaves nothing in its history. While names are hidden, that would tell whose it is. */
+async function requireChanged(context: Looker, regradeRequest: RegradeRequestsTable): Promise<void> {
+  const { tx } = context;
+  const { hundredths, assignment } = await countedNow(context, regradeRequest);
+  if (!assignment.hides_names && hundredths !== regradeRequest.points_hundredths) return;
   const change = await tx
     .selectFrom("grade_changes")
     .select("id")

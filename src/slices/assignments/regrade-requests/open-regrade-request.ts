@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { regradeRequestOpened } from "../events.ts";
+import { loadCountedGrades } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import { ownsGrade } from "../grading/grading-policy.ts";
 import { RegradeRequest, reasonField } from "../grading/grading-schema.ts";
@@ -27,7 +28,7 @@ export const openRegradeRequest = operation({
   output: RegradeRequest,
   policy: ownsGrade,
   refusals: openRequestRefusals,
-  async handle({ input, actor, tx, now, newId, emit }) {
+  async handle({ input, actor, tx, now, newId, emit, slices }) {
     const { submissionId, reason } = input;
     const { personId: studentId } = personOf(actor);
     const grade = await tx
@@ -41,6 +42,7 @@ export const openRegradeRequest = operation({
     const earlier = await latestRegradeRequest(tx, { submissionId, studentId });
     const decision = mayRequestRegrade({ releasedAt: grade.released_at, regradeRequestDays, earlier, now });
     if (!decision.may) throw regradeRequestRefused(decision.why);
+    const { hundredths } = (await loadCountedGrades({ database: tx, slices, now }, [grade], "own"))(grade);
     const row = {
       id: newId(),
       submission_id: submissionId,
@@ -48,7 +50,7 @@ export const openRegradeRequest = operation({
       assignment_id: grade.assignment_id,
       course_id: grade.course_id,
       ...openedRequest(
-        { released_at: grade.released_at ?? now, points_hundredths: grade.points_hundredths, reason },
+        { released_at: grade.released_at ?? now, points_hundredths: hundredths ?? 0, reason },
         { studentId, now },
       ),
     };

@@ -57,18 +57,19 @@ export async function regradeRequestsForGraders(
   return regradeRequestsOf(db, seen, names);
 }
 
-/** The points that the regrade request is about, without the late deduction. */
+/** The points last given for the grade that a request is about, without the late deduction: before it was opened, or by now. */
 export async function pointsBeforeLateness(
   db: Kysely<AssignmentsTables>,
   row: RegradeRequestsTable,
+  when: "opened" | "now" = "opened",
 ): Promise<number> {
   const change = await db
     .selectFrom("grade_changes")
     .select("raw_hundredths")
     .where("submission_id", "=", row.submission_id)
     .where("student_id", "=", row.student_id)
-    .where("to_hundredths", "=", row.points_hundredths)
-    .where("changed_at", "<=", row.opened_at)
+    // Ids sort by time.
+    .$if(when === "opened", (earlier) => earlier.where("id", "<", row.id))
     .orderBy("id", "desc")
     .limit(1)
     .executeTakeFirst();

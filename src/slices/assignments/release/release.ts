@@ -5,10 +5,13 @@ import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { setHidesNames } from "#slices/activities/api.ts";
+import { scoredAttempts } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeHidden, gradeReleased, namesShown } from "../events.ts";
+import { addChange, type Change, type GradeContext } from "../grading/change-scores.ts";
+import { loadScores } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
-import { addChange, type GradeContext } from "../grading/grade-writer.ts";
 import { type GradeRelease, undoMs } from "../grading/grading-schema.ts";
 import type { GradeReleasesTable } from "../grading/grading-tables.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
@@ -30,10 +33,9 @@ async function showGrades(
   const { tx, now, emit } = context;
   for (const row of rows) {
     await setShown(tx, row, { released_at: now, release_id: release.id });
-    const { reason } = release;
-    await addChange(context, { kind: "released", grade: row, from: row.points_hundredths, reason });
     emit(gradeReleased, await gradeFacts(tx, row));
   }
+  await addToHistory(context, rows, { kind: "released", reason: release.reason });
 }
 
 /** Hides these grades from their students. */
@@ -45,9 +47,24 @@ async function hideGradesOf(
   const { tx, emit } = context;
   for (const row of rows) {
     await setShown(tx, row, { released_at: null, release_id: null });
-    const { reason } = release;
-    await addChange(context, { kind: "hidden", grade: row, from: row.points_hundredths, reason });
     emit(gradeHidden, await gradeFacts(tx, row));
+  }
+  await addToHistory(context, rows, { kind: "hidden", reason: release.reason });
+}
+
+/** `rows` are all for one assignment. */
+async function addToHistory(
+  context: GradeContext,
+  rows: readonly GradesTable[],
+  change: Change,
+): Promise<void> {
+  const [first] = rows;
+  if (first === undefined) return;
+  const { points_max_hundredths: max } = await assignmentRow(context.tx, first.assignment_id);
+  const scoresOf = await loadScores(context.tx, rows);
+  for (const row of rows) {
+    const latest = scoredAttempts(scoresOf(row), max).at(-1);
+    if (latest !== undefined) await addChange(context, row, latest, { ...change, from: latest.hundredths });
   }
 }
 

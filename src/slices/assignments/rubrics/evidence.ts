@@ -1,9 +1,11 @@
 /** Each criterion of a rubric counts toward a skill, once its grade is released. */
 
 import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
+import { gradeKey } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { activitiesIn, withActivities } from "#slices/activities/api.ts";
+import { selectScores } from "#slices/grading/api.ts";
 import {
   assignmentDeleted,
   assignmentPublished,
@@ -34,20 +36,30 @@ export const rubricEvidence = learningEvidence({
   ],
   async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<AssignmentsTables>(database);
-    const grades = await db
+    const leveled = await selectScores(db)
+      .where("student_id", "in", studentIds)
+      .where("course_id", "in", courseIds)
+      .where("levels", "is not", null)
+      .execute();
+    if (leveled.length === 0) return [];
+    // Scores are in the order of attempts, so the latest stays.
+    const latest = new Map(leveled.map((score) => [gradeKey(score.work_id, score.student_id), score]));
+    const rows = await db
       .selectFrom("grades")
       .innerJoin("submission_attempts as attempt", (join) =>
         join
           .onRef("attempt.submission_id", "=", "grades.submission_id")
           .onRef("attempt.attempt", "=", "grades.attempt"),
       )
-      .select(["student_id", "assignment_id", "levels", "rubric_version", "released_at", "received_at"])
+      .select(["student_id", "assignment_id", "grades.submission_id", "released_at", "received_at"])
       .select("grades.course_id")
       .where("grades.course_id", "in", courseIds)
       .where("student_id", "in", studentIds)
-      .where("levels", "is not", null)
       .execute();
-    if (grades.length === 0) return [];
+    const grades = rows.flatMap((row) => {
+      const score = latest.get(gradeKey(row.submission_id, row.student_id));
+      return score === undefined ? [] : { ...score, ...row };
+    });
     const levelsOf = await levelReader(db, grades);
     const settings = await db
       .selectFrom("assignment_grading")

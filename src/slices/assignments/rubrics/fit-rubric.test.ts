@@ -1,10 +1,9 @@
 /** Whatever another system allows in a rubric, the result keeps our rules. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { requireSound, toHundredths } from "#slices/grading/api.ts";
 import { CriterionInput } from "../grading/grading-schema.ts";
-import { toHundredths } from "../grading/points.ts";
 import { fitRubric } from "./fit-rubric.ts";
-import { requireSound } from "./rubric.ts";
 import { criteriaOf } from "./rubrics.ts";
 
 const criterion = (title: string, ...levels: [string, number][]) => ({

@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import { fromHundredths, toHundredths } from "#slices/grading/api.ts";
 import {
   type CriterionInput,
   criteriaMax,
@@ -11,7 +12,6 @@ import {
   rubricTextLengthMax,
   rubricTitleLengthMax,
 } from "../grading/grading-schema.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
 
 const texts = { title: z.string(), description: z.string() };
 /** Plain texts of any length, which may be empty. */

@@ -1,7 +1,7 @@
 /** Grades with a rubric that another slice keeps. */
+
+import { bestOf, type Choice, pointsOfChoices, toHundredths } from "#slices/grading/api.ts";
 import type { ChosenLevel, Rubric } from "../grading/grading-schema.ts";
-import { toHundredths } from "../grading/points.ts";
-import { bestOf, type Choice, pointsOfChoices } from "./rubric.ts";
 import { chosenLevels } from "./rubrics.ts";
 
 /** The share of the rubric's points, and the levels as they are now. Refuses unknown, missing and duplicate choices. */

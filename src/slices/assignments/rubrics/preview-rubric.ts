@@ -1,17 +1,15 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { scaleBetween, scaledGrade, scalesGradesField } from "../assignment/scale-grades.ts";
-import { countedHundredths } from "../deadlines/late-policy.ts";
-import { givenPoints } from "../grading/grade-writer.ts";
-import { fromHundredths } from "../grading/points.ts";
-import { nameView, withoutLateness } from "../grading/pseudonyms.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
+import { scaleBetween, scaledScore, scalesGradesField } from "../assignment/scale-grades.ts";
+import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
+import { nameView } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
-import { type GradesTable, operation } from "../tables.ts";
-import type { Move } from "./rubric.ts";
-import { moveGrade } from "./rubric.ts";
-import { choicesOf, rubricsInForce } from "./rubrics.ts";
+import { operation } from "../tables.ts";
+import { movedScore } from "./rubric-job.ts";
+import { rubricsInForce } from "./rubrics.ts";
 
 const RubricMove = z
   .object({
@@ -54,7 +52,7 @@ export const previewRubric = operation({
     })
     .meta({ id: "RubricPreview" }),
   policy: isStaffOfAssignment,
-  async handle({ input, found, db }) {
+  async handle({ input, found, db, slices, now }) {
     const { assignmentId } = input;
     const { next } = await rubricsInForce(db, assignmentId);
     if (next === null) throw new Refusal("not_found", "There is no proposed change to this rubric.");
@@ -64,18 +62,30 @@ export const previewRubric = operation({
       .selectFrom("grades")
       .selectAll()
       .where("assignment_id", "=", assignmentId)
-      .$if(earlierMax === hundredthsMax, (some) => some.where("rubric_version", "is not", null))
       .orderBy("submission_id")
       .orderBy("student_id")
       .execute();
-    const looked = rows.map((row) => {
-      const grade = scaled === null ? row : { ...row, ...scaledGrade(row, scaled) };
-      const move: Move =
-        row.rubric_version === null
-          ? { outcome: "stays", ...givenPoints(grade) }
-          : moveGrade(next.criteria, { choices: choicesOf(grade), ...givenPoints(grade) });
-      const hasMoved = move.hundredths !== null && move.hundredths !== row.raw_hundredths;
-      return { row, grade, move, outcome: hasMoved ? ("moves" as const) : move.outcome };
+    const gradeOf = await loadCountedGrades({ database: db, slices, now }, rows, "staff");
+    const looked = rows.flatMap((row) => {
+      const grade = gradeOf(row);
+      if (earlierMax === hundredthsMax && grade.scores.every((score) => score.rubric_version === null))
+        return [];
+      const given = grade.scores.map((score) =>
+        scaled === null ? score : scaledScore(score, scaled, hundredthsMax),
+      );
+      const moved = given.map((score) =>
+        score.rubric_version === null ? score : movedScore(score, next.row),
+      );
+      const after = moved.includes(null)
+        ? null
+        : grade.recount(
+            moved.filter((score) => score !== null),
+            hundredthsMax,
+          );
+      const isSame = after?.scored.every(({ hundredths }, at) => hundredths === grade.scored[at]?.hundredths);
+      const outcome =
+        after === null ? ("regrade" as const) : isSame ? ("stays" as const) : ("moves" as const);
+      return { row, outcome, before: pointsSeen(grade) ?? 0, after: after && pointsSeen(after) };
     });
     const changed = looked.flatMap(({ outcome, ...each }) =>
       outcome === "stays" ? [] : [{ ...each, outcome }],
@@ -88,26 +98,17 @@ export const previewRubric = operation({
       assignmentId,
       slice.map(({ row }) => row.student_id),
     );
-    const seen = (row: GradesTable) => (names.hidesNames ? withoutLateness(row) : row);
     const page = cutPage(
       slice,
       input.limit,
       ({ at }) => [at + 1],
-      ({ row, grade, move, outcome }) => ({
+      ({ row, outcome, before, after }) => ({
         submissionId: row.submission_id,
         studentId: names.idOf(row.student_id),
         studentName: names.nameOf(row.student_id),
         outcome,
-        pointsBefore: fromHundredths(seen(row).points_hundredths),
-        points:
-          move.hundredths === null
-            ? null
-            : fromHundredths(
-                countedHundredths(
-                  { ...seen(grade), raw_hundredths: move.hundredths },
-                  seen(row).late_percent,
-                ),
-              ),
+        pointsBefore: fromHundredths(before),
+        points: after === null ? null : fromHundredths(after),
         isReleased: row.released_at !== null,
       }),
     );
@@ -117,7 +118,7 @@ export const previewRubric = operation({
       pointsMax: fromHundredths(hundredthsMax),
       moves: changed.length - regrades,
       regrades,
-      stays: rows.length - changed.length,
+      stays: looked.length - changed.length,
       releasedMoves: changed.filter(({ row, outcome }) => outcome === "moves" && row.released_at !== null)
         .length,
       ...page,

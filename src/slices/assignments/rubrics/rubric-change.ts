@@ -2,12 +2,12 @@
 
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { setActivity } from "#slices/activities/api.ts";
+import { recordAllFacts, setActivity } from "#slices/activities/api.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
-import { fromHundredths } from "../grading/points.ts";
+import { bestOf, type Criterion, fromHundredths, requireSound, selectScores } from "#slices/grading/api.ts";
+import { highestPoints } from "../assignment/scale-grades.ts";
 import { assignmentIdField } from "../schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
-import { bestOf, type Criterion, requireSound } from "./rubric.ts";
 import { latestVersion, refuseWhileApplying, rubricsInForce, type StoredRubric } from "./rubrics.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -18,6 +18,8 @@ export interface RubricInput {
   /** The version of the rubric or proposal that was seen, 0 for none. */
   readonly seen: number;
   readonly takesPoints: boolean;
+  /** The points that it leaves to tests. */
+  readonly testHundredths?: number;
   readonly by: string;
   readonly now: number;
 }
@@ -39,9 +41,10 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRub
   const { assignment, criteria } = options;
   await requireRubricVersion(tx, assignment.id, options.seen);
   refuseWhileApplying(await rubricsInForce(tx, assignment.id));
-  const best = criteria.length === 0 ? assignment.points_max_hundredths : bestOf(criteria);
-  requireSound(criteria, options.takesPoints ? best : assignment.points_max_hundredths);
-  if (best < assignment.points_max_hundredths) await requireNoGradeByPointsAbove(tx, assignment.id, best);
+  const { testHundredths = 0 } = options;
+  const best = criteria.length === 0 ? assignment.points_max_hundredths : bestOf(criteria) + testHundredths;
+  requireSound(criteria, (options.takesPoints ? best : assignment.points_max_hundredths) - testHundredths);
+  if (best < assignment.points_max_hundredths) await requireNoGradeByPointsAbove(tx, assignment, best);
   const grades = await gradesByRubric(tx, assignment.id);
   // A new maximum changes what grades without the rubric are worth, too.
   const anyGrade = tx
@@ -93,34 +96,34 @@ export async function takePoints(
 ): Promise<void> {
   if (best === assignment.points_max_hundredths) return;
   await setActivity(tx, assignment.id, { points_max_hundredths: best, ...nextVersion(assignment, by, now) });
+  await recordAllFacts(tx, assignment.id);
 }
 
 /** The number of grades given with a rubric, including those of graders who haven't agreed yet. */
 async function gradesByRubric(tx: Db, assignmentId: string): Promise<number> {
-  let count = 0;
-  for (const table of ["grades", "provisional_grades"] as const) {
-    const { grades } = await tx
-      .selectFrom(table)
-      .select(({ fn }) => fn.countAll<number>().as("grades"))
-      .where("assignment_id", "=", assignmentId)
-      .where("rubric_version", "is not", null)
-      .executeTakeFirstOrThrow();
-    count += Number(grades);
-  }
-  return count;
+  const scores = await selectScores(tx)
+    .where("activity_id", "=", assignmentId)
+    .where("rubric_version", "is not", null)
+    .execute();
+  const provisional = await tx
+    .selectFrom("provisional_grades")
+    .select("submission_id")
+    .where("assignment_id", "=", assignmentId)
+    .where("rubric_version", "is not", null)
+    .execute();
+  return scores.length + provisional.length;
 }
 
-async function requireNoGradeByPointsAbove(tx: Db, assignmentId: string, best: number): Promise<void> {
-  const { highest } = await tx
-    .selectFrom("grades")
-    .select(({ fn }) => fn.max<number | null>("raw_hundredths").as("highest"))
-    .where("assignment_id", "=", assignmentId)
-    .where("rubric_version", "is", null)
-    .executeTakeFirstOrThrow();
-  if (highest !== null && Number(highest) > best)
+async function requireNoGradeByPointsAbove(
+  tx: Db,
+  assignment: AssignmentsTable,
+  best: number,
+): Promise<void> {
+  const highest = await highestPoints(tx, assignment, ({ byGrader }) => byGrader?.rubric_version == null);
+  if (highest > best)
     throw new Refusal(
       "points_below_grade",
-      `Someone already has ${fromHundredths(Number(highest))} points that were given without the rubric. Change that grade first.`,
+      `Someone already has ${fromHundredths(highest)} points that were given without the rubric. Change that grade first.`,
       { kind: "failed_precondition" },
     );
 }

@@ -4,15 +4,20 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import {
+  bestOf,
+  type Criterion,
+  moveGrade,
+  type Score,
+  scorePoints,
+  selectScores,
+  startOf,
+} from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
-import { countedHundredths } from "../deadlines/late-policy.ts";
-import { gradeChanged, rubricChanged } from "../events.ts";
-import { gradeFacts } from "../grading/grade-facts.ts";
-import { addChange, givenPoints } from "../grading/grade-writer.ts";
+import { rubricChanged } from "../events.ts";
+import { changeScores } from "../grading/change-scores.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
-import { recordWork } from "../submissions/facts.ts";
-import type { AssignmentsTables, GradesTable } from "../tables.ts";
-import { type Criterion, moveGrade } from "./rubric.ts";
+import type { AssignmentsTables } from "../tables.ts";
 import { retire, takePoints } from "./rubric-change.ts";
 import { choicesOf, storedRubric } from "./rubrics.ts";
 
@@ -35,10 +40,10 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
     const { criteria } = storedRubric(row);
     await write(({ tx }) => countFromZero(tx, input));
     let moved = 0;
-    let after: { submissionId: string; studentId: string } | null = null;
+    let after = "";
     for (;;) {
       signal.throwIfAborted();
-      const step: Moved = await write((context) => moveGrades(context, { ...input, criteria, after }));
+      const step: Moved = await write((context) => moveGrades(context, { ...input, rubric: row, after }));
       moved += step.moved;
       if (step.last === null) break;
       const { grades_done: done, grades: total } = await read((db) => rubricRow(db, input));
@@ -77,84 +82,54 @@ async function countFromZero(tx: Kysely<AssignmentsTables>, job: Input): Promise
 
 interface Moved {
   readonly moved: number;
-  readonly last: { readonly submissionId: string; readonly studentId: string } | null;
+  /** The last submission that is done, or null if there are no more. */
+  readonly last: string | null;
+}
+
+/** A score under another rubric. Null if it has to be graded again. */
+export function movedScore(
+  score: Score,
+  { criteria, version, points_max_hundredths }: RubricsTable,
+): Score | null {
+  const move = moveGrade(criteria, { choices: choicesOf(score), ...score });
+  if (move.hundredths === null) return null;
+  return {
+    ...score,
+    ...scorePoints(startOf(move), move.deductions?.applied ?? []),
+    hundredths_max: points_max_hundredths,
+    replaces_tests: bestOf(criteria) === points_max_hundredths,
+    rubric_version: version,
+  };
 }
 
 async function moveGrades(
-  { tx, now, newId, emit }: Step<AssignmentsTables>,
-  job: Input & {
-    readonly criteria: readonly Criterion[];
-    readonly after: { readonly submissionId: string; readonly studentId: string } | null;
-  },
+  step: Step<AssignmentsTables>,
+  job: Input & { readonly rubric: RubricsTable; readonly after: string },
 ): Promise<Moved> {
-  let select = tx
-    .selectFrom("grades")
-    .selectAll()
-    .where("assignment_id", "=", job.assignmentId)
-    .where("rubric_version", "<", job.version)
-    .orderBy("submission_id")
-    .orderBy("student_id")
-    .limit(stepMax);
-  const { after } = job;
-  if (after !== null)
-    select = select.where((each) =>
-      each.or([
-        each("submission_id", ">", after.submissionId),
-        each.and([each("submission_id", "=", after.submissionId), each("student_id", ">", after.studentId)]),
-      ]),
-    );
-  const rows = await select.execute();
-  let moved = 0;
-  for (const row of rows) {
-    const move = moveGrade(job.criteria, { choices: choicesOf(row), ...givenPoints(row) });
-    if (move.hundredths === null) continue;
-    const change: Partial<GradesTable> = { rubric_version: job.version, deductions: move.deductions };
-    if (move.outcome === "moves") {
-      moved += 1;
-      change.raw_hundredths = move.hundredths;
-      change.points_hundredths = countedHundredths(
-        { ...row, raw_hundredths: move.hundredths },
-        row.late_percent,
-      );
-      const grade = { ...row, ...change };
-      const reason = "The rubric was changed.";
-      await addChange(
-        { tx, now, by: job.by, newId },
-        { kind: "rubric", grade, from: row.points_hundredths, reason },
-      );
-      if (row.released_at !== null) emit(gradeChanged, await gradeFacts(tx, row));
-    }
-    await tx
-      .updateTable("grades")
-      .set(change)
-      .where("submission_id", "=", row.submission_id)
-      .where("student_id", "=", row.student_id)
-      .execute();
-  }
-  await recordWork(
-    tx,
-    job.assignmentId,
-    rows.map((row) => row.student_id),
+  const { tx } = step;
+  const outdated = selectScores(tx)
+    .where("activity_id", "=", job.assignmentId)
+    .where("rubric_version", "<", job.version);
+  const next = await outdated.where("work_id", ">", job.after).limit(stepMax).execute();
+  const last = next.at(-1)?.work_id ?? null;
+  // The limit can fall between the members of a group.
+  const rows = await outdated
+    .where("work_id", ">", job.after)
+    .where("work_id", "<=", last ?? "")
+    .execute();
+  const { points_max_hundredths: max } = await assignmentRow(tx, job.assignmentId);
+  const moved = await changeScores(
+    { ...step, by: job.by },
+    rows.flatMap((score) => movedScore(score, job.rubric) ?? []),
+    { kind: "rubric", reason: "The rubric was changed.", maxima: [max, job.rubric.points_max_hundredths] },
   );
-  // People who have the old grade open are told that it has changed.
-  const touched = [...new Set(rows.map((row) => row.submission_id))];
-  if (touched.length > 0)
-    await tx
-      .updateTable("submissions")
-      .set((each) => ({ version: each("version", "+", 1), updated_by: job.by, updated_at: now }))
-      .where("id", "in", touched)
-      .execute();
   await tx
     .updateTable("rubrics")
     .set((each) => ({ grades_done: each("grades_done", "+", rows.length) }))
     .where("assignment_id", "=", job.assignmentId)
     .where("version", "=", job.version)
     .execute();
-  const last = rows.at(-1);
-  return {
-    moved,
-    last: last === undefined ? null : { submissionId: last.submission_id, studentId: last.student_id },
-  };
+  return { moved, last };
 }
 
 /** Moves the grades of two graders in the same way. They have no history of their own. */

@@ -3,12 +3,12 @@
 import type { Kysely } from "kysely";
 import { cleanLine } from "#base/folding.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import type { Choice, Criterion } from "#slices/grading/api.ts";
+import { bestOf, fromHundredths, toHundredths } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { ChosenLevel, CriterionInput, Rubric } from "../grading/grading-schema.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import type { Choice, Criterion } from "./rubric.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -110,6 +110,7 @@ export async function rubricOf(db: Db, { row, criteria }: StoredRubric): Promise
       levels: levels.map(({ hundredths, ...level }) => ({ ...level, points: fromHundredths(hundredths) })),
     })),
     pointsMax: fromHundredths(row.points_max_hundredths),
+    testPoints: criteria.length === 0 ? 0 : fromHundredths(row.points_max_hundredths - bestOf(criteria)),
     grades: row.grades,
     gradesDone: row.grades_done,
     madeBy: { personId: row.made_by, name: people.get(row.made_by)?.name ?? "" },

@@ -2,10 +2,12 @@ import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { toHundredths } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { CriterionInput, criteriaMax, Rubric } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
+import { pointsField } from "../submissions/submission-schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { putRubric } from "./rubric-change.ts";
 import { criteriaOf, rubricOf, rubricsInForce } from "./rubrics.ts";
@@ -22,6 +24,9 @@ const RubricChange = z.strictObject({
   version: rubricVersionField,
   criteria: z.array(CriterionInput).max(criteriaMax).meta({ description: "Empty to remove the rubric." }),
   takesPoints: takesPointsField,
+  testPoints: pointsField.default(0).meta({
+    description: "The points that are left to automatic tests. The rubric's points are added to their score.",
+  }),
 });
 export const rubricField = RubricChange.optional().meta({
   description: "A rubric to save in the same step, as with `setRubric`.",
@@ -60,7 +65,16 @@ async function saveRubric(
   const known = [...(current?.criteria ?? []), ...(next?.criteria ?? [])];
   const criteria = criteriaOf(input.criteria, merged(known), newId);
   const { version: seen, takesPoints } = input;
-  return putRubric(tx, { assignment, criteria, seen, takesPoints, by: changedBy(actor), now });
+  const testHundredths = toHundredths(input.testPoints);
+  return putRubric(tx, {
+    assignment,
+    criteria,
+    seen,
+    takesPoints,
+    testHundredths,
+    by: changedBy(actor),
+    now,
+  });
 }
 
 /** Saves the rubric that came with an assignment's settings, if any. Returns the assignment as it is then. */

@@ -21,21 +21,15 @@ export interface CountedWork {
   readonly receivedAt: number;
   /** It was withdrawn and nothing has replaced it. */
   readonly isWithdrawn: boolean;
-  /** Whether they took part in its latest attempt, and have no grade for that. */
+  /** Whether they took part in its latest attempt, and have no grade for that or a chosen one. */
   readonly isToGrade: boolean;
-  /** `receivedAt` is that of the attempt that it's for. */
-  readonly grade: (Pick<GradesTable, (typeof gradeColumns)[number]> & { readonly receivedAt: number }) | null;
+  /** The number of the submission's latest attempt, and of the one that staff have chosen. */
+  readonly attempt: number;
+  readonly chosenAttempt: number | null;
+  readonly grade: Pick<GradesTable, (typeof gradeColumns)[number]> | null;
 }
 
-const gradeColumns = [
-  "points_hundredths",
-  "raw_hundredths",
-  "on_time_hundredths",
-  "late_waived",
-  "graded_at",
-  "graded_by",
-  "released_at",
-] as const;
+const gradeColumns = ["graded_at", "graded_by", "released_at"] as const;
 
 interface WorkQuestion {
   readonly assignments: readonly string[];
@@ -99,6 +93,7 @@ export async function partsOf(
       "submissions.group_id as groupId",
       "submissions.withdrawn_at as withdrawnAt",
       "submissions.attempt as attempt",
+      "submissions.chosen_attempt as chosenAttempt",
       "submission_attempts.received_at as receivedAt",
     ]);
   const courseIds =
@@ -158,6 +153,8 @@ export async function partsOf(
     groupId,
     withdrawnAt,
     attempt,
+    chosenAttempt,
+    receivedAt: _,
     ...grade
   } of grades) {
     const row = {
@@ -167,14 +164,15 @@ export async function partsOf(
       groupId,
       withdrawnAt,
       attempt,
+      chosenAttempt,
       receivedAt: gradedReceivedAt,
     };
     const key = gradeKey(row.submissionId, row.studentId);
     const known = work.get(key);
     work.set(key, {
       ...(known ?? ungradedPart(row)),
-      isToGrade: known?.isToGrade === true && gradedAttempt < row.attempt,
-      grade: { ...grade, receivedAt: gradedReceivedAt },
+      isToGrade: known?.isToGrade === true && gradedAttempt < attempt && chosenAttempt === null,
+      grade: grade,
     });
   }
   return Map.groupBy(work.values(), (part) => gradeKey(part.assignmentId, part.studentId));

@@ -2,6 +2,8 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { teaches } from "#slices/courses/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
+import { attemptForGraders } from "../grading/counted-grades.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { seesSubmission } from "../policy.ts";
 import { operation } from "../tables.ts";
@@ -17,23 +19,30 @@ export const downloadSubmission = operation({
   returns: "blob",
   input: z.strictObject({
     submissionId: submissionIdField,
-    attempt: z.int().min(1).optional().meta({ description: "The attempt. Default: the latest." }),
+    attempt: z
+      .int()
+      .min(1)
+      .optional()
+      .meta({
+        description: "The attempt. Default: the latest, or for graders the one that `getSubmission` returns.",
+      }),
     place: z.int().min(1).default(1).meta({ description: "The number of the file, starting at 1." }),
   }),
   output: FileReference,
   policy: seesSubmission,
-  async handle({ input, found: { row: work, access }, actor, db }) {
+  async handle({ input, found: { row: work, access }, actor, db, slices, now }) {
     const names = await nameView(db, work.assignment_id, [work.student_id]);
     const { ownsAttempt } = await loadParticipation(db, [work.id]);
     const isOwn = (attempt: number) =>
       actor.kind === "person" && ownsAttempt(actor.personId, { submission_id: work.id, attempt });
     const attempts = await attemptRows.list(db, { submission_id: work.id });
     const readable = attempts.filter(({ attempt }) => teaches(access) || isOwn(attempt));
-    // Graders who don't see names don't know how many attempts there are, and always get the latest.
-    const row =
-      input.attempt === undefined || (teaches(access) && names.hidesNames && !isOwn(input.attempt))
-        ? readable.at(-1)
-        : readable.find(({ attempt }) => attempt === input.attempt);
+    const assignment = await assignmentRow(db, work.assignment_id);
+    const wanted =
+      teaches(access) && !isOwn(input.attempt ?? work.attempt)
+        ? await attemptForGraders({ database: db, slices, now }, assignment, work, input.attempt)
+        : input.attempt;
+    const row = readable.findLast(({ attempt }) => attempt === (wanted ?? attempt));
     if (row === undefined)
       throw new Refusal(
         "not_found",

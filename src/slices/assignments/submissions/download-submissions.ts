@@ -1,6 +1,5 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
-import { batchesOf } from "#base/batches.ts";
 import { exactTime } from "#base/time.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -10,19 +9,13 @@ import { attachmentsOf } from "../attachments/attachments.ts";
 import { hiddenNames, openNames, pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
-import {
-  type AssignmentsTable,
-  type AssignmentsTables,
-  operation,
-  type SubmissionAttemptsTable,
-} from "../tables.ts";
+import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { safeName, uniqueNames } from "./archive-names.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { submissionListFields } from "./list-submissions.ts";
 import { listedStudents, submissionListPage } from "./submission-list.ts";
+import { attemptsForGraders } from "./work.ts";
 
-/** Submissions per query. */
-const perQuery = 500;
 const columns = [
   "folder",
   "student",
@@ -37,7 +30,7 @@ const columns = [
   "sha256",
 ];
 
-/** Returns all files of the latest attempts as an archive, with a folder for each student and a list. */
+/** Returns all files of the attempts that graders get as an archive, with a folder for each student and a list. */
 export const downloadSubmissions = operation({
   name: "assignments.downloadSubmissions",
   summary:
@@ -52,7 +45,8 @@ export const downloadSubmissions = operation({
     const key = await pseudonymKeyOf(db, assignment.id);
     const names = key === null ? openNames(new Map()) : hiddenNames(key);
     const { filter, sort, search } = input;
-    const entries = await submissionListPage({ database: db, slices }, assignment, {
+    const looking = { database: db, slices, now };
+    const entries = await submissionListPage(looking, assignment, {
       filter,
       sort,
       search,
@@ -61,9 +55,16 @@ export const downloadSubmissions = operation({
       limit: null,
       onlyWork: true,
     });
-    const attempts = await latestAttempts(
-      db,
-      entries.flatMap(({ line }) => line.submissionId ?? []),
+    const works = await db
+      .selectFrom("submissions")
+      .selectAll()
+      .where("assignment_id", "=", assignment.id)
+      .execute();
+    const listed = new Set(entries.map(({ line }) => line.submissionId));
+    const attempts = await attemptsForGraders(
+      looking,
+      assignment,
+      works.filter(({ id }) => listed.has(id)),
     );
     const files = await filesOfAttempts(db, [...attempts.values()]);
     const people = await peopleByIds(
@@ -142,26 +143,4 @@ async function descriptionEntries(
       modifiedAt: addedAt,
     })),
   ];
-}
-
-/** The latest attempt of each submission, by the submission's id. */
-async function latestAttempts(
-  db: Kysely<AssignmentsTables>,
-  submissionIds: readonly string[],
-): Promise<ReadonlyMap<string, SubmissionAttemptsTable>> {
-  const attempts = new Map<string, SubmissionAttemptsTable>();
-  for (const batch of batchesOf(submissionIds, perQuery)) {
-    const rows = await db
-      .selectFrom("submissions")
-      .innerJoin("submission_attempts", (join) =>
-        join
-          .onRef("submission_attempts.submission_id", "=", "submissions.id")
-          .onRef("submission_attempts.attempt", "=", "submissions.attempt"),
-      )
-      .selectAll("submission_attempts")
-      .where("submissions.id", "in", batch)
-      .execute();
-    for (const row of rows) attempts.set(row.submission_id, row);
-  }
-  return attempts;
 }

@@ -3,35 +3,62 @@
 import { gradeKey } from "#contributions/grades.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { FactSource, Facts } from "#slices/activities/api.ts";
+import type { ActivityRow, FactSource, Facts } from "#slices/activities/api.ts";
 import { recordFacts } from "#slices/activities/api.ts";
+import { scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import type { CountedWork } from "./belonging.ts";
 import { workThatCounts } from "./belonging.ts";
+import { loadParticipation } from "./own-attempts.ts";
 
-/** The facts of the submission that counts for a student. */
-export function factsOfWork({
-  isWithdrawn,
-  isToGrade,
-  receivedAt,
-  groupId,
-  grade,
-}: CountedWork): Partial<Facts> {
-  return {
-    is_started: true,
-    ...(!isWithdrawn && { is_submitted: true, submitted_at: receivedAt, group_id: groupId }),
-    to_grade: Number(isToGrade),
-    ...(grade && {
-      hundredths: grade.points_hundredths,
-      graded_at: grade.graded_at,
-      graded_by: grade.graded_by,
-      released_at: grade.released_at,
-    }),
+/** Returns a function that gives the facts of each of `works`, which are submissions for one assignment that count for a student. */
+export async function loadFactsOfWork(
+  database: Database,
+  assignment: ActivityRow,
+  works: readonly CountedWork[],
+) {
+  // A first attempt without a grade needs neither query, and a whole class sends those together.
+  const graded = works.filter(({ grade }) => grade !== null);
+  const scores = await scoresOfWork(
+    database,
+    graded.map(({ submissionId }) => submissionId),
+    graded.map(({ studentId }) => studentId),
+  );
+  const scoresOf = Map.groupBy(scores, (each) => gradeKey(each.work_id, each.student_id));
+  const { countableAttempts } = await loadParticipation(
+    tablesOf(database),
+    works.flatMap(({ attempt, submissionId }) => (attempt > 1 ? submissionId : [])),
+  );
+  return (work: CountedWork): Partial<Facts> => {
+    const { submissionId, studentId, isWithdrawn, receivedAt, grade } = work;
+    const own = scoresOf.get(gradeKey(submissionId, studentId)) ?? [];
+    const scored = scoredAttempts(own, assignment.points_max_hundredths);
+    const attempts = (
+      work.attempt > 1 ? countableAttempts(studentId, submissionId) : [{ attempt: 1, receivedAt }]
+    )
+      .map(({ attempt, receivedAt: submittedAt }) => ({
+        attempt,
+        submittedAt,
+        hundredths: scored.find((each) => each.attempt === attempt)?.hundredths ?? null,
+        ...(own.some((each) => each.attempt === attempt && each.waives_lateness) && { isWaived: true }),
+        ...(attempt === work.chosenAttempt && { isChosen: true }),
+      }))
+      .filter(({ hundredths }) => !isWithdrawn || hundredths !== null);
+    const isPlain = work.attempt === 1 && !attempts.some((each) => each.isWaived || each.isChosen);
+    const hundredths = scored.at(-1)?.hundredths;
+    return {
+      is_started: true,
+      ...(!isWithdrawn && { is_submitted: true, submitted_at: receivedAt, group_id: work.groupId }),
+      to_grade: Number(work.isToGrade),
+      ...(hundredths !== undefined && { hundredths, ...grade }),
+      attempts: isPlain ? null : attempts,
+    };
   };
 }
 
 /** A draft counts unless it's empty. */
-export const assignmentFacts: FactSource = async (database, { id }, ownerIds) => {
+export const assignmentFacts: FactSource = async (database, activity, ownerIds) => {
+  const { id } = activity;
   const db = tablesOf<AssignmentsTables>(database);
   const ownersIn = (table: "submission_drafts" | "submission_draft_files") =>
     db
@@ -45,6 +72,7 @@ export const assignmentFacts: FactSource = async (database, { id }, ownerIds) =>
   ];
   const drafting = new Set(drafts.map((row) => row.owner_key));
   const counted = await workThatCounts(db, { assignments: [id], studentIds: ownerIds });
+  const factsOfWork = await loadFactsOfWork(db, activity, [...counted.values()]);
   return ownerIds.map((ownerId) => {
     const work = counted.get(gradeKey(id, ownerId));
     return [ownerId, { ...(work && factsOfWork(work)), is_in_progress: drafting.has(ownerId) }];

@@ -6,15 +6,13 @@ import type { Asking } from "#contributions/subject.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Standing } from "#slices/activities/api.ts";
-import { ownStandings } from "#slices/activities/api.ts";
+import { lateCostOf, ownReader, ownStandings } from "#slices/activities/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
-import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
-import { latePercentAt } from "../deadlines/late-now.ts";
-import { afterLateDays } from "../deadlines/late-work.ts";
 import { draftOf } from "../drafts/drafts.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
+import { loadShownGrades } from "../grading/shown-grades.ts";
 import { submitsAssignment } from "../policy.ts";
 import { regradeRequestsForStudent } from "../regrade-requests/regrade-request.ts";
 import { mayRequestRegrade } from "../regrade-requests/regrade-rules.ts";
@@ -71,8 +69,7 @@ export const getMySubmission = operation({
         ? undefined
         : await db.selectFrom("submissions").selectAll().where("id", "=", submissionId).executeTakeFirst();
     return {
-      submission:
-        row === undefined ? null : await mySubmissionOf(db, submitter, row, { personId, now, standing }),
+      submission: row === undefined ? null : await mySubmissionOf(db, submitter, row, asking),
       // Instructors only see work once it's submitted.
       draft: isLookedAs(actor)
         ? { text: "", files: [], version: 0, savedAt: null }
@@ -91,8 +88,10 @@ async function mySubmissionOf(
   db: Kysely<AssignmentsTables>,
   { assignment }: Pick<SubmissionContext, "assignment">,
   row: SubmissionsTable,
-  { personId, now, standing }: { readonly personId: string; readonly now: Time; readonly standing: Standing },
+  asking: Asking,
 ): Promise<MySubmission> {
+  const { actor, now } = asking;
+  const { personId } = personOf(actor);
   const attempts = (await ownAttempts(db, personId, [row.id])).toReversed();
   const { dueAt } = await datesOfWork(db, assignment, row);
   const files = await filesOfAttempts(db, attempts);
@@ -104,7 +103,7 @@ async function mySubmissionOf(
     .where("released_at", "is not", null)
     .executeTakeFirst();
   const people = await peopleByIds(db, [row.student_id, ...attempts.map(({ submitted_by }) => submitted_by)]);
-  const lookups = await gradeLookups(db, grade === undefined ? [] : [grade]);
+  const gradeOf = await loadShownGrades(asking, grade === undefined ? [] : [grade], ownReader(actor));
   return {
     submissionId: row.id,
     assignmentId: assignment.id,
@@ -125,10 +124,7 @@ async function mySubmissionOf(
         receipt: each.receipt_text,
       };
     }),
-    grade:
-      grade === undefined
-        ? null
-        : gradeOf(afterLateDays(grade, standing), assignment.points_max_hundredths, lookups),
+    grade: gradeOf(grade),
     ...(await myRegradeRequests(db, { assignment, submissionId: row.id, personId, grade, now })),
   };
 }
@@ -186,13 +182,15 @@ async function termsOf(
     submit(state, allowance);
   });
   const isOfOthers = row !== undefined && row.withdrawn_at === null && row.id !== countedId;
+  const lateCost = await lateCostOf(asking, assignment, dates.dueAt);
   const people = await peopleByIds(db, [...owner.memberIds]);
   return {
     ...dates,
     isOwnDate: isExtended(submitter),
     attemptsUsed: allowance.used,
     window: windowAt(dates, now),
-    latePercentNow: (await latePercentAt(asking, submitter)) ?? 0,
+    latePercentNow: lateCost?.latePercent ?? 0,
+    lateCost,
     lateDays: standing.lateDays && { available: standing.lateDays.available, spent: standing.lateDays.spent },
     maySubmit: whyNot === null,
     whyNot: whyNot !== null && isOfOthers ? joinedLater : whyNot,

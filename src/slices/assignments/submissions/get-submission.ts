@@ -1,12 +1,24 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { percentForDays } from "#shared/grade-totals/work-grade.ts";
+import {
+  isOverriddenField,
+  latePolicyOf,
+  loadIsOverridden,
+  startedDaysLate,
+} from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
+import { fromHundredths, shownDeductions } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
-import { shownDeductions } from "../deductions/deducted.ts";
+import {
+  attemptForGraders,
+  type CountedGrade,
+  loadCountedGrades,
+  placeOfWork,
+} from "../grading/counted-grades.ts";
 import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
-import { latenessOf } from "../grading/grade-writer.ts";
 import {
   FeedbackFile,
   GradingSettings,
@@ -15,7 +27,6 @@ import {
   Rubric,
 } from "../grading/grading-schema.ts";
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
-import { fromHundredths } from "../grading/points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
@@ -23,9 +34,10 @@ import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.t
 import { currentRubric, levelReader, rubricOf } from "../rubrics/rubrics.ts";
 import { Assignment } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { attemptRows } from "./attempts.ts";
 import { submissionListFields } from "./list-submissions.ts";
 import { listedStudents, neighboursOf, nextMatching } from "./submission-list.ts";
-import { SubmittedWork, submissionIdField } from "./submission-schema.ts";
+import { attemptToGradeField, SubmittedWork, submissionIdField } from "./submission-schema.ts";
 import { countedMembers } from "./take-part.ts";
 import { workOf } from "./work.ts";
 
@@ -35,7 +47,11 @@ export const getSubmission = operation({
   summary:
     "Returns a submission for grading, with the rubric, its grades, and the previous and next submissions in the list.",
   kind: "read",
-  input: z.strictObject({ submissionId: submissionIdField, ...submissionListFields }),
+  input: z.strictObject({
+    submissionId: submissionIdField,
+    ...submissionListFields,
+    attempt: attemptToGradeField,
+  }),
   output: z
     .object({
       assignment: Assignment,
@@ -46,7 +62,10 @@ export const getSubmission = operation({
       isWithdrawn: z.boolean(),
       latePercent: z
         .int()
-        .meta({ description: "The percentage deducted for being late, by the current dates." }),
+        .meta({ description: "The late deduction for this attempt after late days, unless it's waived." }),
+      lateDays: z
+        .int()
+        .meta({ description: "The late days that this attempt takes, unless its deduction is waived." }),
       memberPoints: z
         .array(z.object({ studentId: z.string(), name: z.string(), points: z.number().nullable() }))
         .meta({
@@ -93,41 +112,46 @@ export const getSubmission = operation({
       db,
       provisionalGrades.map((provisional) => provisional.grader_id),
     );
-    const members = await countedMembers(db, row);
+    const school = { database: db, slices, now };
+    const attempt = await attemptForGraders(school, assignment, row, input.attempt);
+    const [made] = await attemptRows.list(db, { submission_id: row.id, attempt });
+    if (made === undefined) throw new Refusal("not_found", "This submission has no such attempt.");
+    const members = await countedMembers(db, row, attempt);
     const names = await nameView(db, assignment.id, members);
-    const memberGrades = await db
-      .selectFrom("grades")
-      .select(["student_id", "raw_hundredths", "attempt"])
-      .where("submission_id", "=", row.id)
-      .execute();
+    const places = members.map((student_id) => ({ ...placeOfWork(row), student_id }));
+    const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
     const regradeRequests = await db
       .selectFrom("regrade_requests")
       .selectAll()
       .where("submission_id", "=", row.id)
       .orderBy("id", "desc")
       .execute();
-    const [work] = await workOf(db, assignment, [row]);
+    const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
-    const school = { database: db, slices };
     const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
     const options = { filter: input.filter, sort: input.sort, search: input.search, among };
-    const needsGrade =
-      settings.workflow === "single" && !memberGrades.some(({ attempt }) => attempt === row.attempt);
+    const isGraded =
+      row.chosen_attempt !== null ||
+      memberGrades.some((grade) => grade.scored.at(-1)?.attempt === row.attempt);
+    const needsGrade = settings.workflow === "single" && !isGraded;
     const queue = queueOf({ needsGrade, hasRequest: regradeRequests.some(({ state }) => state === "open") });
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
       grading: await gradingSettingsOf(db, settings),
       rubric: rubric === null ? null : await rubricOf(db, rubric),
       work: present(work, "one row makes one submission"),
-      isOverridden: await loadIsOverridden({ ...school, now }, assignment.id, members),
+      isOverridden: await loadIsOverridden(school, assignment.id, members),
       isWithdrawn: row.withdrawn_at !== null,
-      latePercent: names.hidesNames ? 0 : (await latenessOf(db, assignment, row)).percent,
+      ...latenessOf(names.hidesNames ? undefined : memberGrades[0], {
+        receivedAt: made.received_at,
+        timeZone,
+      }),
       memberPoints:
         row.group_id === null || names.hidesNames
           ? []
-          : members.map((studentId) => {
-              const grade = memberGrades.find((each) => each.student_id === studentId);
-              const raw = grade === undefined ? null : grade.raw_hundredths;
+          : members.map((studentId, at) => {
+              const { scored = [], shown } = memberGrades[at] ?? {};
+              const raw = (scored.find((each) => each.attempt === attempt) ?? shown)?.hundredths ?? null;
               return {
                 studentId: names.idOf(studentId),
                 name: names.nameOf(studentId),
@@ -149,7 +173,7 @@ export const getSubmission = operation({
             deductions: provisional.deductions,
           }),
         })),
-      gradesGiven: provisionalGrades.filter((provisional) => provisional.attempt === row.attempt).length,
+      gradesGiven: provisionalGrades.filter((provisional) => provisional.attempt === attempt).length,
       feedbackFiles: (await feedbackFiles.list(db, { submission_id: row.id })).map(feedbackFileOf),
       regradeRequests: await regradeRequestsForGraders(db, regradeRequests),
       ...(await neighboursOf(school, assignment, row.id, options)),
@@ -158,6 +182,19 @@ export const getSubmission = operation({
     };
   },
 });
+
+/** What lateness costs an attempt if the grader doesn't waive it. For a group, that's for its first member. */
+function latenessOf(
+  grade: CountedGrade | undefined,
+  when: { readonly receivedAt: number; readonly timeZone: string },
+) {
+  if (!grade?.standing) return { latePercent: 0, lateDays: 0 };
+  const policy = latePolicyOf(grade.assignment);
+  const daysLate = startedDaysLate({ ...when, dueAt: grade.standing.lateAfter });
+  const available = Math.min(daysLate, grade.standing.lateDays?.available ?? 0);
+  const latePercent = percentForDays(policy, daysLate - available);
+  return { latePercent, lateDays: latePercent < percentForDays(policy, daysLate) ? available : 0 };
+}
 
 function queueOf(work: { readonly needsGrade: boolean; readonly hasRequest: boolean }) {
   if (work.hasRequest) return "regrade_request" as const;

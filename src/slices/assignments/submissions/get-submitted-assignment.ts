@@ -17,7 +17,7 @@ export const getSubmittedAssignment = operation({
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: SubmittedAssignment,
   policy: isStaffOfAssignment,
-  async handle({ input, found: { row: assignment, courseId, access }, db, now }) {
+  async handle({ input, found: { row: assignment, courseId, access }, db, now, slices }) {
     const select = db
       .selectFrom("submissions")
       .selectAll()
@@ -26,7 +26,7 @@ export const getSubmittedAssignment = operation({
       .where(isAmong("student_id", await visibleStudents(db, { courseId, access })));
     const page = await pageById(select, input, "oldest first");
     const timeZone = await courseTimeZone(db, assignment.course_id);
-    const work = await workOf(db, assignment, page.items);
+    const work = await workOf({ database: db, slices, now }, assignment, page.items);
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
       blobs: Object.fromEntries(work.map((each) => [each.studentId, each])),

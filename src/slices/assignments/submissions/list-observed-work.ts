@@ -11,9 +11,10 @@ import {
   withoutDraft,
 } from "#slices/activities/api.ts";
 import { courseIdField, loadAssigned, loadCourseAccess, teaches } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { observesStudentInCourse } from "#slices/observers/api.ts";
-import { gradeLookups, gradeOf, myStateOf } from "../assignment/assignments.ts";
-import { fromHundredths } from "../grading/points.ts";
+import { myStateOf } from "../assignment/assignments.ts";
+import { loadShownGrades } from "../grading/shown-grades.ts";
 import { assignmentSubject } from "../subjects.ts";
 import { type AssignmentsTables, type GradesTable, operation } from "../tables.ts";
 import { workThatCounts } from "./belonging.ts";
@@ -57,13 +58,12 @@ export const listObservedWork = operation({
       studentId,
       assignmentIds: page.items.map(({ id }) => id),
     });
-    const lookups = await gradeLookups(db, [...grades.values()]);
+    const gradeOf = await loadShownGrades({ database: db, slices, now }, [...grades.values()], "own");
     return {
       nextCursor: page.nextCursor,
       items: page.items.flatMap(({ id, title, points_max_hundredths }) => {
         const state = myStateOf(withoutDraft(standings({ id }, studentId)));
         if (state === null) return [];
-        const grade = grades.get(id);
         const { hasDraft: _, ...shown } = state;
         return [
           {
@@ -71,8 +71,7 @@ export const listObservedWork = operation({
             title,
             pointsMax: fromHundredths(points_max_hundredths),
             ...shown,
-
-            grade: grade === undefined ? null : gradeOf(grade, points_max_hundredths, lookups),
+            grade: gradeOf(grades.get(id)),
           },
         ];
       }),

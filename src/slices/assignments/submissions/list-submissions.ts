@@ -55,9 +55,13 @@ export const listSubmissions = operation({
     const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
     const options = { filter, sort, search, among };
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
-    const { of, ...counts } = await submissionListCounts({ database: db, slices }, assignment, among);
+    const { of, ...counts } = await submissionListCounts({ database: db, slices, now }, assignment, among);
     const page = cutPage(
-      await submissionListPage({ database: db, slices }, assignment, { ...options, after, limit: limit + 1 }),
+      await submissionListPage({ database: db, slices, now }, assignment, {
+        ...options,
+        after,
+        limit: limit + 1,
+      }),
       limit,
       ({ place }) => place,
       ({ line }) => line,
@@ -68,7 +72,7 @@ export const listSubmissions = operation({
       hidesNames: (await pseudonymKeyOf(db, assignment.id)) !== null,
       counts,
       matching:
-        search === "" ? of(filter) : await countMatching({ database: db, slices }, assignment, options),
+        search === "" ? of(filter) : await countMatching({ database: db, slices, now }, assignment, options),
       ...page,
     };
   },

@@ -10,6 +10,11 @@ export interface Participation {
   ownsAttempt(personId: string, attempt: Pick<SubmissionAttemptsTable, "submission_id" | "attempt">): boolean;
   /** A feedback file is about the attempt that was the latest when the file was added. */
   ownsFeedback(personId: string, file: Pick<FeedbackFilesTable, "submission_id" | "added_at">): boolean;
+  /** Their attempts that weren't withdrawn, oldest first. */
+  countableAttempts(
+    personId: string,
+    submissionId: string,
+  ): { readonly attempt: number; readonly receivedAt: number }[];
 }
 
 /** A member of the group at that time, or the student who submitted alone. */
@@ -46,6 +51,7 @@ export async function loadParticipation(
             "made.submission_id as submissionId",
             "made.attempt as attempt",
             "made.received_at as receivedAt",
+            "made.withdrawn_at as withdrawnAt",
             participant.as("studentId"),
           ])
           .execute();
@@ -56,6 +62,10 @@ export async function loadParticipation(
     );
   return {
     ownsAttempt,
+    countableAttempts: (personId, submissionId) =>
+      (bySubmission.get(submissionId) ?? []).filter(
+        (row) => row.studentId === personId && row.withdrawnAt === null,
+      ),
     ownsFeedback(personId, { submission_id, added_at }) {
       const latest = bySubmission.get(submission_id)?.findLast(({ receivedAt }) => receivedAt <= added_at);
       return ownsAttempt(personId, { submission_id, attempt: latest?.attempt ?? 1 });

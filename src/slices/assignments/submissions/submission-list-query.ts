@@ -34,7 +34,6 @@ export interface SubmissionListRow {
   /** How many of the two graders have graded the latest attempt. */
   readonly grades_given: number;
   readonly gradeAttempt: number | null;
-  readonly hundredths: number | null;
   readonly releasedAt: number | null;
 }
 
@@ -171,9 +170,11 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
         .whereRef("provisional.submission_id", "=", "work.id")
         .whereRef("provisional.attempt", "=", "work.attempt")
         .as("grades_given"),
-      "grade.attempt as gradeAttempt",
-      unlessHidden(sql<number | null>`"grade"."points_hundredths"`, sql`"grade"."raw_hundredths"`).as(
-        "hundredths",
+      // Once staff have chosen an attempt, later ones need no grade.
+      sql<
+        number | null
+      >`case when "work"."chosen_attempt" is null or "grade"."attempt" is null then "grade"."attempt" else "work"."attempt" end`.as(
+        "gradeAttempt",
       ),
       "grade.released_at as releasedAt",
     ])
@@ -226,7 +227,6 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
         sql<number>`1`.as("members"),
         sql<number>`0`.as("grades_given"),
         sql<number | null>`null`.as("gradeAttempt"),
-        sql<number | null>`null`.as("hundredths"),
         sql<number | null>`null`.as("releasedAt"),
       ])
       .$castTo<SubmissionListRow>()

@@ -2,11 +2,12 @@
 
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { foldText } from "#base/folding.ts";
-import type { School } from "#contributions/subject.ts";
+import type { Looking } from "#contributions/subject.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
-import { fromHundredths } from "../grading/points.ts";
+import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { type NameView, nameView, pseudonymKeyOf, pseudonymOf } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { type StatedRow, submissionListLines } from "./submission-list-query.ts";
@@ -21,7 +22,7 @@ import type {
 type Db = Kysely<AssignmentsTables>;
 
 /** The slices are for the gradebook, whose cells settle work that was never submitted. */
-type ListSource = School & { readonly database: Db };
+type ListSource = Looking & { readonly database: Db };
 
 /** Which rows to return, and in which order. */
 export interface SubmissionListOptions {
@@ -147,7 +148,7 @@ export async function submissionListPage(
   if (after !== null) select = beyond(select, after);
   select = inOrder(select);
   const rows = await (limit === null ? select : select.limit(limit)).execute();
-  return placed(school.database, assignment, rows);
+  return placed(school, assignment, rows);
 }
 
 /** The number of matching rows. */
@@ -240,12 +241,13 @@ async function namedLines(
   const db = evenInView(school.database);
   const key = await pseudonymKeyOf(db, assignment.id);
   const names = key === null ? namesQuery(db) : pseudonymsQuery(db, await everybodysIds(db, assignment), key);
+  const sortKey = sort === "points" ? await pointsKey(school, assignment) : sortKeys[sort];
   const named = db
     .selectFrom((await submissionListLines(school, assignment, { hidesNames: key !== null })).as("stated"))
     .leftJoin(names.as("names"), "names.personId", "stated.studentId")
     .selectAll("stated")
     .select([
-      sortKeys[sort].as("sortKey"),
+      sortKey.as("sortKey"),
       sql<string>`coalesce("names"."nameKey", '')`.as("nameKey"),
       sql<string>`coalesce("names"."searchKey", '')`.as("searchKey"),
       sql<string>`coalesce("stated"."submissionId", "names"."shownId", '')`.as("lineKey"),
@@ -261,9 +263,32 @@ const sortKeys = {
     sql` `,
   )} end`,
   received: sql<number>`coalesce("stated"."receivedAt", ${last})`,
-  // Highest first, ungraded last.
-  points: sql<number>`coalesce(-"stated"."hundredths", ${last})`,
-} as const satisfies Record<SubmissionListSort, unknown>;
+} as const;
+
+/** The points of the graded submissions of an assignment, or of those with these ids, by submission. */
+async function pointsOfWork(school: ListSource, assignment: AssignmentsTable, ids?: readonly string[]) {
+  const places = await school.database
+    .selectFrom("grades")
+    .innerJoin("submissions as work", (join) =>
+      join.onRef("work.id", "=", "grades.submission_id").onRef("work.student_id", "=", "grades.student_id"),
+    )
+    .select(["grades.assignment_id", "grades.submission_id", "grades.student_id"])
+    .where("grades.assignment_id", "=", assignment.id)
+    .$if(ids !== undefined, (some) => some.where("grades.submission_id", "in", ["", ...(ids ?? [])]))
+    .execute();
+  const gradeOf = await loadCountedGrades(school, places, "staff");
+  return new Map(places.map((place) => [place.submission_id, pointsSeen(gradeOf(place))]));
+}
+
+/** Highest first, ungraded last. The database can't calculate grades, so we tell it who has which. */
+async function pointsKey(school: ListSource, assignment: AssignmentsTable) {
+  const byPoints = Map.groupBy(await pointsOfWork(school, assignment), ([, hundredths]) => hundredths ?? -1);
+  const cases = [...byPoints].map(
+    ([hundredths, works]) =>
+      sql`when ${isAmong("stated.submissionId", new Set(works.map(([id]) => id)))} then ${sql.lit(-hundredths)}`,
+  );
+  return sql<number>`case when 1 = 0 then 0 ${sql.join(cases, sql` `)} else ${last} end`;
+}
 
 /** Everyone who can have a row. */
 async function everybodysIds(db: Db, assignment: AssignmentsTable): Promise<readonly string[]> {
@@ -337,25 +362,34 @@ function inOrder(select: Lines): Lines {
 }
 
 async function placed(
-  db: Db,
+  school: ListSource,
   assignment: AssignmentsTable,
   rows: readonly NamedRow[],
 ): Promise<PlacedLine[]> {
   const names = await nameView(
-    db,
+    school.database,
     assignment.id,
     rows.map(({ studentId }) => studentId),
   );
   const pointsMax = fromHundredths(assignment.points_max_hundredths);
+  const points = await pointsOfWork(
+    school,
+    assignment,
+    rows.flatMap((row) => row.submissionId ?? []),
+  );
   return rows.map((row) => ({
-    line: lineOf(row, names, pointsMax),
+    line: lineOf({ ...row, hundredths: points.get(row.submissionId ?? "") ?? null }, names, pointsMax),
     studentId: row.studentId,
     place: placeOf(row),
   }));
 }
 
-function lineOf(row: NamedRow, names: NameView, pointsMax: number): SubmissionListLine {
-  const hundredths = row.hundredths === null ? null : Number(row.hundredths);
+function lineOf(
+  row: NamedRow & { readonly hundredths: number | null },
+  names: NameView,
+  pointsMax: number,
+): SubmissionListLine {
+  const { hundredths } = row;
   return {
     studentId: names.idOf(row.studentId),
     studentName: names.nameOf(row.studentId),

@@ -3,19 +3,23 @@
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { WorkState } from "#slices/activities/api.ts";
+import { LateCost, WorkState } from "#slices/activities/api.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
+import { hasTwoDecimals } from "#slices/grading/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
-import { deductionFields } from "../deductions/deducted.ts";
-import { ChosenLevel, FeedbackFile, RegradeRequest } from "../grading/grading-schema.ts";
-import { hasTwoDecimals } from "../grading/points.ts";
+import { RegradeRequest } from "../grading/grading-schema.ts";
 import { Assignment } from "../schema.ts";
+import { Grade } from "./grade-schema.ts";
 
 export const feedbackLengthMax = 10_000;
 /** Grades that one call releases, to keep the command small. The answer says how many are left. */
 export const releaseMax = 200;
 
 export const submissionIdField = idField("the submission");
+export const attemptToGradeField = z.int().min(1).optional().meta({
+  description:
+    "Default: the latest, unless staff have chosen one, or an earlier one counts because of its tests. It's ignored while names are hidden.",
+});
 export const textAnswerLengthMax = 100_000;
 const receiptLengthMax = 20_000;
 export const textAnswerField = z
@@ -25,10 +29,6 @@ export const textAnswerField = z
 export const draftVersionField = z.int().min(0).meta({
   description:
     "The version of the draft you last read, or 0 if there is none yet. The request fails if the draft has changed since.",
-});
-export const seenLatePercentField = z.int().min(0).max(100).nullable().optional().meta({
-  description:
-    "The late deduction you know about, as a percentage. Null if you expect to be on time. If it's later or costs more by now, nothing is submitted.",
 });
 export const draftFileIdField = idField("the file in your draft");
 export const receiptTextField = z
@@ -149,6 +149,7 @@ export const MyTerms = z
     latePercentNow: z.int().meta({
       description: "The percentage deducted if you submit now. 0 if you're on time.",
     }),
+    lateCost: LateCost.nullable().meta({ description: "What submitting now costs. Null if you're on time." }),
     maySubmit: z.boolean(),
     whyNot: serverText.nullable().meta({ description: "Why you can't submit. Null if you can." }),
     mayWithdraw: z.boolean().meta({ description: "Whether you can withdraw your submission." }),
@@ -158,32 +159,6 @@ export const MyTerms = z
   })
   .meta({ id: "MyTerms" });
 export type MyTerms = z.output<typeof MyTerms>;
-
-export const Grade = z
-  .object({
-    points: z.number(),
-    pointsMax: z.number(),
-    feedback: z.string(),
-    attempt: z.int().meta({ description: "The attempt that was graded." }),
-    gradedBy: PersonName,
-    gradedAt: z.int().meta({ description: "Milliseconds UTC." }),
-    releasedAt: z
-      .int()
-      .nullable()
-      .meta({ description: "Milliseconds UTC. Null until the student can see it." }),
-    rawPoints: z.number().meta({ description: "The points before the late deduction." }),
-    latePercent: z.int().meta({ description: "The late deduction, as a percentage." }),
-    lateDueAt: z.int().nullable().meta({
-      description: "The student's due date, in milliseconds UTC. Null if there is no late deduction.",
-    }),
-    levels: z
-      .array(ChosenLevel)
-      .meta({ description: "The selected levels of the rubric. Empty if the grade was given in points." }),
-    feedbackFiles: z.array(FeedbackFile).meta({ description: "Files returned with the submission." }),
-    ...deductionFields,
-  })
-  .meta({ id: "Grade" });
-export type Grade = z.output<typeof Grade>;
 
 /** A student's own work for an assignment. Doesn't mention a grade before its release. */
 export const MySubmission = z
@@ -228,7 +203,7 @@ export const SubmittedWork = z
     submissionId: z.string(),
     studentId: z.string(),
     studentName: z.string(),
-    attempt: z.int().meta({ description: "Always 1 while names are hidden." }),
+    attempt: z.int().meta({ description: "The attempt that this is. Always 1 while names are hidden." }),
     file: FileReference.nullable().meta({
       description: "The first file. Null if only text was submitted.",
     }),
@@ -253,6 +228,13 @@ export const SubmittedWork = z
       .meta({ description: "Members of the group for whom another group's work counts." }),
     queuedAt: claimedQueueTime,
     byStaff: StaffSubmission.nullable(),
+    attempts: z
+      .array(
+        z.object({ attempt: z.int(), receivedAt: z.int(), late: z.boolean() }).meta({ id: "OtherAttempt" }),
+      )
+      .meta({
+        description: "The attempts that weren't withdrawn, oldest first. Empty while names are hidden.",
+      }),
   })
   .meta({ id: "SubmittedWork" });
 export type SubmittedWork = z.output<typeof SubmittedWork>;

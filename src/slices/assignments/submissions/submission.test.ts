@@ -6,8 +6,7 @@ import { type Command, runTranscript } from "#base/data-driven.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Withdrawal } from "../assignment/settings-schema.ts";
 import { isLate } from "../deadlines/dates.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
-import { grade, release, type SubmissionState, submit, withdraw } from "./submission.ts";
+import { type SubmissionState, submit, withdraw } from "./submission.ts";
 
 test("the life of a submission", () => {
   let state: SubmissionState | null = null;
@@ -30,12 +29,17 @@ test("the life of a submission", () => {
           isReplaceable: command.optional("replaceable") !== "no",
         });
       case "grade":
-        return grade(present(state, "there is work to grade"), {
-          hundredths: toHundredths(Number(command.arg("points"))),
-          hundredthsMax: toHundredths(Number(command.arg("max"))),
-        });
-      case "release":
-        return release(present(state, "there is work to release"), Number(command.arg("at")));
+      case "apply":
+      case "release": {
+        const work = present(state, "there is work to grade");
+        const isRelease = command.verb === "release";
+        const grade = {
+          attempt: isRelease ? (work.grade?.attempt ?? 0) : work.attempt,
+          releasedAt: isRelease ? Number(command.arg("at")) : (work.grade?.releasedAt ?? null),
+          isFromTests: isRelease ? work.grade?.isFromTests === true : command.verb === "apply",
+        };
+        return { ...work, grade };
+      }
       default:
         throw new Error(`there is no step ${command.verb}`);
     }
@@ -59,6 +63,5 @@ function show({ attempt: number, version, withdrawn, grade }: SubmissionState): 
   const attempt = withdrawn ? `${number} taken back` : number;
   if (grade === null) return `attempt ${attempt}, version ${version}, no grade`;
   const known = grade.releasedAt === null ? "private" : `released at ${grade.releasedAt}`;
-  const points = fromHundredths(grade.hundredths);
-  return `attempt ${attempt}, version ${version}, ${points} points for attempt ${grade.attempt}, ${known}`;
+  return `attempt ${attempt}, version ${version}, a grade for attempt ${grade.attempt}, ${known}`;
 }

@@ -1,12 +1,12 @@
 /**
- * The life of a submission as a state machine: submitted, graded, released, and some of that again. A step returns the
- * next state or throws the refusal that the person sees.
+ * What a student can do with a submission, as a state machine: submit and withdraw, depending on its grade. A step returns
+ * the next state or throws the refusal that the person sees.
  */
 
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { translatable } from "#shared/languages.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { attemptsMax, type Withdrawal } from "../assignment/settings-schema.ts";
-import { fromHundredths } from "../grading/points.ts";
 
 export interface SubmissionState {
   /** The number of the latest attempt. */
@@ -21,8 +21,9 @@ export interface SubmissionState {
 export interface GradeState {
   /** The attempt that was graded. */
   readonly attempt: number;
-  readonly hundredths: number;
   readonly releasedAt: number | null;
+  /** Whether it has nothing but the scores of tests. Then it ends no one's time to submit until it's released. */
+  readonly isFromTests: boolean;
 }
 
 /** How often someone can submit, and whether a grade ends that. */
@@ -40,7 +41,8 @@ export function submit(state: SubmissionState | null, allowance: Allowance): Sub
   if (state === null) return { attempt: 1, withdrawn: false, version: 1, grade: null };
   const { grade, attempt } = state;
   const isOpenGrade = grade !== null && grade.releasedAt === null && grade.attempt === attempt;
-  if (grade !== null && (isOpenGrade || !allowance.mayFollowGrade))
+  const isProvisional = grade?.isFromTests && grade.releasedAt === null;
+  if (grade !== null && !isProvisional && (isOpenGrade || !allowance.mayFollowGrade))
     throw new Refusal(
       "already_graded",
       "Your submission is already being graded, so you can't submit again.",
@@ -96,23 +98,11 @@ export function refusalOf(step: () => void): string | null {
   }
 }
 
-/** Grades the latest attempt. A released grade can still be corrected. */
-export function grade(
-  state: SubmissionState,
-  { hundredths, hundredthsMax }: { readonly hundredths: number; readonly hundredthsMax: number },
-): SubmissionState {
-  if (state.withdrawn)
-    throw new Refusal("withdrawn", "The student withdrew this submission, so there is nothing to grade.");
+/** Refuses more points than the assignment has. */
+export function requireWithin(hundredths: number, hundredthsMax: number): number {
   if (hundredths < 0 || hundredths > hundredthsMax)
     throw invalidField("points", `Enter 0 to ${fromHundredths(hundredthsMax)} points.`);
-  const releasedAt = state.grade?.releasedAt ?? null;
-  return { ...state, version: state.version + 1, grade: { attempt: state.attempt, hundredths, releasedAt } };
-}
-
-/** Shows the grade to the student. Releasing it again changes nothing. */
-export function release(state: SubmissionState, now: number): SubmissionState {
-  if (state.grade === null) throw new Refusal("not_graded", "Grade the submission before you release it.");
-  return state.grade.releasedAt === null ? { ...state, grade: { ...state.grade, releasedAt: now } } : state;
+  return hundredths;
 }
 
 /** For a grader who comes after the two have agreed. */

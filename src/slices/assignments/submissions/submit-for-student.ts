@@ -105,7 +105,7 @@ async function requireNextAttempt(
   const earlier = await submissionOf(tx, assignment.id, owner);
   if (earlier === undefined) return;
   const { grade } = await stateOf(tx, earlier);
-  if (grade?.attempt === earlier.attempt && grade.releasedAt === null)
+  if (grade?.attempt === earlier.attempt && grade.releasedAt === null && !grade.isFromTests)
     throw new Refusal(
       "already_graded",
       "This student's work has a grade. Release it before you submit more.",

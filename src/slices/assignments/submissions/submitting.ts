@@ -12,6 +12,7 @@ import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import type { ExtensionRow } from "#slices/activities/api.ts";
 import { keepGroupWork } from "#slices/courses/api.ts";
+import { scoresOfWork } from "#slices/grading/api.ts";
 import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
@@ -133,6 +134,7 @@ export async function takeAttempt(
       present(countedIds[0], "it counts for someone"),
     attempt,
     withdrawn_at: null,
+    chosen_attempt: null,
     version: next.version,
     updated_by: submittedBy,
     updated_at: now,
@@ -239,13 +241,20 @@ function factsOfText(text: string) {
 export async function stateOf(tx: Context["tx"], row: SubmissionsTable): Promise<SubmissionState> {
   const grade = await tx
     .selectFrom("grades")
-    .select(["attempt", "points_hundredths as hundredths", "released_at as releasedAt"])
+    .select(["attempt", "released_at as releasedAt"])
     .where("submission_id", "=", row.id)
     .orderBy("attempt", "desc")
     .limit(1)
     .executeTakeFirst();
+  const scores = await scoresOfWork(tx, grade === undefined ? [] : [row.id]);
+  const isFromTests = scores.every(({ source }) => source === "tests");
   const { attempt, version } = row;
-  return { attempt, withdrawn: row.withdrawn_at !== null, version, grade: grade ?? null };
+  return {
+    attempt,
+    withdrawn: row.withdrawn_at !== null,
+    version,
+    grade: grade ? { ...grade, isFromTests } : null,
+  };
 }
 
 /** How often this student or group can still submit. */

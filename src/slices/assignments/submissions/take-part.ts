@@ -1,4 +1,5 @@
 /** Decides whose work a group's submission is, when an attempt comes in. `belonging.ts` reads the decision. */
+
 import type { Kysely } from "kysely";
 import { sql } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
@@ -7,11 +8,12 @@ import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityKind } from "#slices/activities/api.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
+import { dropScores } from "#slices/grading/api.ts";
 import { peopleOfAttempt } from "../assignment/whom-it-concerns.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import type { CountedWork } from "./belonging.ts";
 import { byTimes, partsOf, workThatCounts } from "./belonging.ts";
-import { factsOfWork, recordWork } from "./facts.ts";
+import { loadFactsOfWork, recordWork } from "./facts.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type Work = Pick<SubmissionsTable, "id" | "assignment_id" | "student_id" | "group_id" | "attempt">;
@@ -29,10 +31,10 @@ export async function countedFor(db: Db, work: Pick<Work, "id" | "assignment_id"
   return rows.map((row) => row.student_id);
 }
 
-/** Everyone the latest attempt counts for: the student, or the members of the group who took part in it. */
-export async function countedMembers(db: Db, work: Work): Promise<readonly string[]> {
+/** Everyone an attempt counts for: the student, or the members of the group who took part in it. */
+export async function countedMembers(db: Db, work: Work, attempt = work.attempt): Promise<readonly string[]> {
   if (work.group_id === null) return [work.student_id];
-  const members = await peopleOfAttempt(db, { submissionId: work.id, attempt: work.attempt });
+  const members = await peopleOfAttempt(db, { submissionId: work.id, attempt });
   return (await countedFor(db, work)).filter((id) => members.includes(id));
 }
 
@@ -90,12 +92,13 @@ async function countFor(
     .execute();
   if (leftId === undefined || leftId === submissionId) return;
   // Its release would announce a grade that doesn't count. The history keeps it.
-  await tx
+  const { numDeletedRows } = await tx
     .deleteFrom("grades")
     .where("submission_id", "=", leftId)
     .where("student_id", "=", studentId)
     .where("released_at", "is", null)
-    .execute();
+    .executeTakeFirstOrThrow();
+  if (numDeletedRows > 0) await dropScores(tx, leftId, studentId);
   const left = await tx
     .selectFrom("submissions")
     .selectAll()
@@ -108,10 +111,9 @@ async function countFor(
 
 /** The work that should count for the students to whom 0.3 gave another group's, by the order of grading. */
 async function wrongDecisions(db: Db, courseId: string) {
-  const ids = (await activitiesIn(db, [courseId])).flatMap((row) =>
-    row.group_set_id === null ? [] : row.id,
-  );
-  return gather(ids, async (assignmentId) => {
+  const assignments = (await activitiesIn(db, [courseId])).filter((row) => row.group_set_id !== null);
+  return gather(assignments, async (assignment) => {
+    const assignmentId = assignment.id;
     const rows = await decisionsIn(db, assignmentId).selectAll().where("is_from_update", "=", true).execute();
     const parts = await partsOf(db, {
       assignments: [assignmentId],
@@ -122,18 +124,17 @@ async function wrongDecisions(db: Db, courseId: string) {
       const right = all.length > 1 ? byTimes(all) : undefined;
       return right === undefined || right.submissionId === row.submission_id
         ? []
-        : { right, wrongId: row.submission_id };
+        : { assignment, right, wrongId: row.submission_id };
     });
   });
 }
 
 export const teamCorrections: NonNullable<ActivityKind["corrections"]> = {
   find: async (database, courseId) =>
-    (await wrongDecisions(tablesOf(database), courseId)).map(({ right }) => ({
-      activityId: right.assignmentId,
-      studentId: right.studentId,
-      facts: factsOfWork(right),
-    })),
+    gather(await wrongDecisions(tablesOf(database), courseId), async ({ assignment, right }) => {
+      const factsOf = await loadFactsOfWork(database, assignment, [right]);
+      return [{ activityId: assignment.id, studentId: right.studentId, facts: factsOf(right) }];
+    }),
   async accept(database, courseId) {
     const tx = tablesOf<AssignmentsTables>(database);
     for (const { right, wrongId } of await wrongDecisions(tx, courseId)) {

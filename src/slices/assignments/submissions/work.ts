@@ -1,39 +1,76 @@
-/** Submissions as graders see them, with their latest files and grades, in a fixed number of queries. */
+/** Submissions as graders see them, each with the files of one attempt and its grade, in a fixed number of queries. */
 
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
-import { gradeLookups, gradeOf } from "../assignment/assignments.ts";
+import { gradeKey } from "#contributions/grades.ts";
+import type { Looking } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
 import { isLate } from "../deadlines/dates.ts";
 import { loadDeadlines } from "../deadlines/extensions.ts";
+import { loadWorkToCount } from "../grading/counted-grades.ts";
 import { nameView } from "../grading/pseudonyms.ts";
-import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
+import { loadShownGrades } from "../grading/shown-grades.ts";
+import type {
+  AssignmentsTable,
+  AssignmentsTables,
+  SubmissionAttemptsTable,
+  SubmissionsTable,
+} from "../tables.ts";
 import { attemptKey, filesOfAttempts, staffSubmissionOf } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
 import type { SubmittedWork } from "./submission-schema.ts";
 
-/** The submissions in `rows`, all for `assignment`, in the same order. */
-export async function workOf(
-  db: Kysely<AssignmentsTables>,
+/** The attempt of each of `rows` that graders get, or else `asked`, by the submission's id. */
+export async function attemptsForGraders(
+  looking: Looking,
   assignment: AssignmentsTable,
   rows: readonly SubmissionsTable[],
+  asked?: number,
+): Promise<Map<string, SubmissionAttemptsTable>> {
+  const several = asked === undefined ? rows.filter((row) => row.attempt > 1) : [];
+  const toCount = await loadWorkToCount(looking, assignment, several);
+  const numbers = rows.map((row) => [row.id, asked ?? (row.attempt > 1 ? toCount(row).attempt : 1)] as const);
+  const attempts = await gather([...Map.groupBy(numbers, ([, attempt]) => attempt)], ([attempt, some]) =>
+    tablesOf<AssignmentsTables>(looking.database)
+      .selectFrom("submission_attempts")
+      .selectAll()
+      .where(
+        "submission_id",
+        "in",
+        some.map(([id]) => id),
+      )
+      .where("attempt", "=", attempt)
+      .execute(),
+  );
+  return new Map(attempts.map((each) => [each.submission_id, each]));
+}
+
+/** The submissions in `rows`, all for `assignment`, in the same order. `asked` must be an attempt that they have. */
+export async function workOf(
+  looking: Looking,
+  assignment: AssignmentsTable,
+  rows: readonly SubmissionsTable[],
+  asked?: number,
 ): Promise<SubmittedWork[]> {
   if (rows.length === 0) return [];
+  const db = tablesOf<AssignmentsTables>(looking.database);
   const ids = rows.map((row) => row.id);
-  const attempts = await db
-    .selectFrom("submissions")
-    .innerJoin("submission_attempts", (join) =>
-      join
-        .onRef("submission_attempts.submission_id", "=", "submissions.id")
-        .onRef("submission_attempts.attempt", "=", "submissions.attempt"),
-    )
-    .selectAll("submission_attempts")
-    .where("submissions.id", "in", ids)
+  const attemptBy = await attemptsForGraders(looking, assignment, rows, asked);
+  const attempts = [...attemptBy.values()];
+  const everyAttempt = await db
+    .selectFrom("submission_attempts")
+    .select(["submission_id", "attempt", "received_at"])
+    .where("submission_id", "in", ids)
+    .where("withdrawn_at", "is", null)
+    .orderBy("attempt")
     .execute();
+  const attemptsOf = Map.groupBy(everyAttempt, (each) => each.submission_id);
   const grades = await db.selectFrom("grades").selectAll().where("submission_id", "in", ids).execute();
   const files = await filesOfAttempts(db, attempts);
-  const attemptBy = new Map(attempts.map((attempt) => [attempt.submission_id, attempt]));
   const deadlineOf = await loadDeadlines(db, [assignment], rows.map(ownerKey));
-  const members = await membersOf(db, rows);
+  const members = await membersOf(db, rows, attemptBy);
   const counted = await workThatCounts(db, {
     assignments: [assignment.id],
     studentIds: [...new Set([...members.values()].flat())],
@@ -43,19 +80,21 @@ export async function workOf(
     ...rows.map((row) => row.student_id),
     ...[...members.values()].flat(),
   ]);
-  const lookups = await gradeLookups(
+  const gradeOf = await loadShownGrades(looking, grades, "staff");
+  const staff = await peopleByIds(
     db,
-    grades,
     attempts.flatMap((each) => (each.staff_reason === null ? [] : each.submitted_by)),
   );
   return rows.map((row) => {
-    const attempt = present(attemptBy.get(row.id), "every submission has its latest attempt");
+    const attempt = present(attemptBy.get(row.id), "the submission has this attempt");
     const ofAttempt = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
       ...file,
       fileName: names.fileNameOf(row.student_id, file.fileName, at + 1),
     }));
     const { dueAt } = deadlineOf(assignment, ownerKey(row)).dates;
-    const grade = gradeBy.get(gradeKey(row.id, row.student_id));
+    // An earlier attempt of a group can be by other members.
+    const tookPart = members.get(row.id) ?? [];
+    const gradedId = tookPart.includes(row.student_id) ? row.student_id : (tookPart[0] ?? row.student_id);
     const name = (personId: string) => ({ personId: names.idOf(personId), name: names.nameOf(personId) });
     const isOutside = (id: string) => counted.get(gradeKey(assignment.id, id))?.submissionId !== row.id;
     const outside = names.hidesNames ? [] : (members.get(row.id) ?? []).filter(isOutside);
@@ -63,13 +102,13 @@ export async function workOf(
       submissionId: row.id,
       studentId: names.idOf(row.student_id),
       studentName: name(row.student_id).name,
-      attempt: names.attemptOf(row.attempt),
+      attempt: names.attemptOf(attempt.attempt),
       file: ofAttempt[0] ?? null,
       files: ofAttempt,
       text: attempt.text_answer,
       receivedAt: names.hidesNames ? 0 : attempt.received_at,
       queuedAt: names.hidesNames ? null : attempt.queued_at,
-      byStaff: names.hidesNames ? null : staffSubmissionOf(attempt, lookups.people),
+      byStaff: names.hidesNames ? null : staffSubmissionOf(attempt, staff),
       dueAt: names.hidesNames ? assignment.due_at : dueAt,
       late: !names.hidesNames && isLate(dueAt, attempt.received_at),
       groupId: names.hidesNames ? null : row.group_id,
@@ -78,15 +117,15 @@ export async function workOf(
         .filter((id) => !outside.includes(id))
         .map(name),
       notCountedFor: outside.map(name),
-      grade: grade === undefined ? null : gradeOf(grade, assignment.points_max_hundredths, lookups, names),
+      grade: gradeOf(gradeBy.get(gradeKey(row.id, gradedId)), attempt.attempt),
+      attempts: (names.hidesNames ? [] : (attemptsOf.get(row.id) ?? [])).map((each) => ({
+        attempt: each.attempt,
+        receivedAt: each.received_at,
+        late: isLate(dueAt, each.received_at),
+      })),
       version: names.versionOf(row),
     };
   });
-}
-
-/** A grade belongs to a submission and a student, so it can never appear next to another name. */
-function gradeKey(submissionId: string, studentId: string): string {
-  return `${submissionId} ${studentId}`;
 }
 
 /** The key for a submission's extension. */
@@ -94,23 +133,22 @@ export function ownerKey(row: Pick<SubmissionsTable, "student_id" | "group_id">)
   return row.group_id ?? row.student_id;
 }
 
-/** Everyone that group work counts for, by submission: the members when the latest attempt came in. */
+/** Who was in the group when each of `attempts` came in, by submission. */
 async function membersOf(
   db: Kysely<AssignmentsTables>,
   rows: readonly SubmissionsTable[],
+  attempts: ReadonlyMap<string, SubmissionAttemptsTable>,
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   const ids = rows.filter(({ group_id }) => group_id !== null).map(({ id }) => id);
   if (ids.length === 0) return new Map();
   const members = await db
     .selectFrom("submission_members")
-    .innerJoin("submissions", (join) =>
-      join
-        .onRef("submissions.id", "=", "submission_members.submission_id")
-        .onRef("submissions.attempt", "=", "submission_members.attempt"),
-    )
-    .select(["submission_members.submission_id as id", "submission_members.student_id as studentId"])
-    .where("submission_members.submission_id", "in", ids)
+    .selectAll()
+    .where("submission_id", "in", ids)
     .execute();
-  const byId = Map.groupBy(members, ({ id }) => id);
-  return new Map(ids.map((id) => [id, (byId.get(id) ?? []).map(({ studentId }) => studentId)]));
+  const byId = Map.groupBy(
+    members.filter((each) => each.attempt === attempts.get(each.submission_id)?.attempt),
+    (each) => each.submission_id,
+  );
+  return new Map(ids.map((id) => [id, (byId.get(id) ?? []).map((each) => each.student_id)]));
 }

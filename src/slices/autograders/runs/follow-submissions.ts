@@ -7,7 +7,7 @@ import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Subscriber } from "#kernel/declare/subscriber.ts";
 import {
-  latestAttemptsAfter,
+  attemptsAfter,
   loadHistory,
   placeOfAttempt,
   submissionDeleted,
@@ -75,9 +75,9 @@ export const followSubmissions: Subscriber = {
   },
 };
 
-const queuedPerStep = 50;
+const queuedPerStep = 10;
 
-/** Puts the latest attempt of every submission in the line for reruns. */
+/** Puts every attempt in the line for reruns, because any can be the best. */
 export const rerunJob = job({
   name: "autograders.rerunTests",
   title: "Test all submissions again",
@@ -87,7 +87,7 @@ export const rerunJob = job({
       const after: string = afterId;
       afterId = await write(async (step) => {
         if ((await settingsOf(step.tx, assignmentId)) === undefined) return null;
-        const attempts = await latestAttemptsAfter(step.tx, assignmentId, after, queuedPerStep);
+        const attempts = await attemptsAfter(step.tx, assignmentId, after, queuedPerStep);
         for (const { submissionId, attempt } of attempts)
           await queueRun(step, {
             submission_id: submissionId,

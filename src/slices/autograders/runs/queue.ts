@@ -10,7 +10,7 @@ import type { RunnerStatus } from "#engines/sandbox/port.ts";
 import { counter } from "#engines/telemetry/measurements.ts";
 import type { AnyNodeJobSpec } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { toHundredths } from "#slices/assignments/api.ts";
+import { noteNewTestScore, toHundredths } from "#slices/assignments/api.ts";
 import { testsFailed } from "../events.ts";
 import type { RunKey } from "../rows.ts";
 import {
@@ -24,7 +24,6 @@ import {
   setRunnerState,
   settingsOf,
 } from "../rows.ts";
-import { handPointsOf } from "../scores.ts";
 import { noResults, type Results, shortened } from "../stored-values.ts";
 import type { AutogradersTables, Db, RunRow, Writing } from "../tables.ts";
 import { job } from "../tables.ts";
@@ -80,8 +79,6 @@ export async function queueRun(
     score_hundredths: null,
     failure: null,
     results: null,
-    grade_hundredths: null,
-    hand_hundredths: null,
   };
   if (earlier !== undefined) await setRun(step.tx, run, fresh);
   else
@@ -104,12 +101,13 @@ async function complete(step: Writing, run: RunRow, results: Results): Promise<v
   const { points, failure } = results;
   const score_hundredths = points === null ? null : toHundredths(points);
   await setRun(tx, run, {
-    ...(await handPointsOf(tx, run)),
     state: "done",
     results,
     failure,
     score_hundredths,
   });
+  if (run.score_hundredths !== null && run.score_hundredths !== score_hundredths)
+    await noteNewTestScore(tx, run.submission_id);
   await tx
     .updateTable("test_runs")
     .set({ results: null })

@@ -1,7 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
-import { gather } from "#kernel/contributions/point.ts";
 import { pathsOf, waitingRegradeRequests, workInCourse } from "#slices/activities/api.ts";
 import {
   courseIdField,
@@ -33,7 +32,7 @@ export const checkFinalGrades = operation({
   async handle({ input: { courseId }, db, slices, now }) {
     const { findingsIn } = await import("./findings.ts");
     const book = await loadBook(db, courseId, slices);
-    const { students, outdated } = await loadStudents(db, book, now);
+    const students = await loadStudents(db, book, now);
     const columns = book.columns.map((column, at) => {
       const work = book.activities[at];
       const isExam = work?.is_exam === true || work?.declared.isExam === true;
@@ -51,7 +50,6 @@ export const checkFinalGrades = operation({
     const findings = [
       ...findingsIn({ courseId, scheme: book.scheme, columns, students, sectionNames }),
       ...requests.map(({ title, path, count }) => ({ ...finding("regrade", title, path), count })),
-      ...outdated,
       ...(await drafts(db, book)),
     ];
     const rank = ({ kind }: Finding) => FindingKind.options.indexOf(kind);
@@ -59,14 +57,10 @@ export const checkFinalGrades = operation({
   },
 });
 
-/** All students by name, and the findings about their late deductions. Only a few standings are in memory at a time. */
+/** All students by name. Only a few standings are in memory at a time. */
 async function loadStudents(db: Db, book: Book, now: Time) {
   const { courseId } = book;
   const sectionIds = await sectionIdsByPerson(db, [courseId]);
-  const stale = await gather(book.activities, async (work) => {
-    const ids = work.in_total ? ((await work.declared.outdatedDeductions?.(db, work)) ?? []) : [];
-    return ids.length === 0 ? [] : [{ work, ids: new Set(ids), students: [] as { name: string }[] }];
-  });
   const students: CheckedStudent[] = [];
   let cursor: string | undefined;
   do {
@@ -83,20 +77,10 @@ async function loadStudents(db: Db, book: Book, now: Time) {
         cells: new Map(line?.cells.map((cell) => [cell.columnId, cell])),
         overriddenLetter: overrides.get(studentId)?.letter ?? null,
       });
-      for (const each of stale) {
-        const own = each.ids.has(studentId) ? line?.standingIn(each.work.id) : undefined;
-        // Where late days apply, the deduction is calculated on every read, and the stored one isn't used.
-        if (own?.lateDays === null && !own.isOverride && !own.isExcused) each.students.push({ name });
-      }
     }
     cursor = page.nextCursor ?? undefined;
   } while (cursor !== undefined);
-  const outdated = stale.flatMap(({ work, students }) =>
-    students.length === 0
-      ? []
-      : finding("deduction", work.title, pathsOf(work.declared, work).path, students),
-  );
-  return { students, outdated };
+  return students;
 }
 
 /** Work that would count, but has no column because students can't see it. */

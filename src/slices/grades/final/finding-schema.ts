@@ -20,7 +20,6 @@ export const FindingKind = z
     "unreleased",
     "not_counted",
     "regrade",
-    "deduction",
     "draft",
     "weights",
     "empty_category",

@@ -8,6 +8,7 @@ import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
+import { gradingSlice } from "#slices/grading/slice.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
 import { coursesSlice } from "../../courses/slice.ts";
@@ -19,7 +20,7 @@ import { materialsSlice } from "../slice.ts";
 eachEngine("previewing a course as a student", (engine) => {
   test("nothing but what a student sees, drafts of the course itself included, and nothing is changed", async (t) => {
     const identity = identitySlice({ coursesTaughtBy: async () => [] });
-    const slices = [identity, coursesSlice, activitiesSlice, materialsSlice, assignmentsSlice];
+    const slices = [identity, coursesSlice, activitiesSlice, gradingSlice, materialsSlice, assignmentsSlice];
     const store = await engine.open(t, { migrations: migrationsOf(slices) });
     const kernel = await openTestKernel({ slices, store, authenticator: createAuthenticator });
     t.after(() => kernel.close());

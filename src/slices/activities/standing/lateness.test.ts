@@ -1,13 +1,13 @@
-/** Late deductions, and when a new day of lateness begins. Readable cases: `testdata/late-policy.txt`. */
+/** Late deductions, and when a new day of lateness begins. Readable cases: `testdata/lateness.txt`. */
 import { join } from "node:path";
 import { test } from "node:test";
 import { Temporal } from "temporal-polyfill";
 import { type Command, runTranscript } from "#base/data-driven.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
-import { countedHundredths, type LatePolicy, reductionPercent, startedDaysLate } from "./late-policy.ts";
+import { afterDeduction, type LatePolicy, percentForDays } from "#shared/grade-totals/work-grade.ts";
+import { startedDaysLate } from "./lateness.ts";
 
 test("what lateness costs", () => {
-  runTranscript(join(import.meta.dirname, "../testdata/late-policy.txt"), (command) => {
+  runTranscript(join(import.meta.dirname, "testdata/lateness.txt"), (command) => {
     const timeZone = command.optional("zone") ?? "Europe/Berlin";
     const due = command.optional("due");
     const lateness = {
@@ -16,11 +16,11 @@ test("what lateness costs", () => {
       receivedAt: instantOf(command.arg("at"), timeZone),
     };
     if (command.verb === "days") return String(startedDaysLate(lateness));
-    const raw = toHundredths(Number(command.arg("points")));
+    const raw = Math.round(100 * Number(command.arg("points")));
     const policy = policyOf(command);
-    const percent = reductionPercent(policy, lateness);
-    const counted = countedHundredths({ raw_hundredths: raw, on_time_hundredths: null }, percent);
-    return `-${percent} %: ${fromHundredths(counted)} points`;
+    const percent = percentForDays(policy, startedDaysLate(lateness));
+    const counted = afterDeduction(raw, percent);
+    return `-${percent} %: ${counted / 100} points`;
   });
 });
 

@@ -1,6 +1,6 @@
 /** What deductions do to a grade. Giving a grade, changing a deduction and changing a rubric all ask here. */
 import { z } from "zod";
-import { fromHundredths } from "../grading/points.ts";
+import { fromHundredths } from "./points.ts";
 
 const Applied = z.object({ deductionId: z.string(), title: z.string(), hundredths: z.number() });
 /** A deduction as it was when it was applied. */
@@ -37,7 +37,9 @@ export const deductionFields = {
   startPoints: z.number().meta({ description: "The points that the deductions were taken from." }),
 } as const;
 
-const sumOf = (applied: readonly Applied[]) => applied.reduce((sum, { hundredths }) => sum + hundredths, 0);
+/** What these deductions take off together. */
+export const sumOf = (applied: readonly Applied[]) =>
+  applied.reduce((sum, { hundredths }) => sum + hundredths, 0);
 
 /** Takes deductions off some points, down to 0. */
 export function deduct(startHundredths: number, applied: readonly Applied[]): DeductedPoints {
@@ -66,18 +68,25 @@ export function appliedIn(deductions: Deducted | null, deductionId: string): App
   return deductions?.applied.find((each) => each.deductionId === deductionId);
 }
 
-/** A grade after one of its deductions has changed. Null if it doesn't have it, or is up to date. */
-export function afterChange(
-  grade: DeductedPoints,
+/** The deductions of a grade after one has changed. Null if it doesn't have that one, or is up to date. */
+export function appliedAfter(
+  deductions: Deducted | null,
   { deductionId, current }: DeductionChange,
-  hundredthsMax: number,
-): DeductedPoints | null {
-  const old = appliedIn(grade.deductions, deductionId);
+): Applied[] | null {
+  const old = appliedIn(deductions, deductionId);
   if (old === undefined || (old.title === current?.title && old.hundredths === current.hundredths))
     return null;
-  const applied = (grade.deductions?.applied ?? []).flatMap((each) =>
-    each === old ? (current ?? []) : each,
-  );
+  return (deductions?.applied ?? []).flatMap((each) => (each === old ? (current ?? []) : each));
+}
+
+/** A grade after one of its deductions has changed. Null as for `appliedAfter`. */
+export function afterChange(
+  grade: DeductedPoints,
+  change: DeductionChange,
+  hundredthsMax: number,
+): DeductedPoints | null {
+  const applied = appliedAfter(grade.deductions, change);
+  if (applied === null) return null;
   const after = deduct(startOf(grade), applied);
   // A group member with points of their own can be above the group's start.
   return { ...after, hundredths: Math.min(after.hundredths, hundredthsMax) };

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { fromHundredths, toHundredths } from "../grading/points.ts";
+import { fromHundredths, toHundredths } from "./points.ts";
 import { type Choice, type Criterion, moveGrade, pointsOfChoices, requireSound } from "./rubric.ts";
 
 test("rubrics and the grades that they give", () => {
   let criteria: readonly Criterion[] = [];
-  runTranscript(join(import.meta.dirname, "../testdata/rubric.txt"), (command) => {
+  runTranscript(join(import.meta.dirname, "testdata/rubric.txt"), (command) => {
     try {
       switch (command.verb) {
         case "rubric":

@@ -1,11 +1,10 @@
 /** Points come back exactly as they were written. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pointsMaxMax } from "../assignment/settings-schema.ts";
 import { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 
 test("every grade that can be written is stored exactly and given back as it was", () => {
-  for (let hundredths = 0; hundredths <= pointsMaxMax * 100; hundredths++) {
+  for (let hundredths = 0; hundredths <= 1_000_000; hundredths++) {
     const points = Number((hundredths / 100).toFixed(2));
     assert(hasTwoDecimals(points), `${points}`);
     assert.equal(toHundredths(points), hundredths);

@@ -1,0 +1,52 @@
+/**
+ * From the parts of each attempt to its points. This is the first step of docs/teach/calculation.md, and `work-grade.ts` has the
+ * next. Points are whole hundredths.
+ */
+
+/** What a grader gave for one attempt. */
+export interface GraderPoints {
+  /** Before deductions. On top of tests, it can be negative. */
+  readonly hundredths: number;
+  /** The sum of the deductions. */
+  readonly deducted: number;
+  /** Whether it's the whole grade, whatever the tests say. */
+  readonly replacesTests: boolean;
+}
+
+export interface AttemptParts<Grader extends GraderPoints> {
+  readonly attempt: number;
+  /** The score of its tests, or null. */
+  readonly testHundredths: number | null;
+  readonly grader: Grader | null;
+}
+
+export interface AttemptPoints<Grader extends GraderPoints> extends AttemptParts<Grader> {
+  /** The points that the deductions are taken from. */
+  readonly startHundredths: number;
+  /** After the deductions, and before any late deduction. */
+  readonly hundredths: number;
+  /** Whether `grader` is for this attempt. Otherwise it's null, or kept from an earlier one. */
+  readonly isGradedByHand: boolean;
+}
+
+/**
+ * The attempts that have points, given all of a student's in their order. A grader's points stay on top of the tests of later
+ * attempts. Earlier ones need a grader too, or an empty attempt on time would get the points for work that came late.
+ */
+export function pointsOfAttempts<Grader extends GraderPoints>(
+  attempts: readonly AttemptParts<Grader>[],
+  hundredthsMax: number,
+): AttemptPoints<Grader>[] {
+  const within = (hundredths: number) => Math.min(Math.max(0, hundredths), hundredthsMax);
+  const lastByHand = attempts.findLast(({ grader }) => grader !== null);
+  return attempts.flatMap(({ attempt, testHundredths: score, grader: own }) => {
+    const grader = own ?? lastByHand?.grader ?? null;
+    const isBehind = attempt < (lastByHand?.attempt ?? 0);
+    if (own === null && (score === null || isBehind || grader?.replacesTests)) return [];
+    const testHundredths = score === null || grader?.replacesTests ? null : within(score);
+    const sum = (testHundredths ?? 0) + (grader?.hundredths ?? 0);
+    const startHundredths = grader?.replacesTests ? sum : within(sum);
+    const hundredths = Math.max(0, startHundredths - (grader?.deducted ?? 0));
+    return { attempt, testHundredths, grader, startHundredths, hundredths, isGradedByHand: own !== null };
+  });
+}

@@ -1,0 +1,64 @@
+/**
+ * How a student's late days for the term are spent (docs/teach/calculation.md). It never looks at points, so grading can't move a
+ * day, and what students are told before they submit stays true.
+ */
+import { percentForDays, type Work } from "./work-grade.ts";
+
+/** The days by which each student of a course may be late without a deduction. */
+export interface LateDayRule {
+  /** For the whole term. */
+  readonly days: number;
+  /** The most for one activity, or null. */
+  readonly daysEach: number | null;
+}
+
+/** Work for which late days can matter. */
+export interface LateWork {
+  /** Ids sort by age. */
+  readonly id: string;
+  /** The due date without extensions. If an extension could put work behind other work, it could lower its grade. */
+  readonly usualDueAt: number | null;
+  readonly work: Work;
+}
+
+/** A student's late days, as they concern one activity. */
+export interface LateDays {
+  /** What it can take, after the work that is due before it. */
+  readonly available: number;
+  readonly spent: number;
+  /** What they have left for the term, after all their work. */
+  readonly left: number;
+}
+
+/** `works` in the order in which they get late days. */
+export function inOrderOfDueDates<Each extends LateWork>(works: readonly Each[]): Each[] {
+  const dueKey = ({ usualDueAt }: Each) => usualDueAt ?? Number.MAX_SAFE_INTEGER;
+  return works.toSorted((one, other) => dueKey(one) - dueKey(other) || (one.id < other.id ? -1 : 1));
+}
+
+/** The late days of each of one student's `works`, by id. */
+export function spendLateDays(
+  { days, daysEach }: LateDayRule,
+  works: readonly LateWork[],
+): Map<string, LateDays> {
+  let left = days;
+  const spending = inOrderOfDueDates(works).map(({ id, work }) => {
+    const available = Math.min(left, daysEach ?? left);
+    const spent = daysTaken(work, available);
+    left -= spent;
+    return { id, available, spent };
+  });
+  return new Map(spending.map(({ id, ...each }) => [id, { ...each, left }]));
+}
+
+/** The most that any attempt needs which could count. Days that don't make its deduction smaller aren't needed. */
+function daysTaken({ attempts, latePolicy, counts }: Work, available: number): number {
+  const only = counts === "latest" ? attempts.at(-1)?.attempt : counts;
+  const needs = attempts
+    .filter(({ attempt }) => counts === "best" || attempt === only)
+    .map(({ daysLate }) => {
+      const days = Math.min(available, daysLate);
+      return percentForDays(latePolicy, daysLate - days) < percentForDays(latePolicy, daysLate) ? days : 0;
+    });
+  return Math.max(0, ...needs);
+}

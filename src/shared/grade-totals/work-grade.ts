@@ -1,0 +1,73 @@
+/**
+ * From the points of a student's attempts to their grade for one piece of work: the late deduction, and the attempt that counts.
+ * The rules are those of docs/teach/calculation.md. Points are whole hundredths.
+ */
+
+export interface LatePolicy {
+  readonly kind: "none" | "per_day" | "fixed";
+  /** Percent of the given points, per started day or once. */
+  readonly percent: number;
+  /** For `per_day`: the percentage that always remains. */
+  readonly floorPercent: number;
+}
+
+export interface Attempt {
+  /** Its number, from 1. */
+  readonly attempt: number;
+  /** The days that had begun since the due date. 0 if it was on time, or a grader has waived the deduction. */
+  readonly daysLate: number;
+  /** Its points before the late deduction. Null while it has none. */
+  readonly givenHundredths: number | null;
+}
+
+/** One student's work in one activity, with the rules for it. */
+export interface Work {
+  /** Oldest first. */
+  readonly attempts: readonly Attempt[];
+  readonly latePolicy: LatePolicy;
+  /** A number is the attempt that staff have chosen. It must have points. */
+  readonly counts: "best" | "latest" | number;
+}
+
+export interface GradedAttempt extends Attempt {
+  /** The deduction that remains after late days. */
+  readonly latePercent: number;
+  /** Its points after that deduction. */
+  readonly hundredths: number | null;
+}
+
+/** A grade with the steps that lead to it. */
+export interface WorkGrade {
+  readonly attempts: readonly GradedAttempt[];
+  /** The attempt that counts, and its points. Both are null while none has points. */
+  readonly countedAttempt: number | null;
+  readonly hundredths: number | null;
+}
+
+/** The deduction in percent of the given points, 0 to 100. Below one day, there is none. */
+export function percentForDays({ kind, percent, floorPercent }: LatePolicy, days: number): number {
+  if (kind === "none" || days <= 0) return 0;
+  if (kind === "fixed") return percent;
+  return Math.min(days * percent, 100 - floorPercent);
+}
+
+/** The points that remain after losing `percent` of them. */
+export function afterDeduction(hundredths: number, percent: number): number {
+  return Math.round((hundredths * (100 - percent)) / 100);
+}
+
+/** The grade for `work` if it has this many late days. */
+export function gradeOfWork({ attempts: given, latePolicy, counts }: Work, lateDays: number): WorkGrade {
+  const attempts = given.map((each) => {
+    const latePercent = percentForDays(latePolicy, each.daysLate - lateDays);
+    const hundredths =
+      each.givenHundredths === null ? null : afterDeduction(each.givenHundredths, latePercent);
+    return { ...each, latePercent, hundredths };
+  });
+  const best = Math.max(...attempts.map(({ hundredths }) => hundredths ?? 0));
+  const counted = attempts.findLast(({ attempt, hundredths }) => {
+    if (counts === "best") return hundredths === best;
+    return counts === "latest" ? hundredths !== null : attempt === counts;
+  });
+  return { attempts, countedAttempt: counted?.attempt ?? null, hundredths: counted?.hundredths ?? null };
+}

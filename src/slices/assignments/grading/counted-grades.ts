@@ -1,0 +1,161 @@
+/**
+ * Grades as they count. Scores are what was given, and the student's standing says what the dates and rules make of them. Every page
+ * of this slice gets its numbers here, so they are the gradebook's.
+ */
+
+import { present } from "#base/assert.ts";
+import { gradeKey } from "#contributions/grades.ts";
+import type { Looking } from "#contributions/subject.ts";
+import type { Database } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { gradeOfWork, type WorkGrade } from "#shared/grade-totals/work-grade.ts";
+import type { ActivityRow, Reader, Standing } from "#slices/activities/api.ts";
+import { anyActivitiesById, loadStandings } from "#slices/activities/api.ts";
+import type { Score, ScoredAttempt } from "#slices/grading/api.ts";
+import { scoredAttempts, scoresOfWork, withScores } from "#slices/grading/api.ts";
+import { workThatCounts } from "../submissions/belonging.ts";
+import type { GradesTable, SubmissionsTable } from "../tables.ts";
+import { loadNewTestParts } from "./test-scores.ts";
+
+/** One student's part in one submission. */
+export type GradePlace = Pick<GradesTable, "assignment_id" | "submission_id" | "student_id">;
+
+/** Returns a function that gives the scores of each of `places`. */
+export async function loadScores(database: Database, places: readonly Omit<GradePlace, "assignment_id">[]) {
+  const scores = await scoresOfWork(
+    database,
+    places.map((each) => each.submission_id),
+    places.map((each) => each.student_id),
+  );
+  const byPlace = Map.groupBy(scores, (each) => gradeKey(each.work_id, each.student_id));
+  return (place: Omit<GradePlace, "assignment_id">): readonly Score[] =>
+    byPlace.get(gradeKey(place.submission_id, place.student_id)) ?? [];
+}
+
+/** Where the grade of a submission is that graders see: a group's is that of one member. */
+export const placeOfWork = ({ id, assignment_id, student_id }: SubmissionsTable): GradePlace => ({
+  submission_id: id,
+  assignment_id,
+  student_id,
+});
+
+export interface CountedGrade extends WorkGrade {
+  readonly assignment: ActivityRow;
+  readonly scores: readonly Score[];
+  /** The attempts that have points. `attempts` has their late deductions. */
+  readonly scored: readonly ScoredAttempt[];
+  /** The one to show with its feedback: the chosen one, else the latest if a person has graded it, else the one that counts. */
+  readonly shown: ScoredAttempt | undefined;
+  readonly isChosen: boolean;
+  /** Null if another group's work counts for the student. */
+  readonly standing: Standing | null;
+  /** Whether the reader must not learn of lateness or other attempts, because that would reveal whose work it is. */
+  readonly hidesNames: boolean;
+  /** The same grade if it had other scores, or the assignment had another maximum. */
+  recount(scores: readonly Score[], hundredthsMax?: number): CountedGrade;
+}
+
+/** The points that the reader may know. While names are hidden, the deduction is made, but only appears with the names. */
+export function pointsSeen({ hidesNames, shown, hundredths }: CountedGrade): number | null {
+  return hidesNames ? (shown?.hundredths ?? null) : hundredths;
+}
+
+type Basis = Pick<CountedGrade, "assignment" | "standing" | "hidesNames">;
+
+function count(basis: Basis, scores: readonly Score[], known: WorkGrade | null | undefined): CountedGrade {
+  const { assignment, standing } = basis;
+  const scored = scoredAttempts(scores, assignment.points_max_hundredths);
+  const { work, lateDays } = standing ?? {};
+  const attempts = scored.map(({ attempt, hundredths: givenHundredths }) => ({
+    attempt,
+    daysLate: work?.attempts.find((each) => each.attempt === attempt)?.daysLate ?? 0,
+    givenHundredths,
+  }));
+  const latePolicy = work?.latePolicy ?? { kind: "none", percent: 0, floorPercent: 0 };
+  const counts = work?.counts ?? assignment.counted_attempt;
+  const steps = known ?? gradeOfWork({ attempts, latePolicy, counts }, lateDays?.spent ?? 0);
+  const isChosen = typeof counts === "number";
+  const latest = scored.at(-1);
+  const counted = scored.find(({ attempt }) => attempt === steps.countedAttempt);
+  const shown = !isChosen && latest?.isGradedByHand ? latest : (counted ?? latest);
+  const recount: CountedGrade["recount"] = (
+    others,
+    points_max_hundredths = assignment.points_max_hundredths,
+  ) => count({ ...basis, assignment: { ...assignment, points_max_hundredths } }, others, null);
+  return { ...basis, ...steps, scores, scored, shown, isChosen, recount };
+}
+
+/** Returns a function that gives the grade of each of `places`, whether it has scores or not. */
+export async function loadCountedGrades(looking: Looking, places: readonly GradePlace[], reader: Reader) {
+  const { database } = looking;
+  const assignments = await anyActivitiesById(
+    database,
+    places.map((each) => each.assignment_id),
+  );
+  const all = [...assignments.values()];
+  const studentIds = [...new Set(places.map((each) => each.student_id))];
+  const isHidden = (row: ActivityRow) => reader === "staff" && row.hides_names;
+  const named = await loadStandings(
+    looking,
+    all.filter((row) => !isHidden(row)),
+    { studentIds, reader },
+  );
+  // Which attempt counts depends on lateness, so that is needed although it's never shown.
+  const hidden = await loadStandings(looking, all.filter(isHidden), { studentIds, reader: "system" });
+  const ofGroups = all.flatMap((row) => (row.group_set_id === null ? [] : row.id));
+  const counting = await workThatCounts(tablesOf(database), { assignments: ofGroups, studentIds });
+  const scoresOf = await loadScores(database, places);
+  return (place: GradePlace): CountedGrade => {
+    const { assignment_id, submission_id, student_id } = place;
+    const assignment = present(assignments.get(assignment_id), "a submission has its assignment");
+    const hidesNames = isHidden(assignment);
+    const countedId = counting.get(gradeKey(assignment_id, student_id))?.submissionId ?? submission_id;
+    const standing =
+      countedId === submission_id ? (hidesNames ? hidden : named)(assignment, student_id) : null;
+    return count({ assignment, standing, hidesNames }, scoresOf(place), standing?.kept && standing.steps);
+  };
+}
+
+/** A submission's grade as it is, and as it is with today's test scores. */
+export interface WorkToCount {
+  readonly grade: CountedGrade;
+  readonly withTests: CountedGrade;
+  /** The attempt that graders get, unless they ask for another: the latest while it has no points, or else the one to show. */
+  readonly attempt: number;
+}
+
+/** Returns a function that gives that for each of `works`, which are all for `assignment`. */
+export async function loadWorkToCount(
+  looking: Looking,
+  assignment: ActivityRow,
+  works: readonly SubmissionsTable[],
+) {
+  const gradeOf = await loadCountedGrades(looking, works.map(placeOfWork), "staff");
+  const newParts = await loadNewTestParts(
+    looking,
+    assignment,
+    works.map(({ id }) => id),
+  );
+  return (work: SubmissionsTable): WorkToCount => {
+    const grade = gradeOf(placeOfWork(work));
+    const parts = newParts(work.id, work.student_id, grade.scores);
+    const withTests = parts.length === 0 ? grade : grade.recount(withScores(grade.scores, parts));
+    const isWaiting = !grade.isChosen && withTests.scored.at(-1)?.attempt !== work.attempt;
+    return {
+      grade,
+      withTests,
+      attempt: isWaiting ? work.attempt : (withTests.shown?.attempt ?? work.attempt),
+    };
+  };
+}
+
+/** The attempt of one submission that graders get. While names are hidden, they can't ask for another. */
+export async function attemptForGraders(
+  looking: Looking,
+  assignment: ActivityRow,
+  work: SubmissionsTable,
+  asked: number | undefined,
+): Promise<number> {
+  if (asked !== undefined && !assignment.hides_names) return asked;
+  return work.attempt === 1 ? 1 : (await loadWorkToCount(looking, assignment, [work]))(work).attempt;
+}

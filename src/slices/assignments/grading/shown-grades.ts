@@ -1,0 +1,85 @@
+/** Grades for the API, with their levels, files and the steps that lead to them. */
+
+import type { Looking } from "#contributions/subject.ts";
+import type { Database } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { Reader } from "#slices/activities/api.ts";
+import { fromHundredths, shownDeductions } from "#slices/grading/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { levelReader } from "../rubrics/rubrics.ts";
+import type { Grade } from "../submissions/grade-schema.ts";
+import type { AssignmentsTables, GradesTable } from "../tables.ts";
+import { type CountedGrade, loadCountedGrades } from "./counted-grades.ts";
+import { feedbackFileOf, loadFeedbackFiles } from "./feedback-files.ts";
+
+const pointsOf = (hundredths: number | null) => (hundredths === null ? null : fromHundredths(hundredths));
+
+/**
+ * Returns a function that gives each of `grades` for the API, or null if it has no scores. Its details are those of `attempt` if that
+ * has points. `points` is always what counts.
+ */
+export async function gradeReader(
+  database: Database,
+  grades: readonly (readonly [GradesTable, CountedGrade])[],
+) {
+  const db = tablesOf<AssignmentsTables>(database);
+  const rows = grades.map(([row]) => row);
+  const scores = grades.flatMap(([, grade]) => grade.scores);
+  const people = await peopleByIds(
+    db,
+    [...rows, ...scores].map((each) => each.graded_by),
+  );
+  const levelsOf = await levelReader(
+    db,
+    scores.map((each) => ({ ...each, assignment_id: each.activity_id })),
+  );
+  const filesOf = await loadFeedbackFiles(db, rows);
+  return (row: GradesTable, grade: CountedGrade, attempt?: number): Grade | null => {
+    const { assignment, standing, hidesNames } = grade;
+    const shown = grade.scored.find((each) => each.attempt === attempt) ?? grade.shown;
+    if (shown === undefined) return null;
+    const stepsOf = (number: number) => grade.attempts.find((each) => each.attempt === number);
+    const latePercent = hidesNames ? 0 : (stepsOf(shown.attempt)?.latePercent ?? 0);
+    const { byGrader, isGradedByHand } = shown;
+    const { graded_by: graderId, graded_at: gradedAt } = (isGradedByHand && byGrader) || row;
+    return {
+      points: fromHundredths((hidesNames ? null : grade.hundredths) ?? shown.hundredths),
+      pointsMax: fromHundredths(assignment.points_max_hundredths),
+      feedback: byGrader?.feedback ?? "",
+      attempt: hidesNames ? 1 : shown.attempt,
+      gradedBy: { personId: graderId, name: people.get(graderId)?.name ?? "" },
+      gradedAt,
+      releasedAt: row.released_at,
+      rawPoints: fromHundredths(shown.hundredths),
+      testPoints: pointsOf(shown.testHundredths),
+      latePercent,
+      lateDueAt: latePercent === 0 ? null : (standing?.lateAfter ?? null),
+      lateDays: hidesNames ? 0 : (standing?.lateDays?.spent ?? 0),
+      isLateWaived: !hidesNames && isGradedByHand && byGrader?.waives_lateness === true,
+      levels: byGrader === null ? [] : levelsOf({ ...byGrader, assignment_id: assignment.id }),
+      feedbackFiles: filesOf(row).map(feedbackFileOf),
+      ...shownDeductions(shown),
+      countedAttempt: hidesNames ? 1 : (grade.countedAttempt ?? shown.attempt),
+      isChosen: !hidesNames && grade.isChosen,
+      attempts: (hidesNames ? [] : grade.scored).map((each) => ({
+        attempt: each.attempt,
+        rawPoints: fromHundredths(each.hundredths),
+        latePercent: stepsOf(each.attempt)?.latePercent ?? 0,
+        points: fromHundredths(stepsOf(each.attempt)?.hundredths ?? each.hundredths),
+        feedback: each.isGradedByHand ? (each.byGrader?.feedback ?? "") : "",
+      })),
+      enteredPoints: !hidesNames && standing?.isOverride ? pointsOf(standing.hundredths) : null,
+    };
+  };
+}
+
+/** Returns a function that gives each of `rows` for the API, as the reader may see it. */
+export async function loadShownGrades(looking: Looking, rows: readonly GradesTable[], reader: Reader) {
+  const countedOf = await loadCountedGrades(looking, rows, reader);
+  const counted = new Map(rows.map((row) => [row, countedOf(row)]));
+  const read = await gradeReader(looking.database, [...counted]);
+  return (row: GradesTable | undefined, attempt?: number): Grade | null => {
+    const grade = row && counted.get(row);
+    return row && grade ? read(row, grade, attempt) : null;
+  };
+}
