@@ -26,7 +26,7 @@ const builder = new Kysely<unknown>({
 
 const namePattern = /^[a-z0-9-]+\/\d{4}-[a-z0-9-]+$/;
 const allowed =
-  /^(create table|create (unique )?index|alter table|drop table|drop index|insert into|update) /i;
+  /^(create table|create (unique )?index|alter table|drop table|drop index|insert into|update|delete from) /i;
 
 /** Creates the SQL text of a migration for SQLite: STRICT tables, no parameters, and nothing that changesets can't carry. */
 export function compileMigration(migration: Migration): CompiledMigration {
