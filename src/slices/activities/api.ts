@@ -100,6 +100,6 @@ export { latePolicyOf, startedDaysLate } from "./standing/lateness.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
 export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
 export { dueFor, dueSoon, loadDatesOfAll } from "./standing/reminders.ts";
-export type { Reader, Standing } from "./standing/standing.ts";
+export { latePercentIn, type Reader, type Standing } from "./standing/standing.ts";
 export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";
 export type { ActivityRow, ExtensionRow, Facts } from "./tables.ts";

@@ -60,6 +60,7 @@ const OwnStanding = z
   .object({
     state: WorkState,
     points: z.number().nullable().meta({ description: "Null until you may see your grade." }),
+    latePercent: z.int().meta({ description: "The late deduction that has come off these points." }),
     isExtended: z.boolean().meta({ description: "Whether you have an extension." }),
   })
   .meta({ id: "OwnStanding" });

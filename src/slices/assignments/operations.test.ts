@@ -129,9 +129,9 @@ const scenarios: readonly Row[] = [
     outcome: "has_submissions",
   },
   {
-    ...input("assignments.updateAssignment", { pointsMax: 8 }),
+    ...input("assignments.updateAssignment", { scalesGrades: false, pointsMax: 8 }),
     as: "instructor",
-    about: "to fewer points than a grade",
+    about: "to fewer points than a grade that keeps its points",
     given: graded,
     outcome: "points_below_grade",
     says: /8\.5 points/,
@@ -298,6 +298,15 @@ const scenarios: readonly Row[] = [
         feedbackFiles: [],
         deductions: [],
         startPoints: 8.5,
+        ...{
+          testPoints: null,
+          lateDays: 0,
+          isLateWaived: false,
+          enteredPoints: null,
+          countedAttempt: 1,
+          isChosen: false,
+        },
+        attempts: [{ attempt: 1, rawPoints: 8.5, latePercent: 0, points: 8.5, feedback: "Measure twice." }],
       });
     },
   },

@@ -240,3 +240,108 @@ test("a score above the assignment's points isn't mistaken for a deduction by ha
     [[10, null]],
   );
 });
+
+const inAssignments = <Short extends string>(as: Persona, name: Short, input: JsonObject) =>
+  built.test.must<OutputOf<`assignments.${Short}` & OperationName>>(
+    built.people[as].token,
+    `assignments.${name}`,
+    input,
+  );
+
+async function applyAll({ assignmentId, scores }: Awaited<ReturnType<typeof tested>>): Promise<void> {
+  const changes = (await scores()).flatMap(({ submissionId, newGrade }) =>
+    newGrade === null ? [] : { submissionId, newGrade },
+  );
+  await send("instructor", "applyTestScores", { assignmentId, changes });
+}
+
+const opened = async ({ submissionId }: { readonly submissionId: string }) =>
+  (await inAssignments("instructor", "getSubmission", { submissionId })).work;
+
+test("a late attempt doesn't lower a score from before the due date, and graders get the one that counts", async () => {
+  const assignment = await tested();
+  const { assignmentId, submit } = assignment;
+  await inAssignments("instructor", "updateAssignment", {
+    assignmentId,
+    version: 1,
+    latePolicy: "fixed",
+    latePercent: 50,
+  });
+  await runOf("instructor", await submit("INPUT"));
+  await built.test.clock.advance(dayMs);
+  const work = await submit("INPUT");
+  await settle();
+  assert.equal((await opened(work)).attempt, 1);
+  await applyAll(assignment);
+  assert.partialDeepStrictEqual((await opened(work)).grade, { points: 7, countedAttempt: 1, testPoints: 7 });
+  // The later attempt gets the same points on top, so it's no way around them.
+  const { grade } = await buildGrade(built, work, { points: 2 });
+  assert.deepEqual(
+    grade?.attempts.map(({ points }) => points),
+    [2, 1],
+  );
+});
+
+test("applying scores ends no one's attempts, and says who has more time than the class", async () => {
+  const assignment = await tested();
+  const { assignmentId, submit, scores } = assignment;
+  const extension = {
+    assignmentId,
+    studentId: built.people.student.id,
+    dueAt: built.test.clock.now() + 9 * dayMs,
+  };
+  await inAssignments("instructor", "grantExtension", extension);
+  await runOf("instructor", await submit("1"));
+  assert.deepEqual(
+    (await scores()).map(({ hasMoreTime }) => hasMoreTime),
+    [true],
+  );
+  await applyAll(assignment);
+  const work = await submit("INPUT");
+  await settle();
+  await applyAll(assignment);
+  assert.equal((await opened(work)).grade?.points, 7);
+});
+
+test("a total that was typed on top of an old score is refused, and a zero in spite of passed tests stays", async () => {
+  const { assignmentId, submit, scores } = await tested();
+  const work = await submit("1");
+  await settle();
+  const { version } = await opened(work);
+  const rerunWith = async (expected: string, version: number) => {
+    await send("instructor", "setTests", { assignmentId, version, program: program(expected) });
+    await send("instructor", "rerunTests", { assignmentId });
+    await settle();
+  };
+  await rerunWith("1", 1);
+  await assert.rejects(buildGrade(built, work, { points: 5, version }), /changed this submission/);
+  await buildGrade(built, work, { points: 0 });
+  await rerunWith("2", 2);
+  assert.partialDeepStrictEqual(await scores(), [{ grade: 0, newGrade: null, isGradedByHand: true }]);
+});
+
+test("a rubric that leaves points to the tests is added to their score", async () => {
+  const { assignmentId, submit } = await tested();
+  const criteria = [
+    {
+      title: "Style",
+      description: "",
+      levels: [3, 0].map((points) => ({ title: `${points}`, description: "", points })),
+    },
+  ];
+  const rubric = await inAssignments("instructor", "setRubric", {
+    assignmentId,
+    version: 0,
+    criteria,
+    testPoints: 7,
+  });
+  const { submissionId } = await submit("INPUT");
+  await settle();
+  const levels = rubric.criteria.map(({ criterionId, levels: [best] }) => ({
+    criterionId,
+    levelId: best?.levelId ?? "",
+  }));
+  const { version } = await opened({ submissionId });
+  const { grade } = await inAssignments("instructor", "gradeSubmission", { submissionId, version, levels });
+  assert.partialDeepStrictEqual(grade, { points: 10, testPoints: 7 });
+});

@@ -45,7 +45,9 @@ async function loadScores(looking: Looking, assignment: Assignment, ids?: readon
     const runs = runsOf.get(work.submissionId) ?? [];
     const run = runs.find(({ attempt }) => attempt === work.attempt);
     const isDone = run !== undefined && runs.every(({ state }) => state === "done");
-    return { ...work, run, isDone, next: isDone ? work.next : null };
+    // If the tests failed, the last attempt could be the best, so an earlier one's score must not become the grade.
+    const hasFailed = run !== undefined && run.failure !== null && run.failure !== "files";
+    return { ...work, run, isDone, next: isDone && !hasFailed ? work.next : null };
   });
   return { scores, hasTwoGraders };
 }

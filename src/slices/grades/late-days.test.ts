@@ -9,7 +9,7 @@ import { deskOf, setting } from "../assignments/testing.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
-import type { GradeCell } from "./schema.ts";
+import type { GradeCell, GradeColumn, GradingScheme } from "./schema.ts";
 import { gradesSlice } from "./slice.ts";
 
 eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, gradesSlice], (built) => {
@@ -54,26 +54,13 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
       await grade(essay, points);
       assert.equal(await pointsIn(essay), 8);
     }
-    const scheme = { method: "points", missing: "zero", showsTotal: true, letters: [], categories: [] };
-    await teach("grades.updateGradingScheme", {
-      courseId: built().course.courseId,
-      version: 1,
-      ...scheme,
-      lateDays: 3,
-    });
-    await grade(essay, 7);
-    assert.deepEqual(
-      [await pointsIn(essay), (await own()).lateDaysLeft],
-      [8, 3],
-      "no late day is wasted on it",
-    );
     await teach("activities.deleteActivity", { activityId: essay.assignmentId });
   });
 
   test("they're spent in the order of due dates, and come back after an extension or an excuse", async () => {
     const { courseId } = built().course;
     const scheme = { method: "points", missing: "zero", showsTotal: true, letters: [], categories: [] };
-    await teach("grades.updateGradingScheme", { courseId, version: 2, ...scheme, lateDays: 3 });
+    await teach("grades.updateGradingScheme", { courseId, version: 1, ...scheme, lateDays: 3 });
     const [first, second, third] = [await dueIn(hourMs), await dueIn(2 * hourMs), await dueIn(3 * hourMs)];
     built().test.clock.advance(dayMs + 4 * hourMs);
     assert.equal((await deskOf(built(), third).mine()).terms.latePercentNow, 0);
@@ -96,7 +83,94 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
     await teach("grades.setGradeCells", { courseId, cells: [excuse] });
     assert.deepEqual([await pointsIn(third), (await own()).lateDaysLeft], [10, 1]);
 
-    await teach("grades.updateGradingScheme", { courseId, version: 3, ...scheme, lateDaysEach: 1 });
+    await teach("grades.updateGradingScheme", { courseId, version: 2, ...scheme, lateDaysEach: 1 });
     assert.deepEqual([await pointsIn(third), (await own()).lateDaysLeft], [9, 2]);
+    for (const { assignmentId } of [first, second, third])
+      await teach("activities.deleteActivity", { activityId: assignmentId });
+  });
+
+  /** Starts over with two late days, and returns two assignments that are two days overdue. */
+  async function overdue(first: object = {}, categories: object[] = []) {
+    const { courseId } = built().course;
+    const book = await built().test.must<{ scheme: GradingScheme; columns: GradeColumn[] }>(
+      built().people.instructor.token,
+      "grades.getGradebook",
+      { courseId },
+    );
+    for (const { columnId } of book.columns)
+      await teach("activities.deleteActivity", { activityId: columnId });
+    const method = categories.length === 0 ? "points" : "weighted";
+    const scheme = {
+      method,
+      missing: "zero",
+      showsTotal: true,
+      letters: [],
+      lateDays: 2,
+      lateDaysEach: null,
+    };
+    const saved = await teach("grades.updateGradingScheme", {
+      courseId,
+      version: book.scheme.version,
+      ...scheme,
+      categories,
+    });
+    const categoryId = (saved as unknown as GradingScheme).categories.at(-1)?.categoryId;
+    const works = [
+      await dueIn(hourMs, { title: "First", categoryId, ...first }),
+      await dueIn(2 * hourMs, { title: "Second" }),
+    ] as const;
+    return { works, pass: () => built().test.clock.advance(dayMs + 4 * hourMs) };
+  }
+
+  test("work takes none if its grade was entered in the gradebook, if it has no weight, or if it deducts nothing anymore", async () => {
+    const { course, people } = built();
+    const weights = [100, 0].map((weight) => ({ title: `Worth ${weight}`, weight, dropLowest: 0 }));
+    const cell = { studentId: people.student.id, version: 1, points: 7, excused: false };
+    const ways: [object[], (first: Assignment) => Promise<unknown>][] = [
+      [
+        [],
+        ({ assignmentId: columnId }) =>
+          teach("grades.setGradeCells", { courseId: course.courseId, cells: [{ ...cell, columnId }] }),
+      ],
+      [
+        [],
+        ({ assignmentId: activityId }) =>
+          teach("activities.updateActivity", { activityId, latePolicy: "none" }),
+      ],
+      [weights, async () => undefined],
+    ];
+    for (const [categories, change] of ways) {
+      const { works, pass } = await overdue({}, categories);
+      pass();
+      for (const work of works) await grade(work, 10);
+      await change(works[0]);
+      assert.equal(await pointsIn(works[1]), 10);
+    }
+  });
+
+  test("a revision takes its days before it's graded", async () => {
+    const { works, pass } = await overdue({ resubmission: "after_release" });
+    await grade(works[0], 5);
+    pass();
+    await buildSubmission(built(), works[0]);
+    assert.equal((await deskOf(built(), works[1]).mine()).terms.latePercentNow, 20);
+  });
+
+  test("students are told what submitting costs their other work, and nothing is submitted until they have seen it", async () => {
+    const { works, pass } = await overdue({ acceptsText: true });
+    pass();
+    await grade(works[1], 10);
+    const desk = deskOf(built(), works[0]);
+    const otherWork = [
+      { activityId: works[1].assignmentId, title: "Second", latePercentBefore: 0, latePercent: 20 },
+    ];
+    assert.deepEqual((await desk.mine()).terms.lateCost, { latePercent: 0, lateDays: 2, otherWork });
+    const { version } = await desk.write("Peat is wet.", 0);
+    assert.match(
+      await desk.code("submitDraft", { version, seenLatePercent: 0, seenLateDays: 1 }),
+      /^late_now: .* other work/,
+    );
+    assert.equal(await desk.code("submitDraft", { version, seenLatePercent: 0, seenLateDays: 2 }), "done");
+    assert.equal(await pointsIn(works[1]), 8);
   });
 });

@@ -9,7 +9,7 @@ import type { CommandContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { uploadIdField } from "#kernel/files/held-blobs.ts";
 import { translatable } from "#shared/languages.ts";
-import { loadDates, recordFacts } from "#slices/activities/api.ts";
+import { loadDates, recordFacts, requireCostSeen, seenCostFields } from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { questionsOf } from "./exam/exams.ts";
 import {
@@ -147,10 +147,11 @@ export const submitHomework = operation({
       .min(1)
       .max(homeworkPagesMax)
       .meta({ description: "In order. Submitted pages that you leave out are deleted." }),
+    ...seenCostFields,
   }),
   output: z.object({ submittedAt: z.int() }),
   policy: takesExam,
-  refusals: closedRefusals,
+  refusals: { ...closedRefusals, late_now: "failed_precondition" },
   async handle(context) {
     const {
       input,
@@ -159,7 +160,9 @@ export const submitHomework = operation({
       enqueue,
       found: { row: exam },
     } = context;
-    const { paper } = await openPaper(context);
+    const { paper, studentId } = await openPaper(context);
+    const { dueAt } = await loadDates(tx, homeworkTiming, exam, studentId);
+    await requireCostSeen({ ...context, database: tx }, { activity: exam, dueAt }, input);
     const left = new Map((paper ? await pagesOfPaper(tx, paper) : []).map((page) => [page.id, page]));
     const known = (await questionsOf(tx, exam)).map(({ id }) => id);
     for (const [position, { pageId, questionIds, turns }] of input.pages.entries()) {

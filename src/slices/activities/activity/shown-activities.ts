@@ -30,6 +30,7 @@ import { activityIdField, CourseActivity, type ExtensionPart } from "../schema.t
 import { countWork } from "../standing/counts.ts";
 import { settableDates, usualDates } from "../standing/dates.ts";
 import { ownStandings } from "../standing/load-standings.ts";
+import { latePercentIn } from "../standing/standing.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
@@ -104,6 +105,7 @@ export async function shownActivities(
           : {
               state: own.state,
               points: own.hundredths === null ? null : own.hundredths / 100,
+              latePercent: own.isOverride ? 0 : latePercentIn(own),
               isExtended: own.isExtended,
             },
       counts: counts.get(row.id) ?? null,

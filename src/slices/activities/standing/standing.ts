@@ -225,6 +225,11 @@ export function withLateDays(standing: Standing, lateDays: LateDays): Standing {
   };
 }
 
+/** The late deduction of the attempt that counts, in percent. */
+export function latePercentIn({ steps }: Standing): number {
+  return steps?.attempts.find(({ attempt }) => attempt === steps.countedAttempt)?.latePercent ?? 0;
+}
+
 /** A kept grade ends when the work is graded again. */
 function keptFor(facts: Facts, kept: KeptGrade | undefined): KeptGrade | null {
   return kept?.graded_at === facts.graded_at && kept.given_hundredths === facts.hundredths ? kept : null;

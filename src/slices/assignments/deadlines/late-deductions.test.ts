@@ -1,4 +1,4 @@
-/** Late deductions after dates have moved: the preview of changed grades, and the recalculation. */
+/** Late deductions follow today's dates and policy, and the attempt that counts follows them. */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -6,117 +6,127 @@ import { hourMs } from "#base/time-units.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
 import { buildExtension, buildGrade, buildSubmission } from "../fixtures.ts";
-import type { GradeChange } from "../grading/grading-schema.ts";
+import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
-import type { SubmittedWork } from "../submissions/submission-schema.ts";
-import { setting } from "../testing.ts";
-
-interface Preview {
-  readonly version: number;
-  readonly changes: number;
-  readonly releasedChanges: number;
-  readonly items: readonly {
-    readonly studentName: string;
-    readonly latePercentBefore: number;
-    readonly latePercent: number;
-    readonly pointsBefore: number;
-    readonly points: number;
-  }[];
-}
+import type { SubmissionListLine } from "../submissions/submission-list-schema.ts";
+import type { GradeEntry, SubmittedWork } from "../submissions/submission-schema.ts";
+import { deskOf, setting } from "../testing.ts";
 
 eachCourse("late deductions", [materialsSlice, assignmentsSlice], (built) => {
   const teach = <Output>(name: string, input: object) =>
     built().test.must<Output>(built().people.instructor.token, `assignments.${name}`, { ...input });
-
-  test("a due date that moves after grading gives points back, once the instructor says so", async () => {
-    const { test: kernel, people } = built();
-    const now = kernel.clock.now();
-    const late = { latePolicy: "fixed", latePercent: 20 };
-    const assignment = await setting(built(), { ...late, dueAt: now + hourMs });
-    const { assignmentId } = assignment;
-    const preview = () => teach<Preview>("previewLateDeductions", { assignmentId });
-    kernel.clock.advance(2 * hourMs);
-    const mine = await buildSubmission(built(), assignment);
-    await buildGrade(built(), mine, { points: 10 });
-    const theirs = await buildSubmission(built(), assignment, { as: "classmate" });
-    const waived = { submissionId: theirs.submissionId, points: 10, version: 1, waivesLateness: true };
-    await teach("gradeSubmission", waived);
-    await teach("releaseGrades", { assignmentId });
-    assert.equal((await preview()).changes, 0);
-
-    await teach("updateAssignment", { assignmentId, version: 2, dueAt: now + 24 * hourMs });
-    const seen = await preview();
-    const { name } = people.student;
-    const change = { latePercentBefore: 20, latePercent: 0, pointsBefore: 8, points: 10 };
-    assert.deepEqual(
-      [seen.changes, seen.releasedChanges, seen.items.map(({ studentName }) => studentName)],
-      [1, 1, [name]],
-    );
-    assert.deepEqual({ ...seen.items[0], ...change }, seen.items[0]);
-
-    const stale = await kernel.call(people.instructor.token, "assignments.recalculateLateDeductions", {
-      assignmentId,
-      version: 2,
+  const halfOff = (more: object = {}) =>
+    setting(built(), {
+      latePolicy: "fixed",
+      latePercent: 50,
+      dueAt: built().test.clock.now() + hourMs,
+      ...more,
     });
-    assert("failure" in stale && stale.failure.code === "stale_version");
-    const before = (await kernel.events()).at(-1)?.position ?? 0;
-    const done = await teach("recalculateLateDeductions", { assignmentId, version: seen.version });
-    assert.deepEqual(done, { assignmentId, changed: 1, remaining: 0 });
-    assert.deepEqual(
-      (await kernel.events(before)).map(({ type }) => type),
-      ["grade.changed"],
-    );
-    const { submissionId } = mine;
-    const { grade } = (await teach<{ work: SubmittedWork }>("getSubmission", { submissionId })).work;
-    assert.deepEqual([grade?.points, grade?.latePercent, grade?.lateDueAt], [10, 0, null]);
-    const history = await teach<{ items: GradeChange[] }>("getGradeHistory", { submissionId });
-    const { kind, pointsBefore, points } = history.items[0] as GradeChange;
-    assert.deepEqual([kind, pointsBefore, points], ["lateness", 8, 10]);
+  const opened = async (submissionId: string, attempt?: number) =>
+    (await teach<{ work: SubmittedWork }>("getSubmission", { submissionId, ...(attempt && { attempt }) }))
+      .work;
 
-    await teach("updateAssignment", { assignmentId, version: 3, dueAt: now + hourMs });
-    assert.deepEqual(
-      (await preview()).items.map(({ studentName, points: left }) => [studentName, left]),
-      [[name, 8]],
-      "what a grader waived stays waived",
-    );
-  });
-
-  test("while names are hidden, nobody can find out who was late by moving the due date", async () => {
-    const { test: kernel } = built();
-    const now = kernel.clock.now();
-    const late = { latePolicy: "fixed", latePercent: 20, isAnonymous: true };
-    const assignment = await setting(built(), { ...late, dueAt: now + hourMs });
-    const { assignmentId } = assignment;
-    kernel.clock.advance(2 * hourMs);
-    await buildGrade(built(), await buildSubmission(built(), assignment), { points: 10 });
-    await teach("updateAssignment", { assignmentId, version: 2, dueAt: now + 24 * hourMs });
-    const { changes, items, version } = await teach<Preview>("previewLateDeductions", { assignmentId });
-    assert.deepEqual([changes, items], [0, []]);
-    const done = await teach("recalculateLateDeductions", { assignmentId, version });
-    assert.deepEqual(done, { assignmentId, changed: 0, remaining: 0 });
-
+  /** The student's released grade. Fails unless every page has the same. */
+  async function pointsIn(assignment: Assignment) {
+    const { assignmentId, courseId } = assignment;
     await teach("releaseGrades", { assignmentId });
-    const seen = await teach<Preview>("previewLateDeductions", { assignmentId });
+    const { submission } = await deskOf(built(), assignment).mine();
+    const list = await teach<{ items: SubmissionListLine[] }>("listSubmissions", {
+      assignmentId,
+      sort: "points",
+    });
+    const grades = await teach<{ items: GradeEntry[] }>("getGrades", { courseId, assignmentId });
+    const work = await opened(submission?.submissionId ?? "");
+    const points = submission?.grade?.points;
     assert.deepEqual(
-      seen.items.map(({ pointsBefore, points }) => [pointsBefore, points]),
-      [[8, 10]],
-      "with the names the recalculation is offered",
+      [list.items[0]?.points, grades.items[0]?.grade.points, work.grade?.points],
+      [points, points, points],
     );
+    return points;
+  }
+
+  /** An assignment with one attempt on time and one late, and no grade. */
+  async function submittedTwice(more: object = {}) {
+    const assignment = await halfOff(more);
+    await buildSubmission(built(), assignment, { fileName: "first.md" });
+    built().test.clock.advance(2 * hourMs);
+    const { submissionId } = await buildSubmission(built(), assignment, { fileName: "second.md" });
+    const change = async (name: string, input: object) =>
+      teach<SubmittedWork>(name, { submissionId, version: (await opened(submissionId)).version, ...input });
+    return { assignment, submissionId, change };
+  }
+
+  test("a grade follows a new date, an extension and a new policy, with nothing to recalculate", async () => {
+    const assignment = await halfOff();
+    const { assignmentId, dueAt } = assignment;
+    built().test.clock.advance(2 * hourMs);
+    await buildGrade(built(), await buildSubmission(built(), assignment), { points: 10 });
+    assert.equal(await pointsIn(assignment), 5);
+    const later = built().test.clock.now() + hourMs;
+    const changes: [object, number][] = [
+      [{ dueAt: later }, 10],
+      [{ dueAt, latePercent: 20 }, 8],
+      [{ latePolicy: "none" }, 10],
+      [{ latePolicy: "per_day", latePercent: 30 }, 7],
+    ];
+    for (const [at, [change, points]] of changes.entries()) {
+      await teach("updateAssignment", { assignmentId, version: 2 + at, ...change });
+      assert.equal(await pointsIn(assignment), points);
+    }
+    await buildExtension(built(), assignment, { dueAt: later });
+    assert.equal(await pointsIn(assignment), 10);
+    assert.partialDeepStrictEqual(await teach("previewLateDeductions", { assignmentId }), { changes: 0 });
   });
 
-  test("an extension that is granted after grading counts like a date that moves", async () => {
-    const { test: kernel } = built();
-    const now = kernel.clock.now();
-    const late = { latePolicy: "per_day", latePercent: 10, dueAt: now + hourMs };
-    const assignment = await setting(built(), late);
-    const { assignmentId } = assignment;
-    kernel.clock.advance(2 * hourMs);
-    await buildGrade(built(), await buildSubmission(built(), assignment), { points: 10 });
-    await buildExtension(built(), assignment, { dueAt: now + 24 * hourMs });
-    const { items } = await teach<Preview>("previewLateDeductions", { assignmentId });
-    assert.deepEqual(
-      items.map(({ pointsBefore, points }) => [pointsBefore, points]),
-      [[9, 10]],
+  test("graders can open and grade every attempt, and the best after deductions counts", async () => {
+    const { assignment, submissionId, change } = await submittedTwice();
+    const files = [await opened(submissionId), await opened(submissionId, 1)].map(
+      ({ file }) => file?.fileName,
     );
+    assert.deepEqual(files, ["second.md", "first.md"]);
+    await change("gradeSubmission", { points: 10 });
+    await change("gradeSubmission", { attempt: 1, points: 8 });
+    assert.equal(await pointsIn(assignment), 8);
+    await change("gradeSubmission", { points: 10, waivesLateness: true });
+    assert.equal(await pointsIn(assignment), 10);
+    await assert.rejects(change("gradeSubmission", { attempt: 3, points: 1 }), /no such attempt/);
+  });
+
+  test("the latest counts if the instructor says so, and staff can choose another until the student submits again", async () => {
+    const { assignment, change } = await submittedTwice({
+      countedAttempt: "latest",
+      resubmission: "after_release",
+    });
+    await assert.rejects(change("chooseAttempt", { attempt: 1 }), /no points yet/);
+    await change("gradeSubmission", { attempt: 1, points: 8 });
+    await change("gradeSubmission", { points: 10 });
+    assert.equal(await pointsIn(assignment), 5);
+    await change("chooseAttempt", { attempt: 1 });
+    assert.equal(await pointsIn(assignment), 8);
+    await buildSubmission(built(), assignment);
+    assert.equal(await pointsIn(assignment), 5);
+  });
+
+  test("a later attempt needs no grade once an earlier one is chosen", async () => {
+    const { assignment, change } = await submittedTwice();
+    const toGrade = async () =>
+      (
+        await teach<{ counts: { toGrade: number } }>("listSubmissions", {
+          assignmentId: assignment.assignmentId,
+        })
+      ).counts.toGrade;
+    await change("gradeSubmission", { attempt: 1, points: 8 });
+    assert.equal(await toGrade(), 1);
+    await change("chooseAttempt", { attempt: 1 });
+    assert.equal(await toGrade(), 0);
+  });
+
+  test("while names are hidden, graders get one attempt and no sign of lateness", async () => {
+    const { assignment, submissionId, change } = await submittedTwice({ isAnonymous: true });
+    assert.deepEqual(await opened(submissionId, 1), await opened(submissionId));
+    const { grade, attempts } = await change("gradeSubmission", { attempt: 1, points: 10 });
+    assert.deepEqual([grade?.points, grade?.latePercent, grade?.attempts, attempts], [10, 0, [], []]);
+    await assert.rejects(change("chooseAttempt", { attempt: 1 }), /once names are shown/);
+    assert.equal(await pointsIn(assignment), 5);
   });
 });

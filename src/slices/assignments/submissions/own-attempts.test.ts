@@ -44,7 +44,13 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
     await assert.rejects(download("downloadSubmission", { submissionId, attempt: 2 }), { code: "not_found" });
     await assert.rejects(download("downloadFeedbackFile", { feedbackFileId }), { code: "not_found" });
     const { value: exported } = await kernel.kernel.store.read(async (database) => {
-      const context = { db: database as never, personId: student.id, actor: anonymous, now: 0, slices: [] };
+      const context = {
+        db: database as never,
+        personId: student.id,
+        actor: anonymous,
+        now: 0,
+        slices: [assignmentsSlice],
+      };
       const page = { limit: 10, offset: 0 };
       return [await submissionsSection.page(context, page), await gradesSection.page(context, page)];
     });

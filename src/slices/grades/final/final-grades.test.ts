@@ -148,8 +148,8 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     assert.deepEqual([preview.items[0]?.points, (await cell(assignmentId)).points], [40, 40]);
   });
 
-  test("the check has drafts, and a stored late deduction that applies again once the late policy is removed", async () => {
-    const { test: school, people } = built();
+  test("the check has drafts, and late work like any other", async () => {
+    const { test: school } = built();
     const { scheme } = await call<{ scheme: object }>("getGradebook");
     await call("updateGradingScheme", { ...scheme, lateDays: 2 });
     const late = { title: "Late", dueAt: school.clock.now() - 1_000, latePolicy: "fixed", latePercent: 20 };
@@ -161,11 +161,7 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
         title === "Late" || title === "Draft" ? kind : [],
       );
     assert.deepEqual(await found(), ["empty", "unreleased", "draft"]);
-    const { assignmentId, version } = essay;
-    const change = { assignmentId, version, latePolicy: "none", latePercent: 0 };
-    await school.must(people.instructor.token, "assignments.updateAssignment", change);
-    assert.deepEqual(await found(), ["empty", "unreleased", "deduction", "draft"]);
-    await leaveOut(assignmentId);
+    await leaveOut(essay.assignmentId);
   });
 
   test("grades can't be finalized while work that counts is anonymous", async () => {

@@ -5,7 +5,14 @@ import type { Time } from "#base/time.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { loadStandings } from "#slices/activities/api.ts";
+import {
+  LateCost,
+  lateCostOf,
+  latePercentIn,
+  loadStandings,
+  ownStandings,
+  type Standing,
+} from "#slices/activities/api.ts";
 import { fromHundredths, RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { PersonName, visibleStudents } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
@@ -41,8 +48,12 @@ const Paper = z
   .object({
     paperId: z.string(),
     number: z.int(),
-    points: z.number().nullable(),
+    points: z.number().nullable().meta({ description: "After any late deduction." }),
     pointsMax: z.number(),
+    lateDeduction: z
+      .object({ rawPoints: z.number().meta({ description: "The sum of the questions." }), percent: z.int() })
+      .meta({ id: "PaperLateDeduction" })
+      .nullable(),
     missingPages: z.array(z.int()),
     pages: z.array(
       z
@@ -54,7 +65,7 @@ const Paper = z
   .meta({ id: "Paper" });
 export type Paper = z.output<typeof Paper>;
 
-/** The caller decides who gets it. */
+/** Before any late deduction. The caller decides who gets it. */
 export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Time): Promise<Paper> {
   const pages = (await pagesOfPaper(db, paper)).filter(isPlaced);
   const picturesOf = await pictureReader(db, pages);
@@ -66,6 +77,7 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
     number: paper.number,
     points: paper.hundredths === null ? null : fromHundredths(paper.hundredths),
     pointsMax: fromHundredths(exam.points_max_hundredths),
+    lateDeduction: null,
     missingPages: paper.missing_pages,
     pages: pages.flatMap((page) =>
       picturesOf.page(page).map((picture) => ({ number: page.number, picture })),
@@ -88,6 +100,17 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
   };
 }
 
+/** The paper with the late deduction that its student's standing has. */
+function counted(paper: Paper, standing: Standing): Paper {
+  const [rawPoints, percent, hundredths] = [
+    paper.points,
+    latePercentIn(standing),
+    standing.steps?.hundredths,
+  ];
+  if (rawPoints === null || percent === 0 || hundredths == null) return paper;
+  return { ...paper, points: fromHundredths(hundredths), lateDeduction: { rawPoints, percent } };
+}
+
 export const getPaper = operation({
   name: "paper-exams.getPaper",
   summary: "Gets a whole paper with its grades, without the student's name.",
@@ -96,7 +119,13 @@ export const getPaper = operation({
   input: z.strictObject({ paperId: paperIdField }),
   output: Paper,
   policy: isStaffOfPaper,
-  handle: ({ found: { row, parent }, db, now }) => loadPaper(db, parent, row, now),
+  async handle({ found: { row, parent }, db, now, slices }) {
+    const paper = await loadPaper(db, parent, row, now);
+    if (row.student_id === null) return paper;
+    const question = { studentIds: [row.student_id], reader: "staff" } as const;
+    const standingOf = await loadStandings({ database: db, slices, now }, [parent], question);
+    return counted(paper, standingOf(parent, row.student_id));
+  },
 });
 
 const OwnPage = z
@@ -122,6 +151,7 @@ const Homework = z
     ),
     submittedAt: z.int().nullable(),
     closedBecause: serverText.nullable().meta({ description: "Why you can't submit now. Null if you can." }),
+    lateCost: LateCost.nullable().meta({ description: "What submitting now costs. Null if you're on time." }),
   })
   .meta({ id: "OwnHomework" });
 
@@ -133,11 +163,13 @@ export const getMyPaper = operation({
   input: z.strictObject({ examId: examIdField }),
   output: z.object({ paper: Paper.nullable(), homework: Homework.nullable() }),
   policy: takesExam,
-  async handle({ found: { row: exam }, db, actor, now }) {
+  async handle({ found: { row: exam }, db, actor, now, slices }) {
     const { personId } = personOf(actor);
+    const asking = { database: db, actor, now, slices };
+    const standing = (await ownStandings(asking, [exam]))(exam);
     const paper = (await papersByStudent(db, exam.id, [personId])).get(personId);
     if (paper && isReturned(exam, paper))
-      return { paper: await loadPaper(db, exam, paper, now), homework: null };
+      return { paper: counted(await loadPaper(db, exam, paper, now), standing), homework: null };
     if (!isHomework(exam)) return { paper: null, homework: null };
     const pages = paper ? await pagesOfPaper(db, paper) : [];
     const fileOf = await fileReader(db, pages, ["original"]);
@@ -159,6 +191,7 @@ export const getMyPaper = operation({
       ),
       submittedAt: paper?.submitted_at ?? null,
       closedBecause: await whyClosed(db, exam, { studentId: personId, paper }, now),
+      lateCost: await lateCostOf(asking, exam, standing.dueAt),
     };
     return { paper: null, homework };
   },
@@ -193,14 +226,17 @@ export const listPapers = operation({
       reader: "staff",
     });
     return {
-      papers: papers.map(({ id, number, student_id: personId, hundredths, returned_at }) => ({
-        paperId: id,
-        number,
-        student: personId === null ? null : { personId, name: nameOf(personId) },
-        points: hundredths === null ? null : fromHundredths(hundredths),
-        isReturned: returned_at !== null,
-        isLate: personId !== null && standingOf(found.row, personId).isLate,
-      })),
+      papers: papers.map(({ id, number, student_id: personId, hundredths, returned_at }) => {
+        const standing = personId === null ? null : standingOf(found.row, personId);
+        return {
+          paperId: id,
+          number,
+          student: personId === null ? null : { personId, name: nameOf(personId) },
+          points: hundredths === null ? null : fromHundredths(standing?.steps?.hundredths ?? hundredths),
+          isReturned: returned_at !== null,
+          isLate: standing?.isLate === true,
+        };
+      }),
     };
   },
 });

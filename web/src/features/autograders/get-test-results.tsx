@@ -104,12 +104,15 @@ export function AttemptResults(key: { readonly submissionId: string; readonly at
 
 export function GraderResults({
   submissionId,
-  hasRubric,
+  attempt,
+  isReplaced,
 }: {
   readonly submissionId: string;
-  readonly hasRubric: boolean;
+  readonly attempt: number;
+  /** Whether a rubric replaces the score. */
+  readonly isReplaced: boolean;
 }) {
-  const found = useRead("autograders.getTestResults", { submissionId });
+  const found = useRead("autograders.getTestResults", { submissionId, attempt });
   return (
     <Loaded of={found}>
       {({ run }) =>
@@ -118,7 +121,7 @@ export function GraderResults({
             <h2 id="test-results" className="item-title">
               {text("tests.results")}
             </h2>
-            {hasRubric && <p className="soft">{text("tests.withRubric")}</p>}
+            {isReplaced && <p className="soft">{text("tests.withRubric")}</p>}
             <RunView run={run} isStaff />
           </section>
         )

@@ -44,9 +44,11 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt, pointsMax }, scor
   const rerun = useCommand("autograders.rerunTests");
   const apply = useCommand("autograders.applyTestScores");
   const [asked, setAsked] = useState<readonly { submissionId: string; newGrade: number }[] | null>(null);
-  const changes = scores.flatMap(({ submissionId, newGrade }) =>
-    newGrade === null ? [] : { submissionId, newGrade },
+  const changes = scores.flatMap(({ submissionId, newGrade, hasMoreTime }) =>
+    newGrade === null || hasMoreTime ? [] : { submissionId, newGrade },
   );
+  // Releasing all grades would end their attempts.
+  const leftOut = scores.filter(({ newGrade, hasMoreTime }) => newGrade !== null && hasMoreTime).length;
   const waiting = scores.filter(({ isDone }) => !isDone).length;
   const failed = scores.filter(({ isDone, failure }) => isDone && failure !== null).length;
   const outdated = scores.filter(({ isOutdated }) => isOutdated).length;
@@ -63,6 +65,7 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt, pointsMax }, scor
     <>
       {outdated > 0 && <Notice tone="warm">{text("scores.outdated", { count: outdated })}</Notice>}
       {failed > 0 && <Notice tone="warm">{text("scores.failed", { count: failed })}</Notice>}
+      {leftOut > 0 && <Notice>{text("scores.leftOut", { count: leftOut })}</Notice>}
       <ErrorNotice error={rerun.error} />
       <div className="row">
         <IfOpen>
@@ -143,8 +146,10 @@ function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresPr
         {
           title: text("scores.newGrade"),
           align: "end",
-          cell: ({ newGrade, isGradedByHand }) =>
-            isGradedByHand ? (
+          cell: ({ newGrade, isGradedByHand, hasMoreTime }) =>
+            hasMoreTime && newGrade !== null ? (
+              <span className="faint">{text("scores.moreTime")}</span>
+            ) : isGradedByHand ? (
               <span className="faint">{text("scores.byHand")}</span>
             ) : newGrade === null ? null : (
               <strong>{points(newGrade)}</strong>

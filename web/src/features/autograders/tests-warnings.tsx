@@ -18,13 +18,13 @@ function testPointsOf({ program, trial }: TestsProps["tests"]): number | null {
 export function Warnings({ assignment, tests }: TestsProps) {
   const { assignmentId, version, pointsMax } = assignment;
   const update = useCommand("assignments.updateAssignment");
-  const hasRubric = Boolean(useRead("assignments.getRubric", { assignmentId }).data?.rubric);
+  const rubric = useRead("assignments.getRubric", { assignmentId }).data?.rubric;
   const points = testPointsOf(tests);
   return (
     <>
       {assignment.state !== "published" && <Notice>{text("tests.draft")}</Notice>}
-      {hasRubric && <Notice tone="warm">{text("tests.withRubric")}</Notice>}
-      {!hasRubric && points !== null && points !== pointsMax && (
+      {rubric?.testPoints === 0 && <Notice tone="warm">{text("tests.withRubric")}</Notice>}
+      {!rubric && points !== null && points !== pointsMax && (
         <Notice title={text("tests.otherMax", { points: pointsText(points), max: pointsText(pointsMax) })}>
           <p>{text(points < pointsMax ? "tests.belowMax" : "tests.overMax")}</p>
           <ErrorNotice error={update.error} />
@@ -33,7 +33,9 @@ export function Warnings({ assignment, tests }: TestsProps) {
               <Button
                 isPending={update.isPending}
                 onPress={() =>
-                  void update.run({ assignmentId, version, pointsMax: points }).catch(() => undefined)
+                  void update
+                    .run({ assignmentId, version, pointsMax: points, scalesGrades: false })
+                    .catch(() => undefined)
                 }
               >
                 {text("tests.matchPoints", { points: pointsText(points) })}

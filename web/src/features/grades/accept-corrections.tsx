@@ -1,4 +1,4 @@
-/** Totals that faults of version 0.3 made wrong. The update leaves them as they are until an instructor accepts the corrections. */
+/** Totals that faults of earlier versions made wrong. An update leaves them as they are until an instructor accepts the corrections. */
 import { useState } from "react";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
@@ -18,13 +18,8 @@ type Found = ReadOutput<"grades.listCorrections">;
 export function AcceptCorrections({ courseId, found }: { readonly courseId: string; readonly found: Found }) {
   const accept = useCommand("grades.acceptCorrections");
   const [isOpen, setOpen] = useState(false);
-  const { studentCount, uncategorized } = found;
-  const title =
-    studentCount > 0
-      ? text("totals.wrong", { count: studentCount })
-      : text("totals.uncounted", { count: uncategorized.length });
   return (
-    <Notice tone="warm" title={title}>
+    <Notice tone="warm" title={text("totals.wrong", { count: found.studentCount })}>
       <p>{text("totals.why")}</p>
       <div>
         <Button onPress={() => setOpen(true)}>{text("totals.review")}</Button>
@@ -46,41 +41,31 @@ export function AcceptCorrections({ courseId, found }: { readonly courseId: stri
   );
 }
 
-function Differences({ uncategorized, students, studentCount }: Found) {
+function Differences({ students, studentCount }: Found) {
   const total = (percent: number | null) => (
     <span className="number progress-figure">{percent === null ? "–" : percentText(percent)}</span>
   );
-  const titles = listText(uncategorized.map(({ title }) => title));
   return (
     <div className="stack">
-      {uncategorized.length > 0 && (
-        <p>{text("totals.uncategorized", { count: uncategorized.length, titles })}</p>
-      )}
-      {students.length === 0 ? (
-        <p className="soft">{text("totals.same")}</p>
-      ) : (
-        <Table
-          caption={text("totals.title")}
-          rows={students}
-          keyOf={({ student }) => student.personId}
-          columns={[
-            {
-              title: text("gradebook.student"),
-              isLead: true,
-              cell: ({ student, reasons }) => (
-                <div>
-                  <p>{student.name}</p>
-                  <p className="faint">
-                    {listText(reasons.map((reason) => text(`totals.reason.${reason}`)))}
-                  </p>
-                </div>
-              ),
-            },
-            { title: text("totals.before"), align: "end", cell: ({ before }) => total(before) },
-            { title: text("totals.after"), align: "end", cell: ({ after }) => total(after) },
-          ]}
-        />
-      )}
+      <Table
+        caption={text("totals.title")}
+        rows={students}
+        keyOf={({ student }) => student.personId}
+        columns={[
+          {
+            title: text("gradebook.student"),
+            isLead: true,
+            cell: ({ student, reasons }) => (
+              <div>
+                <p>{student.name}</p>
+                <p className="faint">{listText(reasons.map((reason) => text(`totals.reason.${reason}`)))}</p>
+              </div>
+            ),
+          },
+          { title: text("totals.before"), align: "end", cell: ({ before }) => total(before) },
+          { title: text("totals.after"), align: "end", cell: ({ after }) => total(after) },
+        ]}
+      />
       {studentCount > students.length && (
         <p className="soft">{text("grid.more", { count: studentCount - students.length })}</p>
       )}

@@ -1,4 +1,4 @@
-/** Only courses from version 0.3 can have totals to correct, so the others don't load the notice and its dialog. */
+/** Only courses from earlier versions can have totals to correct, so the others don't load the notice and its dialog. */
 import { useRead } from "../../client/data.ts";
 import { lazyPart } from "../../shared/lazy-part.ts";
 
@@ -6,6 +6,6 @@ const AcceptCorrections = lazyPart(async () => (await import("./accept-correctio
 
 export function Corrections({ courseId }: { readonly courseId: string }) {
   const found = useRead("grades.listCorrections", { courseId }).data;
-  if (found === undefined || found.studentCount + found.uncategorized.length === 0) return null;
+  if (found === undefined || found.studentCount === 0) return null;
   return <AcceptCorrections courseId={courseId} found={found} />;
 }

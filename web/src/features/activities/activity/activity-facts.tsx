@@ -67,6 +67,9 @@ export function ActivityBadges({ activity }: { readonly activity: Activity }) {
           {text("work.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) })}
         </Badge>
       )}
+      {points !== null && mine !== null && mine.latePercent > 0 && (
+        <Badge>{text("work.lateDeduction", { percent: mine.latePercent })}</Badge>
+      )}
       {counts !== null && isPublished && <Counts counts={counts} />}
     </span>
   );

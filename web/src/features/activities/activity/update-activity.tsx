@@ -1,8 +1,11 @@
 /** Edits what all work has. Some kinds have no other form for their dates. */
+
 import type { Activity } from "../../../client/contract.ts";
+import { runCommand } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { CategoryField } from "../../../shared/grading/category-field.tsx";
+import { floorPercentOf, LatePolicyFields } from "../../../shared/grading/late-policy-fields.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
@@ -10,14 +13,11 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../staff-messages.ts";
 
-const form = formFor("activities.updateActivity", [
-  "title",
-  "opensAt",
-  "dueAt",
-  "closesAt",
-  "categoryId",
-  "countsInTotal",
-]);
+const form = formFor(
+  "activities.updateActivity",
+  ["title", "opensAt", "dueAt", "closesAt", "categoryId", "countsInTotal", "latePolicy", "latePercent"],
+  { latePercentMax: "number" },
+);
 
 export interface ActivityDialogProps {
   readonly activity: Activity;
@@ -32,8 +32,17 @@ export function UpdateActivityDialog({ activity, onClose }: ActivityDialogProps)
       title={text("work.editTitle", { title })}
       draft={`activity:${activityId}`}
       version={version}
-      given={{ activityId, version }}
-      onDone={(saved) => toast(text("work.saved", { title: saved.title }))}
+      onSubmit={async ({ latePercentMax, ...values }, key) => {
+        const late = values.latePolicy && {
+          lateFloorPercent: floorPercentOf(values.latePolicy, latePercentMax),
+        };
+        const saved = await runCommand(
+          "activities.updateActivity",
+          { activityId, version, ...values, ...late },
+          key,
+        );
+        toast(text("work.saved", { title: saved.title }));
+      }}
       onClose={onClose}
     >
       <TextField {...form.field("title")} label={text("title")} defaultValue={title} autoFocus />
@@ -48,6 +57,7 @@ export function UpdateActivityDialog({ activity, onClose }: ActivityDialogProps)
       ))}
       {activity.isGraded && (
         <>
+          {can.acceptLateWork && <LatePolicyFields saved={activity} />}
           <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={activityId} />
           <Checkbox {...form.field("countsInTotal")} defaultSelected={activity.countsInTotal}>
             {text("work.counts")}

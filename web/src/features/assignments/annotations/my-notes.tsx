@@ -29,7 +29,10 @@ export function MyNotesPage() {
       <Loaded of={mine}>
         {({ submission }) =>
           submission?.grade ? (
-            <GradedAttempts submission={submission} graded={submission.grade.attempt} />
+            <GradedAttempts
+              submission={submission}
+              graded={submission.grade.attempts.at(-1)?.attempt ?? submission.grade.attempt}
+            />
           ) : (
             <EmptyState icon="grade" title={text("notes.notGraded")} hint={text("notes.notGradedHint")} />
           )

@@ -140,7 +140,7 @@ function AssignmentForm({
           published,
           criteria,
           attachmentIds,
-          scalesGrades: scalesFrom !== null && scales,
+          scalesGrades: scalesFrom === null || scales,
           moduleId: moduleId ?? undefined,
         },
         key,
@@ -223,7 +223,7 @@ function AssignmentForm({
               label={text("assignments.points")}
               {...(hasRubric && { hint: text("assignments.pointsFromRubric") })}
               {...form.field("pointsMax")}
-              value={hasRubric ? String(bestOf(criteria)) : points}
+              value={hasRubric ? String(bestOf(criteria) + (rubric?.rubric?.testPoints ?? 0)) : points}
               onChange={setPoints}
               isReadOnly={hasRubric}
             />

@@ -5,7 +5,8 @@ import type { ReactElement, ReactNode } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Assignment } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { UnlessLimited, useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
+import { useIsLimited, useIsOpen } from "../../../shared/course/if-open.tsx";
+import { lateRuleText } from "../../../shared/grading/late-rule.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Notice } from "../../../ui/notice.tsx";
@@ -17,8 +18,6 @@ import { WhatStaysOpen } from "../../materials/contents/what-stays-open.tsx";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
-import { LateDeductions } from "../deadlines/late-deductions.tsx";
-import { lateRuleText } from "../deadlines/late-rule.ts";
 import { RubricView } from "../rubrics/rubric-view.tsx";
 import { MyWork } from "../submissions/submit-assignment.tsx";
 import "../messages.ts";
@@ -88,11 +87,6 @@ export function AssignmentPage() {
           </ActivityHead>
           <div className="stack-wide">
             {tests?.isBroken && <Notice tone="danger">{text("assignments.testsBroken")}</Notice>}
-            {mayTeach && isOpenCourse && (
-              <UnlessLimited>
-                <LateDeductions assignmentId={assignmentId} />
-              </UnlessLimited>
-            )}
             {inOrder(
               <Instructions
                 key="instructions"

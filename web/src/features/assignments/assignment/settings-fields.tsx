@@ -1,8 +1,9 @@
 /** The settings under "More options", with common choices as defaults. */
-import { useState } from "react";
+
 import type { Assignment } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
+import { floorPercentOf, LatePolicyFields } from "../../../shared/grading/late-policy-fields.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
@@ -25,7 +26,7 @@ export const form = formFor(
     "filesMax",
     "latePolicy",
     "latePercent",
-
+    "countedAttempt",
     "attemptsMax",
     "resubmission",
     "withdrawal",
@@ -46,7 +47,6 @@ const fileBytesMax = limitOf("assignments.createAssignment", "fileBytesMax");
 
 export function SettingsFields({ courseId, timeZone, assignment }: SettingsFieldsProps) {
   const sets = useRead("courses.listGroupSets", { courseId });
-  const [latePolicy, setLatePolicy] = useState(assignment?.latePolicy ?? "none");
   const kinds = form.choice("acceptedKinds", (kind) => text(`assignments.kind.${kind}`));
   const dateField = (name: "availableFrom" | "untilAt", label: string, hint: string) => (
     <CourseDateField
@@ -112,32 +112,7 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
       </fieldset>
       <fieldset className="setting-section">
         <legend>{text("assignments.section.late")}</legend>
-        <Select
-          {...form.choice("latePolicy", (value) => text(`assignments.late.${value}`))}
-          label={text("assignments.latePolicy")}
-          value={latePolicy}
-          onChange={setLatePolicy}
-        />
-        {latePolicy !== "none" && (
-          <div className="setting-pair">
-            <NumberField
-              {...form.field("latePercent")}
-              // The schema's 0 is for no late policy.
-              min={1}
-              label={text("assignments.latePercent")}
-              defaultValue={String(assignment?.latePercent || 10)}
-            />
-            {latePolicy === "per_day" && (
-              <NumberField
-                {...form.field("latePercentMax")}
-                min={1}
-                max={100}
-                label={text("assignments.latePercentMax")}
-                defaultValue={String(100 - (assignment?.lateFloorPercent ?? 0))}
-              />
-            )}
-          </div>
-        )}
+        <LatePolicyFields saved={assignment} />
         <div className="setting-pair">
           <NumberField
             {...form.field("attemptsMax")}
@@ -149,6 +124,11 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
             {...form.choice("resubmission", (value) => text(`assignments.resubmission.${value}`))}
             label={text("assignments.resubmission")}
             defaultValue={assignment?.resubmission ?? "until_graded"}
+          />
+          <Select
+            {...form.choice("countedAttempt", (value) => text(`attempts.rule.${value}`))}
+            label={text("attempts.rule")}
+            defaultValue={assignment?.countedAttempt ?? "best"}
           />
           <Select
             {...form.choice("withdrawal", (value) => text(`assignments.withdrawal.${value}`))}
@@ -199,6 +179,7 @@ export const settingLabels = {
   lateFloorPercent: "assignments.latePercentMax",
   attemptsMax: "assignments.attemptsMax",
   resubmission: "assignments.resubmission",
+  countedAttempt: "attempts.rule",
   withdrawal: "assignments.withdrawal",
   groupSetId: "assignments.groupSet",
   isAnonymous: "assignments.anonymous",
@@ -214,7 +195,7 @@ export function settingsSaid({
   return {
     // Only some late policies have these fields.
     latePercent: 0,
-    lateFloorPercent: values.latePolicy === "per_day" ? 100 - latePercentMax : 0,
+    lateFloorPercent: floorPercentOf(values.latePolicy, latePercentMax),
     ...values,
     fileBytesMax: fileMegabytes * megabyte,
     acceptedEndings: acceptedEndings

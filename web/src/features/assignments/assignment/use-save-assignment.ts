@@ -73,7 +73,12 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     const criteria = inputOf(drafts);
     const { version, criteria: saved } = savedRubric.current;
     if (JSON.stringify(criteria) === JSON.stringify(saved)) return undefined;
-    return { version, criteria, takesPoints: criteria.length > 0 };
+    return {
+      version,
+      criteria,
+      takesPoints: criteria.length > 0,
+      testPoints: rubric?.rubric?.testPoints ?? 0,
+    };
   }
 
   /** Returns false if someone else has changed the same settings. */
@@ -90,7 +95,7 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     const input = {
       assignmentId,
       ...changes,
-      ...(scalesGrades && { scalesGrades }),
+      ...(!scalesGrades && { scalesGrades }),
       ...(change && { rubric: change }),
       ...changedFields({ published }, begun),
     };

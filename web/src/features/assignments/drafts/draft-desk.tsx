@@ -11,22 +11,16 @@ import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx"
 import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
+import { LateCostNotice, seenCost } from "../../../shared/grading/late-cost.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { timeText } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
-import { lateRuleText } from "../deadlines/late-rule.ts";
 import { AddPhotos } from "../photos/add-photos.tsx";
 import { acceptOf, acceptsPdf, takenText } from "./accepted.ts";
 import { type DraftText, useDraftText } from "./draft-text.ts";
 import { hasLeftovers, Leftovers } from "./leftovers.tsx";
-import {
-  assignmentPath,
-  queueSubmission,
-  seenLatePercent,
-  useQueuedUploads,
-  useQueuedWork,
-} from "./queued-work.ts";
+import { assignmentPath, queueSubmission, useQueuedUploads, useQueuedWork } from "./queued-work.ts";
 import { useUnfinishedFiles } from "./unfinished-files.ts";
 
 export interface DraftDeskProps {
@@ -63,7 +57,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     }
     const { draft: newest } = await read("assignments.getMySubmission", { assignmentId }, signal);
     // If it has become late in the meantime, the server asks first.
-    const input = { assignmentId, version: newest.version, seenLatePercent: seenLatePercent(terms) };
+    const input = { assignmentId, version: newest.version, ...seenCost(terms.lateCost) };
     onReceipt(await command("assignments.submitDraft", input, undefined, signal));
     for (const { id } of items) queue.dismiss(id);
   }
@@ -110,18 +104,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
         </Notice>
       ))}
       <ErrorNotice error={error ?? notQueued} />
-      {terms.window === "late" && (
-        <Notice
-          tone="warm"
-          title={
-            terms.latePercentNow > 0
-              ? text("submit.costsNow", { percent: terms.latePercentNow })
-              : text("submit.lateFree")
-          }
-        >
-          {lateRuleText(assignment) !== null && <p>{lateRuleText(assignment)}</p>}
-        </Notice>
-      )}
+      {terms.window === "late" && <LateCostNotice cost={terms.lateCost} work={assignment} />}
       <div className="row">
         <Button
           look="primary"

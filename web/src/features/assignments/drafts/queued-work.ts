@@ -85,14 +85,9 @@ export async function queueSubmission(
     fileBytes: [...draft.files.map(({ file }) => file.bytes), ...queuedFiles.map(({ size }) => size)],
     attempt: submission?.attempts[0]?.attempt ?? 0,
     // Late work is better than none. But it could be worse than an attempt that was on time, so then the student decides.
-    latePercent: submission?.isSubmitted ? seenLatePercent(terms) : undefined,
+    latePercent: submission?.isSubmitted ? (terms.lateCost?.latePercent ?? null) : undefined,
   };
   const work = { kind: "submission", assignmentId, seen } as const;
   await enqueue({ title, path: assignmentPath(assignment), text, work });
   await unqueueText(assignmentId);
-}
-
-/** The late deduction on the screen, or null if the work would be on time. */
-export function seenLatePercent(terms: MySubmission["terms"]): number | null {
-  return terms.window === "late" ? terms.latePercentNow : null;
 }

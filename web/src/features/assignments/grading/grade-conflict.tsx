@@ -42,7 +42,7 @@ export function GradeConflict({ work, seenAttempt, isShared, onKeepMine, onTakeT
             </p>
             <p className="number">
               {text("grading.pointsOf", {
-                points: pointsText(grade.points),
+                points: pointsText(grade.rawPoints),
                 max: pointsText(grade.pointsMax),
               })}
             </p>

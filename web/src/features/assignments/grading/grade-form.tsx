@@ -38,7 +38,6 @@ import { limitOf } from "../../../ui/forms/form-for.ts";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { LateCost } from "../deadlines/late-cost.tsx";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
 import "../../../shared/grading/grading-messages.ts";
@@ -56,6 +55,10 @@ export interface GradeFormProps {
   readonly onNext: (() => void) | null;
 }
 
+/** What is typed for an earlier attempt is kept apart. The latest one's draft stays if a newer attempt comes in, and the grader is asked. */
+export const draftIdOf = ({ submissionId, attempt, attempts }: SubmittedWork) =>
+  attempt >= (attempts.at(-1)?.attempt ?? 0) ? submissionId : `${submissionId}:${attempt}`;
+
 export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNext }: GradeFormProps) {
   const isOpenCourse = useIsOpen();
   const { work, rubric, grading, provisionalGrades, gradesGiven } = found;
@@ -64,8 +67,11 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
   const own = provisionalGrades.find(({ grader }) => grader.personId === graderId);
   const saved = savedGrade(work, work.grade ?? own ?? null);
   const max = found.assignment.pointsMax;
-  const start = newGrade === null ? saved : { ...saved, points: String(newGrade) };
-  const { draft: shown, isDirty, change, settle } = useGradeDraft(work.submissionId, start);
+  const fromTests = newGrade ?? (work.grade?.attempt === work.attempt ? null : testScore);
+  const start = fromTests === null ? saved : { ...saved, points: String(fromTests) };
+  const addedByTests = rubric !== null && rubric.testPoints > 0 ? Math.min(testScore ?? 0, max) : null;
+  const { draft: shown, isDirty, change, settle } = useGradeDraft(draftIdOf(work), start);
+  const byRubric = rubric && sumOf(rubric.criteria, shown.levels);
   const give = useCommand("assignments.gradeSubmission");
   const agree = useCommand("assignments.agreeGrade");
   const decline = useCommand("assignments.answerRegradeRequest");
@@ -76,11 +82,11 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
   const save = isAgreeing ? agree : give;
   const [isTold, setTold] = useState(false);
   const [isWrong, setWrong] = useState(false);
-  const name = gradeDraftName(work.submissionId);
+  const name = gradeDraftName(draftIdOf(work));
   const [waives, setWaives] = useKeptState<boolean>({
     name,
     field: "waives",
-    initial: found.latePercent > 0 && work.grade?.attempt === work.attempt && work.grade.latePercent === 0,
+    initial: work.grade?.attempt === work.attempt && work.grade.isLateWaived,
     parse: (kept) => (typeof kept === "boolean" ? kept : null),
   });
   const { memberPoints } = found;
@@ -123,6 +129,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
       submissionId,
       // With this, the server refuses points that were meant for another student.
       studentId,
+      attempt: work.attempt,
       feedback: shown.feedback,
       reason: shown.reason,
       waivesLateness: waives,
@@ -204,6 +211,9 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
       ) : (
         <GraderRubric rubric={rubric} chosen={shown.levels} onChange={(levels) => type({ levels })} />
       )}
+      {addedByTests !== null && (
+        <p className="soft">{text("grading.rubricWithTests", { points: pointsText(addedByTests) })}</p>
+      )}
       <Deductions
         part={part}
         chosenIds={deductionIds}
@@ -226,9 +236,12 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
           }}
         />
       )}
-      {found.latePercent > 0 && (
+      {found.latePercent + found.lateDays > 0 && (
         <div className="stack-tight">
-          <LateCost percent={waives ? 0 : found.latePercent} />
+          <p className="soft">
+            {text("grading.lateCosts", { percent: waives ? 0 : found.latePercent })}{" "}
+            {!waives && found.lateDays > 0 && text("grading.lateDays", { count: found.lateDays })}
+          </p>
           <Checkbox
             isSelected={waives}
             onChange={(next) => {
@@ -267,7 +280,9 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
         />
       )}
       <GradeActions
-        startPoints={rubric === null ? points : sumOf(rubric.criteria, shown.levels)}
+        startPoints={
+          rubric === null ? points : byRubric === null ? null : Math.min(max, byRubric + (addedByTests ?? 0))
+        }
         deducted={deducted}
         pointsMax={max}
         isOverridden={found.isOverridden}
@@ -315,6 +330,7 @@ function GivenGrade({ grade, timeZone }: { readonly grade: Given; readonly timeZ
     <p className="faint">
       {text("grading.gradedBy", { name: grade.gradedBy.name })}, {dateTimeIn(grade.gradedAt, timeZone)}
       {grade.latePercent > 0 &&
+        grade.attempt === grade.countedAttempt &&
         ` · ${text("grading.reduced", { points: pointsText(grade.points), percent: grade.latePercent })}`}
       {grade.releasedAt !== null && ` · ${text("grading.visible")}`}
     </p>

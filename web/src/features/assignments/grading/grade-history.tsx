@@ -13,6 +13,7 @@ export function GradeHistory({ submissionId }: { readonly submissionId: string }
   return (
     <details className="grade-more" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{text("grading.history")}</summary>
+      <p className="faint">{text("grading.historyHint")}</p>
       {isOpen && <Changes submissionId={submissionId} />}
     </details>
   );
@@ -28,7 +29,7 @@ function Changes({ submissionId }: { readonly submissionId: string }) {
         ) : (
           <ol className="list">
             {items.map((change) => (
-              <li key={`${change.changedAt} ${change.kind} ${change.studentId}`}>
+              <li key={`${change.changedAt} ${change.kind} ${change.studentId} ${change.attempt}`}>
                 <div className="stack-tight">
                   <p>
                     <strong>{text(`grading.change.${change.kind}`)}</strong>{" "}
@@ -41,6 +42,9 @@ function Changes({ submissionId }: { readonly submissionId: string }) {
                         : pointsText(change.points)}
                     </span>
                   </p>
+                  {items.some(({ attempt }) => attempt > 1) && (
+                    <p className="soft">{text("grading.attempt", { count: change.attempt })}</p>
+                  )}
                   <DeductionList deductions={change.deductions} />
                   {change.reason !== "" && <p>{change.reason}</p>}
                   <p className="faint">

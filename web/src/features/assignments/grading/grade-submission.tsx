@@ -1,5 +1,7 @@
 /** The grader: a student's work next to the grading form. */
+
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
+import { useState } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
 import type { SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
@@ -18,8 +20,9 @@ import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
 import { StaffSubmission } from "../submissions/staff-submission.tsx";
+import { ChooseAttempt } from "./choose-attempt.tsx";
 import { FeedbackFiles } from "./feedback-files.tsx";
-import { GradeForm } from "./grade-form.tsx";
+import { draftIdOf, GradeForm } from "./grade-form.tsx";
 import { GradeHistory } from "./grade-history.tsx";
 import { ProvisionalGrades } from "./provisional-grades.tsx";
 import "../../materials/messages.ts";
@@ -48,7 +51,8 @@ export function GradePage() {
 function OneSubmission({ submissionId }: { readonly submissionId: string }) {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
   const section = useSectionFilter(courseId);
-  const found = useRead("assignments.getSubmission", { submissionId, filter: "work", ...section });
+  const [attempt, setAttempt] = useState<number>();
+  const found = useRead("assignments.getSubmission", { submissionId, attempt, filter: "work", ...section });
   const { data } = found;
   const isElsewhere =
     isNotFound(found.error) || (data !== undefined && data.assignment.assignmentId !== assignmentId);
@@ -56,7 +60,7 @@ function OneSubmission({ submissionId }: { readonly submissionId: string }) {
   // Never show the previous student's work while the next one loads.
   if (data === undefined || data.work.submissionId !== submissionId)
     return <Waiting error={found.error} onRetry={() => void found.refetch()} />;
-  return <Desk found={data} onStale={found.refetch} />;
+  return <Desk found={data} onStale={found.refetch} onOpen={setAttempt} />;
 }
 
 function Waiting({ error, onRetry }: { readonly error: unknown; readonly onRetry: () => void }) {
@@ -84,9 +88,11 @@ function NotHere({ courseId, assignmentId }: { readonly courseId: string; readon
 interface DeskProps {
   readonly found: SubmissionToGrade;
   readonly onStale: () => Promise<unknown>;
+  /** Opens another attempt. */
+  readonly onOpen: (attempt: number) => void;
 }
 
-function Desk({ found, onStale }: DeskProps) {
+function Desk({ found, onStale, onOpen }: DeskProps) {
   const isOpenCourse = useIsOpen();
   const router = useRouter();
   const me = useMe();
@@ -100,7 +106,7 @@ function Desk({ found, onStale }: DeskProps) {
   const isTested = useTestTerms(assignment) !== null;
   const tests = useRead(
     "autograders.getTestResults",
-    { submissionId: work.submissionId },
+    { submissionId: work.submissionId, attempt: work.attempt },
     { enabled: isTested },
   ).data;
   // Saving leads to the next submission that waits for the same.
@@ -149,6 +155,7 @@ function Desk({ found, onStale }: DeskProps) {
             </p>
             {work.late && <Badge tone="danger">{text("grading.late")}</Badge>}
           </div>
+          <ChooseAttempt work={work} onOpen={onOpen} />
           {typeof work.queuedAt === "number" && (
             <Notice
               title={text("grading.queuedAt", { when: dateTimeIn(work.queuedAt, assignment.timeZone) })}
@@ -160,6 +167,7 @@ function Desk({ found, onStale }: DeskProps) {
           <ProvisionalGrades found={found} />
           <fieldset className="bare" disabled={!isOpenCourse}>
             <GradeForm
+              key={draftIdOf(work)}
               found={found}
               testScore={tests?.run?.score ?? null}
               newGrade={tests?.newGrade ?? null}
@@ -168,7 +176,13 @@ function Desk({ found, onStale }: DeskProps) {
               onNext={afterSaving}
             />
           </fieldset>
-          {isTested && <GraderResults submissionId={work.submissionId} hasRubric={found.rubric !== null} />}
+          {isTested && (
+            <GraderResults
+              submissionId={work.submissionId}
+              attempt={work.attempt}
+              isReplaced={found.rubric?.testPoints === 0}
+            />
+          )}
           <FeedbackFiles
             submissionId={work.submissionId}
             studentId={work.studentId}

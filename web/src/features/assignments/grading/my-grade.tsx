@@ -1,6 +1,6 @@
 /** A student's released grade with feedback, and the way to request a regrade. */
 import { useParams } from "@tanstack/react-router";
-import type { MySubmission } from "../../../client/contract.ts";
+import type { Grade, MySubmission } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
@@ -11,7 +11,9 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { text } from "../../../ui/text.ts";
 import { GradeOrigin } from "../../ai-grading/decisions/get-grade-origin.tsx";
+import { attemptPointsText, CountsBadge } from "./attempt-grades.tsx";
 import { FileLinks } from "./feedback-files.tsx";
+import "../../../shared/grading/grading-messages.ts";
 import "../messages.ts";
 import "../assignments.css";
 import "../../../shared/grading/grading.css";
@@ -56,7 +58,7 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
       <p className="grade-points">
         <Points points={override ?? grade.points} pointsMax={grade.pointsMax} />
         {override !== undefined && <span className="soft">{text("grade.changedInGradebook")}</span>}
-        {override === undefined && grade.latePercent > 0 && (
+        {override === undefined && grade.latePercent > 0 && grade.attempt === grade.countedAttempt && (
           <span className="soft">
             {text("grade.late", {
               raw: pointsText(grade.rawPoints),
@@ -83,6 +85,10 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
           </p>
           <GradeOrigin answerId={submissionId} />
         </div>
+        {grade.attempts.length > 1 && <Attempts grade={grade} />}
+        {grade.testPoints !== null && grade.testPoints !== grade.startPoints && (
+          <p className="soft">{text("grade.parts", { tests: pointsText(grade.testPoints) })}</p>
+        )}
         {grade.levels.length > 0 && (
           <div className="stack-tight">
             <h3>{text("grade.rubric")}</h3>
@@ -105,6 +111,25 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
           }
         />
       </div>
+    </div>
+  );
+}
+
+/** The attempts that have points, newest first, with the feedback that isn't shown above. */
+function Attempts({ grade }: { readonly grade: Grade }) {
+  return (
+    <div className="stack-tight">
+      <h3>{text("attempts.title")}</h3>
+      {grade.attempts.toReversed().map((each) => (
+        <div key={each.attempt}>
+          <p className="row">
+            <span>{text("grading.attempt", { count: each.attempt })}</span>
+            <strong className="number">{attemptPointsText(each)}</strong>
+            <CountsBadge grade={grade} attempt={each.attempt} />
+          </p>
+          {each.feedback !== "" && each.feedback !== grade.feedback && <Markdown source={each.feedback} />}
+        </div>
+      ))}
     </div>
   );
 }

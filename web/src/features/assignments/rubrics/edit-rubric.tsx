@@ -116,12 +116,19 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   });
   const [takesPoints, setTakes] = useState(false);
   const best = bestOf(criteria);
+  const isTested = useRead("autograders.getTestTerms", { assignmentId }).data?.isTested === true;
+  const [leavesRest, setLeavesRest] = useState((shown?.testPoints ?? 0) > 0);
+  const rest =
+    criteria.length > 0 && (isTested || leavesRest)
+      ? Math.max(0, Math.round(100 * (pointsMax - best)) / 100)
+      : 0;
+  const testPoints = leavesRest ? rest : 0;
   useEditing(found.proposal?.state !== "applying");
   const isStale = save.error instanceof CallError && save.error.code === "stale_version";
 
   function submit() {
     void save
-      .run({ assignmentId, version, criteria: inputOf(criteria), takesPoints })
+      .run({ assignmentId, version, criteria: inputOf(criteria), takesPoints, testPoints })
       .then(({ state }) => {
         forgetDraft(draft);
         toast(text(state === "current" ? "rubric.saved" : "rubric.proposed"));
@@ -145,7 +152,12 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
           {text("rubric.sum", { best: pointsText(best), max: pointsText(pointsMax) })}
         </p>
       )}
-      {criteria.length > 0 && best !== pointsMax && (
+      {rest > 0 && (
+        <Checkbox isSelected={leavesRest} onChange={setLeavesRest}>
+          {text("rubric.leavesToTests", { points: pointsText(rest) })}
+        </Checkbox>
+      )}
+      {criteria.length > 0 && best !== pointsMax && testPoints === 0 && (
         <Checkbox isSelected={takesPoints} onChange={setTakes}>
           {text("rubric.takesPoints", { best: pointsText(best) })}
         </Checkbox>

@@ -24,7 +24,6 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { GradeWithAi } from "../../ai-grading/task/open-task.tsx";
 import { UnsentNotes } from "../annotations/unsent-notes.tsx";
-import { LateDeductions } from "../deadlines/late-deductions.tsx";
 import { GradingDialog } from "../deadlines/update-grading.tsx";
 import { ShowNamesDialog } from "../grading/show-names.tsx";
 import { ChosenBar } from "../release/release-chosen.tsx";
@@ -129,11 +128,6 @@ export function SubmissionsPage() {
               </div>
             )}
           </Notice>
-        )}
-        {course.data !== undefined && isOpen(course.data) && (
-          <UnlessLimited>
-            <LateDeductions assignmentId={assignmentId} />
-          </UnlessLimited>
         )}
         <UnsentNotes />
         <UnlessLimited>

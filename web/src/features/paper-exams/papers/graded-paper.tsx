@@ -56,7 +56,17 @@ export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
   return (
     <div className="stack" {...(isLarge && { "data-large": "" })}>
       <div className="row">
-        <p className="grow paper-total number">{pointsOfText(paper)}</p>
+        <div className="grow">
+          <p className="paper-total number">{pointsOfText(paper)}</p>
+          {paper.lateDeduction && (
+            <p className="soft">
+              {text("paper.lateDeduction", {
+                raw: pointsText(paper.lateDeduction.rawPoints),
+                percent: paper.lateDeduction.percent,
+              })}
+            </p>
+          )}
+        </div>
         <div className="row">
           <Segments
             label={text("paper.view")}

@@ -2,11 +2,12 @@
 
 import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { runCommand, useCommand } from "../../../client/data.ts";
+import { runCommand, useCommand, useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
 import { UploadField } from "../../../shared/attachments/upload-field.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { isBusy, useUploads } from "../../../shared/files/upload-queue.ts";
+import { LateCostNotice, seenCost } from "../../../shared/grading/late-cost.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/elements.tsx";
@@ -25,6 +26,7 @@ type Choice = Partial<Pick<Page, "turns">> & {
 
 export function Homework({ exam, homework }: { readonly exam: Exam; readonly homework: Own }) {
   const { examId } = useExam();
+  const activity = useRead("activities.getActivity", { activityId: examId }).data;
   const { submittedAt, closedBecause } = homework;
   const draft = `homework:${examId}:${submittedAt}`;
   const [choices, setChoices] = useState(
@@ -62,6 +64,7 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
     await submitting.run(
       {
         examId,
+        ...seenCost(homework.lateCost),
         pages: pages.map(({ pageId, turns, questionIds }) => ({
           pageId,
           turns,
@@ -84,6 +87,7 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
         </Notice>
       )}
       {closedBecause !== null && <Notice>{closedBecause}</Notice>}
+      {isOpen && <LateCostNotice cost={homework.lateCost} work={activity} />}
       {isOpen && (
         <div className="stack-tight">
           <UploadField

@@ -1,0 +1,21 @@
+/** The points of each attempt, and which one counts. Students and graders read them the same way. */
+import type { Grade } from "../../../client/contract.ts";
+import { pointsText } from "../../../shared/grading/points-text.ts";
+import { Badge } from "../../../ui/elements.tsx";
+import { text } from "../../../ui/text.ts";
+import "../../../shared/grading/late-messages.ts";
+
+/** "7.2", or "8 − 10% = 7.2". */
+export function attemptPointsText({ rawPoints, latePercent, points }: Grade["attempts"][number]): string {
+  if (latePercent === 0) return pointsText(points);
+  return text("attempts.afterDeduction", {
+    raw: pointsText(rawPoints),
+    percent: latePercent,
+    points: pointsText(points),
+  });
+}
+
+export function CountsBadge({ grade, attempt }: { readonly grade: Grade | null; readonly attempt: number }) {
+  if (grade?.countedAttempt !== attempt) return null;
+  return <Badge tone="good">{text(grade.isChosen ? "attempts.chosen" : "attempts.counts")}</Badge>;
+}
