@@ -467,6 +467,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       applyRubric: { assignmentId, version: 2 },
       discardRubric: { assignmentId, version: 2 },
       agreeGrade: { submissionId, points: 7, version: 1 },
+      chooseAttempt: { submissionId, attempt: null, version: 1 },
       getGradeHistory: { submissionId },
       hideGrades: { assignmentId, submissionIds: [submissionId], reason: "A mistake." },
       getGradeRelease: { assignmentId },

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { gradedTermZip, gradeReadings, gradesFile } from "./graded-term/readings.ts";
 import type { OpenSchool } from "./kept-school.ts";
-import { differencesIn, intended } from "./term/compare.ts";
+import { differencesIn, intended, isOnlyNewCategory } from "./term/compare.ts";
 import { type KeptTerm, termZip } from "./term/kept-term.ts";
 import { readTerm } from "./term/read-term.ts";
 import { differences } from "./term/tables.ts";
@@ -16,6 +16,16 @@ export interface TermOfRelease {
   /** Fails if the updated school answers differently than that release did, apart from intended changes. */
   compare(school: Pick<OpenSchool, "call">, kept: KeptTerm): Promise<void>;
 }
+
+/** No grade is among these. The score is now the best attempt's, and late days go where they can matter, whatever the points. */
+const intendedSince04 = [
+  "CS autograders.listTestScores scores, Echo, Dev: score was 4, is 10",
+  ...["getStudentGrades cells", "listGradebookRows items.cells"].flatMap((read) => [
+    `PHY grades.${read}, Sheet 1, cleo: lateDays was 2, is -`,
+    `PHY grades.${read}, Sheet 1, eli: lateDays was -, is 2`,
+    `PHY grades.${read}, Warm-up, ben: lateDays was 2, is -`,
+  ]),
+];
 
 export const keptTerms: readonly TermOfRelease[] = [
   {
@@ -33,7 +43,11 @@ export const keptTerms: readonly TermOfRelease[] = [
     zip: gradedTermZip,
     async compare(school, kept) {
       const { facts } = await readTerm(school, kept, gradeReadings);
-      assert.deepEqual(differences(readFileSync(gradesFile, "utf8"), facts), []);
+      const found = differences(readFileSync(gradesFile, "utf8"), facts);
+      assert.deepEqual(
+        found.filter((line) => !isOnlyNewCategory(line)),
+        intendedSince04,
+      );
     },
   },
 ];

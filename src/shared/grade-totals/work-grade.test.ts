@@ -14,14 +14,19 @@ interface Term {
 /** Tries a law on 500 random terms of one student, each with a random number from 0 to 100. */
 function holds(law: (term: Term, number: number) => void): void {
   const random = seededRandom(76);
-  const upTo = (max: number) => Math.floor(random() * (max + 1));
-  const some = <Each>(max: number, make: (at: number) => Each) => Array.from({ length: 1 + upTo(max - 1) }, (_, at) => make(at));
+  const upTo = (max: number) => Buffer.from(random.bytes(4)).readUInt32BE() % (max + 1);
+  const some = <Each>(max: number, make: (at: number) => Each) =>
+    Array.from({ length: 1 + upTo(max - 1) }, (_, at) => make(at));
   const anyWork = (): Work => ({
     latePolicy: { kind: upTo(1) === 0 ? "fixed" : "per_day", percent: upTo(60), floorPercent: upTo(100) },
     counts: (["best", "latest", 1] as const)[upTo(2)] ?? "best",
     attempts: some(3, () => upTo(5))
       .sort()
-      .map((daysLate, at) => ({ attempt: at + 1, daysLate, givenHundredths: upTo(4) === 0 ? null : upTo(1000) })),
+      .map((daysLate, at) => ({
+        attempt: at + 1,
+        daysLate,
+        givenHundredths: upTo(4) === 0 ? null : upTo(1000),
+      })),
   });
   for (let round = 0; round < 500; round++) {
     const works = some(4, (at) => ({ id: `work ${at}`, usualDueAt: upTo(3), work: anyWork() }));

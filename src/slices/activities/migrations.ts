@@ -138,4 +138,8 @@ export const migrations = [
     { createIndex: "kept_grades_by_course", on: "kept_grades", columns: ["course_id"] },
     { createIndex: "kept_grades_by_student", on: "kept_grades", columns: ["student_id"] },
   ]),
+  // It has this number so that it runs after `grades/0007`.
+  migration("activities/0008-drop-rule-of-03", [
+    { dropColumn: "skips_default_category", from: "activities" },
+  ]),
 ];

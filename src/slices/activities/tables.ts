@@ -102,8 +102,6 @@ export const activitiesTables = declareTables({
       has_kept_grades: flag.withDefault(false),
       /** Null unless the update from 0.4 is still comparing its grades. Then it's the last student who is done. */
       update_cursor: text.orNull,
-      /** Only for that update: 0.3 gave it no weight, because it had no category. */
-      skips_default_category: flag.withDefault(false),
       /** Only for that update: 0.3's rules decided who had missed this peer review or group work. */
       has_old_rules: flag.withDefault(false),
       /** False if someone chose to leave it out of the total. */

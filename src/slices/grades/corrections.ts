@@ -51,7 +51,7 @@ export const listCorrections = operation({
     uncategorized: z
       .array(z.object({ activityId: z.string(), title: z.string() }).meta({ id: "UncategorizedWork" }))
       .meta({
-        description: "Always empty. Work that 0.3 gave no weight is now simply left out of the total.",
+        description: "Always empty. Work that 0.3 gave no weight is now in a category of weight 0.",
       }),
     studentCount: z.int(),
     students: z

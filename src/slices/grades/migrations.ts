@@ -242,12 +242,20 @@ export const migrations = [
         select id from activities where late_policy <> 'none' and in_total = 1
           and course_id in (select course_id from grading_schemes where late_days > 0))`,
     },
-    // Work without a category had no weight in 0.3. Leaving it out of the total says the same with an ordinary setting.
+    // Work without a category had no weight in 0.3. A category of weight 0 says the same with an ordinary setting.
     {
       moveRows: `update activities set skips_default_category = 0
-        where skips_default_category = 1 and (in_total = 0 or category_id in (select id from grade_categories)
+        where skips_default_category = 1 and (category_id in (select id from grade_categories)
           or course_id not in (select course_id from grading_schemes where method = 'weighted'))`,
     },
-    { moveRows: "update activities set in_total = 0 where skips_default_category = 1" },
+    // A migration has no random numbers, so the category's id is the course's as another version of UUID.
+    {
+      moveRows: `update activities set category_id = substr(course_id, 1, 14) || '8' || substr(course_id, 16)
+        where skips_default_category = 1`,
+    },
+    {
+      moveRows: `insert into grade_categories (id, course_id, title, weight, drop_lowest, position)
+        select distinct category_id, course_id, 'No weight', 0, 0, 1000 from activities where skips_default_category = 1`,
+    },
   ]),
 ];

@@ -72,4 +72,7 @@ export const migrations = [
       "updated_at",
     ]),
   ]),
+  migration("scorm/0003-keep-earlier-results", [
+    { addColumn: "earlier_results", to: "scorm_attempts", as: "json not null default '[]'" },
+  ]),
 ];

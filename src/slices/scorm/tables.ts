@@ -6,7 +6,9 @@ import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { Part, ScormValue, type Standard, type Status } from "./schema.ts";
+import { Part, ScormValue, type Standard, Status } from "./schema.ts";
+
+const EarlierResult = z.object({ status: Status, score: z.number().nullable(), until: z.number() });
 
 export const scormTables = declareTables({
   /** What a package has beyond its activity.  Its file is the ZIP archive as it was uploaded. */
@@ -45,12 +47,14 @@ export const scormTables = declareTables({
       updated_at: integer,
       /** Set if an earlier try earned full points without a score. */
       is_final: flag.withDefault(false),
+      /** The best results after it was finished, each until it was improved. A late improvement can lose points. */
+      earlier_results: json(z.array(EarlierResult)).withDefault([]),
     },
     key: ["id"],
     unique: { scorm_attempts_by_student: ["course_id", "student_id", "package_id", "part"] },
     indexes: { scorm_attempts_by_package: ["course_id", "package_id"] },
     distributedBy: "course_id",
-    personal: ["student_id", "data", "status", "score"],
+    personal: ["student_id", "data", "status", "score", "earlier_results"],
     person: { theirs: ["student_id"], shown: "Progress in SCORM packages", inView: true },
   }),
 });

@@ -8,7 +8,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { OperationName, OutputOf } from "#app/client-types.ts";
+import { acceptCorrections } from "../accept-corrections.ts";
 import { afterUpdate, openSchool, unpack } from "../kept-school.ts";
 import { differencesIn, intended, intendedFile } from "./compare.ts";
 import { type KeptTerm, termZip } from "./kept-term.ts";
@@ -35,35 +35,9 @@ test("a school of 0.3 with a term's work is updated", async (t) => {
     async (t) => {
       const school = await openSchool(folder, kept.now);
       t.after(school.close);
-      const found: Record<string, string[]> = {};
-      for (const { code, courseId } of kept.courses) {
-        const call = <Name extends OperationName>(name: Name) =>
-          school.call<OutputOf<Name>>(kept.people.grace?.token ?? "", name, { courseId });
-        const totals = async () =>
-          new Map(
-            (await call("grades.listGradebookRows")).items.map((row) => [
-              row.student.personId,
-              row.total.percent,
-            ]),
-          );
-        const [{ students }, expected] = [await call("grades.listCorrections"), await totals()];
-        found[code] = [...new Set(students.flatMap(({ reasons }) => reasons))].sort();
-        if (students.length === 0) continue;
-        for (const { student, before, after } of students) {
-          assert.equal(expected.get(student.personId), before);
-          expected.set(student.personId, after);
-        }
-        await call("grades.acceptCorrections");
-        assert.deepEqual(await totals(), expected, code);
-        assert.deepEqual(await call("grades.listCorrections"), {
-          uncategorized: [],
-          studentCount: 0,
-          students: [],
-        });
-      }
-      assert.deepEqual(found, {
+      assert.deepEqual(await acceptCorrections(school, kept), {
         ART: [],
-        BIO: ["category", "enrollment", "review", "team"],
+        BIO: ["enrollment", "review", "team"],
         GEO: [],
         HIS: ["enrollment", "review", "team"],
       });

@@ -120,7 +120,6 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     counted_attempt: "best",
     has_kept_grades: false,
     update_cursor: null,
-    skips_default_category: false,
     has_old_rules: false,
     in_total: true,
     posted: true,

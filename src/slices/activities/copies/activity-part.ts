@@ -94,7 +94,6 @@ export function activityPartFor<Tables>() {
               all: row.open_materials.all,
               ids: row.open_materials.ids.flatMap((id) => newIdIfCopied(id) ?? []),
             },
-            skips_default_category: false,
             has_old_rules: false,
             has_kept_grades: false,
             update_cursor: null,

@@ -50,7 +50,6 @@ const common = rowSchema(activitiesTables.activities, {
   points_max_hundredths: z.int().min(0).max(10_000_000),
   hides_names: reset(false),
   grade_release: reset("after_submit"),
-  skips_default_category: reset(false),
   has_old_rules: reset(false),
   has_kept_grades: reset(false),
   update_cursor: reset(null),

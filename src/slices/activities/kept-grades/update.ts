@@ -46,8 +46,7 @@ function oldLateDays(
   const works = activities.flatMap((row) => {
     const standing = standingIn(row);
     const { work, lateAfter } = standing;
-    const takesDays =
-      row.deleted_at === null && row.late_policy !== "none" && (row.in_total || row.skips_default_category);
+    const takesDays = row.deleted_at === null && row.late_policy !== "none" && row.in_total;
     return takesDays && work !== null ? { id: row.id, usualDueAt: lateAfter, work, standing } : [];
   });
   let left = days;

@@ -79,7 +79,7 @@ export function afterReport(kept: Progress, reported: Progress): Progress {
   return reported.score === null && isFinished(kept) ? kept : bestOf(kept, reported);
 }
 
-function worthOf(progress: Progress): number {
+export function worthOf(progress: Progress): number {
   if (!isFinished(progress)) return -1;
   return isUnscoredSuccess(progress) ? fullScore : (progress.score ?? 0);
 }

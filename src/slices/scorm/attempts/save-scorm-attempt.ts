@@ -13,8 +13,12 @@ import {
   notStarted,
   progressOf,
   storedProgress,
+  worthOf,
 } from "./progress.ts";
 import { packageFacts } from "./results.ts";
+
+/** Beyond this, an improvement counts as made together with the next one. */
+const earlierResultsMax = 100;
 
 /** The values replace those saved before, so an empty list starts over. That never lowers the result. It's safe to repeat. */
 export const saveScormAttempt = operation({
@@ -38,8 +42,11 @@ export const saveScormAttempt = operation({
     const kept = attempt === undefined ? notStarted : storedProgress(attempt);
     const best = attempt?.is_final === true ? kept : afterReport(kept, progressOf(part, input.values));
     const becomesFinal = attempt?.is_final === false && input.values.length === 0 && isUnscoredSuccess(kept);
+    const isImproved = attempt?.finished_at != null && worthOf(best) > worthOf(kept);
+    const earlier = (attempt?.earlier_results ?? []).slice(0, earlierResultsMax - 1);
     const changes = {
       ...best,
+      ...(isImproved && { earlier_results: [...earlier, { ...kept, until: now }] }),
       ...(becomesFinal && { is_final: true }),
       data,
       finished_at: attempt?.finished_at ?? (isFinished(best) ? now : null),
@@ -54,6 +61,7 @@ export const saveScormAttempt = operation({
         student_id: studentId,
         part: input.part,
         is_final: false,
+        earlier_results: [],
         ...changes,
       })
       .onConflict((conflict) =>
