@@ -61,31 +61,6 @@ test("a part can't start outside its package", () => {
 });
 
 eachCourse("SCORM packages", [observersSlice, materialsSlice, gradesSlice, scormSlice], (built) => {
-  test("a score that is improved after the due date gets the late deduction, and the best counts", async () => {
-    const { test: school, people, course } = built();
-    const place = { courseId: course.courseId, title: "Currents", isPublished: true, number: 2 };
-    const packageId = await addSamplePackage(school.kernel, place);
-    const late = { dueAt: school.clock.now() + 1_000, latePolicy: "fixed", latePercent: 50 };
-    await school.must(people.instructor.token, "activities.updateActivity", {
-      activityId: packageId,
-      ...late,
-    });
-    async function shareAfter(score: number) {
-      const values = valuesOf({ "core.score.raw": String(score) });
-      await school.must(people.classmate.token, "scorm.saveScormAttempt", { packageId, part: 0, values });
-      const { mine, pointsMax } = await school.must<{ mine: { points: number }; pointsMax: number }>(
-        people.classmate.token,
-        "activities.getActivity",
-        { activityId: packageId },
-      );
-      return mine.points / pointsMax;
-    }
-    assert.equal(await shareAfter(40), 0.4);
-    await school.clock.advance(2_000);
-    assert.deepEqual([await shareAfter(60), await shareAfter(100)], [0.4, 0.5]);
-    await school.must(people.instructor.token, "activities.deleteActivity", { activityId: packageId });
-  });
-
   test("students resume where they were, their best score counts, and their work keeps the package", async () => {
     const { test: school, people, course } = built();
     const packageId = await addSamplePackage(school.kernel, {
@@ -146,5 +121,31 @@ eachCourse("SCORM packages", [observersSlice, materialsSlice, gradesSlice, scorm
       packageId,
     });
     assert.equal(kept.points, 9);
+  });
+});
+
+eachCourse("late SCORM packages", [observersSlice, materialsSlice, gradesSlice, scormSlice], (built) => {
+  test("a score that is improved after the due date gets the late deduction, and the best counts", async () => {
+    const { test: school, people, course } = built();
+    const place = { courseId: course.courseId, title: "Currents", isPublished: true, number: 2 };
+    const packageId = await addSamplePackage(school.kernel, place);
+    const late = { dueAt: school.clock.now() + 1_000, latePolicy: "fixed", latePercent: 50 };
+    await school.must(people.instructor.token, "activities.updateActivity", {
+      activityId: packageId,
+      ...late,
+    });
+    async function shareAfter(score: number) {
+      const values = valuesOf({ "core.score.raw": String(score) });
+      await school.must(people.classmate.token, "scorm.saveScormAttempt", { packageId, part: 0, values });
+      const { mine, pointsMax } = await school.must<{ mine: { points: number }; pointsMax: number }>(
+        people.classmate.token,
+        "activities.getActivity",
+        { activityId: packageId },
+      );
+      return mine.points / pointsMax;
+    }
+    assert.equal(await shareAfter(40), 0.4);
+    await school.clock.advance(2_000);
+    assert.deepEqual([await shareAfter(60), await shareAfter(100)], [0.4, 0.5]);
   });
 });

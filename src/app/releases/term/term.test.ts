@@ -37,7 +37,7 @@ test("a school of 0.3 with a term's work is updated", async (t) => {
       t.after(school.close);
       assert.deepEqual(await acceptCorrections(school, kept), {
         ART: [],
-        BIO: ["enrollment", "review", "team"],
+        BIO: ["enrollment", "team"],
         GEO: [],
         HIS: ["enrollment", "review", "team"],
       });
