@@ -209,11 +209,11 @@ eachCourse("grades", slices, (built) => {
     );
   });
 
-  test("a column can't have fewer points than someone's grade", async () => {
+  test("grades can't keep more points than their column has", async () => {
     const { columnId } = await column(built(), "Essay", { pointsMax: 100 });
     await call(built(), "instructor", "setGradeCells", set(built(), columnId, "student", { points: 52 }));
     const change = (pointsMax: number) =>
-      attempt(built(), "instructor", "updateGradeColumn", { columnId, pointsMax });
+      attempt(built(), "instructor", "updateGradeColumn", { columnId, pointsMax, scalesGrades: false });
     assert.match(await change(10), /^points_below_grade: 1 student has more than 10 points .* up to 52/);
     assert.equal(await change(60), "done");
     assert.equal(await change(0), "done", "as extra credit");

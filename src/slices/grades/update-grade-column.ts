@@ -17,7 +17,7 @@ import { writeCell } from "./write-cell.ts";
 
 /**
  * Changes the given settings of a column. The title and points of an assignment's column belong to the assignment.
- * Refuses fewer points than someone has, because totals would exceed 100%.
+ * New points scale the grades. If they keep their points instead, no one may have more than the new maximum.
  */
 export const updateGradeColumn = operation({
   name: "grades.updateGradeColumn",
@@ -36,7 +36,7 @@ export const updateGradeColumn = operation({
     pointsMax: pointsField.optional(),
     scalesGrades: z.boolean().optional().meta({
       description:
-        "What happens to grades that were entered in the gradebook out of another maximum: they keep their percentage, or their points. Without it, they keep their points and are marked until someone decides. Only for instructors.",
+        "What happens to grades that were entered in the gradebook out of another maximum: they keep their percentage, or their points. Default: a new `pointsMax` scales them. Only for instructors.",
     }),
   }),
   output: GradeColumn,
@@ -55,12 +55,13 @@ export const updateGradeColumn = operation({
     await saveCategory(context, row, input.categoryId);
     const { posted = row.posted, title = row.title, pointsMax = row.points_max_hundredths / 100 } = input;
     const points_max_hundredths = Math.round(pointsMax * 100);
-    if (input.scalesGrades !== undefined) {
-      if (!manages(context.found.access))
-        throw new Refusal("forbidden", "Only an instructor can scale grades.");
-      await fitCells(context, row, { hundredthsMax: points_max_hundredths, scales: input.scalesGrades });
-    }
-    if (points_max_hundredths !== row.points_max_hundredths && !input.scalesGrades)
+    const hasNewMax = points_max_hundredths !== row.points_max_hundredths;
+    const { scalesGrades: scales = true } = input;
+    if (input.scalesGrades !== undefined && !manages(context.found.access))
+      throw new Refusal("forbidden", "Only an instructor can scale grades.");
+    if (hasNewMax || input.scalesGrades !== undefined)
+      await fitCells(context, row, { hundredthsMax: points_max_hundredths, scales });
+    if (hasNewMax && (!scales || row.points_max_hundredths === 0))
       await requireNoGradeAbove(tx, columnId, pointsMax);
     await setActivity(tx, columnId, { posted, title: title.trim(), points_max_hundredths });
     emit(columnUpdated, { columnId, courseId });

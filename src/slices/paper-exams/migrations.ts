@@ -208,4 +208,7 @@ export const migrations = [
     },
     { createIndex: "paper_regrade_requests_by_course", on: "paper_regrade_requests", columns: ["course_id"] },
   ]),
+  migration("paper-exams/0002-add-exact-shares", [
+    { addColumn: "exact_shares", to: "paper_answers", as: "json" },
+  ]),
 ];

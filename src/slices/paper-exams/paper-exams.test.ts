@@ -90,6 +90,30 @@ eachCourse("paper exams", used, (built) => {
     );
   });
 
+  test("new points scale returned grades, unless the instructor keeps the points", async () => {
+    const { examId } = await build();
+    for (const [who, points] of [
+      ["student", 7],
+      ["classmate", 3],
+    ] as const) {
+      const { answerId } = await buildPaper(built().test, examId, idOf(who));
+      await send("instructor", "gradePaperAnswer", { answerId, version: 1, points });
+    }
+    await send("instructor", "returnPapers", { examId });
+    async function pointsOutOf(points: number, choice: JsonObject = {}) {
+      const { version, questions } = await send("instructor", "getPaperExamLayout", { examId });
+      const changed = questions.map((each) => ({ ...each, points }));
+      await send("instructor", "savePaperQuestions", { examId, version, questions: changed, ...choice });
+      await settle();
+      return [await pointsOf("student", examId), await pointsOf("classmate", examId)];
+    }
+    assert.deepEqual(await pointsOutOf(3), [2.1, 0.9]);
+    assert.deepEqual(await pointsOutOf(10), [7, 3]);
+    await assert.rejects(pointsOutOf(5, { scalesGrades: false }), refusedWith("already has 7 points"));
+    assert.deepEqual(await pointsOutOf(8, { scalesGrades: false }), [7, 3]);
+    assert.deepEqual(await pointsOutOf(16), [14, 6]);
+  });
+
   test("grades follow a changed deduction and changed points, and a regrade reaches the student", async () => {
     const { examId, questionId } = await build();
     const { answerId } = await buildPaper(built().test, examId, idOf("student"));
@@ -124,7 +148,7 @@ eachCourse("paper exams", used, (built) => {
         await pointsOf("student", examId),
         (await send("instructor", "getPaper", { paperId: other.paperId })).points,
       ],
-      [9, 6],
+      [8.4, 7.2],
     );
 
     const { regradeRequestId } = await send("student", "requestPaperRegrade", {

@@ -200,6 +200,8 @@ export const paperExamsTables = declareTables({
       /** What the grader gave before deductions. Null for full points. */
       start_hundredths: integer.orNull,
       deductions: json(Deducted).orNull,
+      /** Once the grade was scaled: the unrounded shares of the maximum, for `start` and for each deduction by its id. */
+      exact_shares: json(z.record(z.string(), z.number())).orNull,
       comment: text,
       notes: json(z.array(PageNote)),
       /** Null if its boxes were read automatically. */

@@ -103,18 +103,29 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     for (const columnId of [done, open, essay.assignmentId]) await leaveOut(columnId);
   });
 
-  test("a new maximum scales the grades if the instructor says so, and marks them until someone decides", async () => {
+  test("a new maximum scales the grades, unless the instructor keeps the points", async () => {
     const columnId = await column("Oral");
     const cell = async (id = columnId) => cellIn(await row(), id);
     await enter(columnId, 8);
     await call("curveGradeColumn", { columnId, curve: { method: "add", amount: 1, isCapped: true } });
-    await call("updateGradeColumn", { columnId, pointsMax: 5, scalesGrades: true });
+    await call("updateGradeColumn", { columnId, pointsMax: 5 });
     assert.equal((await cell()).curvedPoints, 4.5);
     assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);
-    await call("updateGradeColumn", { columnId, pointsMax: 100 });
-    assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, 5]);
-    for (const _ of ["once", "again"]) await call("updateGradeColumn", { columnId, scalesGrades: true });
-    assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [80, undefined]);
+    await call("updateGradeColumn", { columnId, pointsMax: 100, scalesGrades: false });
+    assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);
+
+    const report = await setting(built(), {});
+    const typed = () => cell(report.assignmentId);
+    await enter(report.assignmentId, 8);
+    await built().test.must(built().people.instructor.token, "assignments.updateAssignment", {
+      assignmentId: report.assignmentId,
+      version: report.version,
+      pointsMax: 100,
+    });
+    assert.deepEqual([(await typed()).points, (await typed()).earlierPointsMax], [8, 10]);
+    for (const _ of ["once", "again"])
+      await call("updateGradeColumn", { columnId: report.assignmentId, scalesGrades: true });
+    assert.deepEqual([(await typed()).points, (await typed()).earlierPointsMax], [80, undefined]);
 
     const essay = await setting(built(), {});
     const { assignmentId, version } = essay;

@@ -2,23 +2,15 @@
 
 import { z } from "zod";
 import { isSameJson } from "#base/json.ts";
-import { PageArea } from "#engines/documents/cutting/cut.ts";
-import { Box } from "#engines/documents/scans/geometry.ts";
+import type { Box } from "#engines/documents/scans/geometry.ts";
 import { gridCell, NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { FileReference } from "#kernel/files/held-blobs.ts";
-import {
-  fromHundredths,
-  hasTwoDecimals,
-  regradeRequestDaysMax,
-  toHundredths,
-} from "#slices/assignments/api.ts";
+import { hasTwoDecimals, regradeRequestDaysMax, toHundredths } from "#slices/assignments/api.ts";
 import { manages, versionField } from "#slices/courses/api.ts";
 import { examQuestionsChanged } from "../events.ts";
-import { fileReader } from "../files.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { examRows, isHomework, isStaffOfExam } from "../policy.ts";
 import { cutPagesJob } from "../scans/cut-pages.ts";
@@ -26,7 +18,7 @@ import { areasMax, boxesMax, examIdField, questionIdField, questionsMax } from "
 import type { Db, ExamRow, QuestionRow } from "../tables.ts";
 import { job, operation } from "../tables.ts";
 import { hasScans, questionsOf } from "./exams.ts";
-import { blankPictureName } from "./upload-blank.ts";
+import { changePoints } from "./new-points.ts";
 
 const coordinate = z.number().min(0).max(1_300);
 const sides = { left: coordinate, top: coordinate, right: coordinate, bottom: coordinate };
@@ -81,63 +73,6 @@ const layoutFields = {
     .default(7)
     .meta({ description: "After a paper is returned. Null for no requests." }),
 };
-
-export const getLayout = operation({
-  name: "paper-exams.getPaperExamLayout",
-  summary: "Gets the pages of the blank exam, and its questions with their regions and right boxes.",
-  kind: "read",
-  returns: "blobs",
-  input: z.strictObject({ examId: examIdField }),
-  output: z.object({
-    version: z.int(),
-    pages: z.array(
-      z.object({ width: z.number(), height: z.number(), file: FileReference }).meta({ id: "BlankExamPage" }),
-    ),
-    questions: z.array(
-      z
-        .object({
-          questionId: z.string(),
-          label: z.string(),
-          text: z.string(),
-          points: z.number(),
-          areas: z.array(PageArea),
-          boxes: z.array(Box),
-          correct: z.array(z.int()),
-        })
-        .meta({ id: "PaperQuestion" }),
-    ),
-    foundBoxes: z.array(PageArea).meta({ description: "Empty squares and circles, for choice questions." }),
-    nameBox: Box.nullable(),
-    numberGrid: NumberGrid.nullable(),
-    regradeRequestDays: z.int().nullable(),
-  }),
-  policy: isStaffOfExam,
-  async handle({ found: { row: exam }, db }) {
-    const fileOf = await fileReader(db, [exam]);
-    return {
-      version: exam.version,
-      pages: exam.pages.flatMap(({ width, height }, at) => {
-        const file = fileOf(exam, blankPictureName(at));
-        return file === null ? [] : { width, height, file };
-      }),
-      questions: (await questionsOf(db, exam)).map(
-        ({ id, label, text, hundredths_max, areas, boxes, correct }) => ({
-          questionId: id,
-          label,
-          text,
-          points: fromHundredths(hundredths_max),
-          areas,
-          boxes,
-          correct,
-        }),
-      ),
-      foundBoxes: exam.found_boxes,
-      nameBox: exam.name_box,
-      numberGrid: exam.number_grid,
-      regradeRequestDays: exam.regrade_request_days,
-    };
-  },
-});
 
 function requireOnPage(exam: ExamRow, field: string, page: number, { left, top, right, bottom }: Box): void {
   const size = exam.pages[page - 1];
@@ -196,15 +131,23 @@ async function removeQuestions(tx: Db, removed: readonly QuestionRow[]): Promise
   }
 }
 
-/** Pages that are already scanned are cut again, and grades follow new points and new right boxes. */
+/** Pages that are already scanned are cut again, and grades follow new right boxes. New points scale them. */
 export const saveQuestions = operation({
   name: "paper-exams.savePaperQuestions",
   summary: "Saves all questions of a paper exam or handwritten homework, with their points and regions.",
   kind: "command",
-  input: z.strictObject({ examId: examIdField, version: versionField("the exam"), ...layoutFields }),
+  input: z.strictObject({
+    examId: examIdField,
+    version: versionField("the exam"),
+    ...layoutFields,
+    scalesGrades: z.boolean().optional().meta({
+      description:
+        "If a question's points change: false keeps the points that graders gave. Default: grades are scaled.",
+    }),
+  }),
   output: z.object({ version: z.int() }),
   policy: isStaffOfExam,
-  refusals: { stale_version: "conflict" },
+  refusals: { stale_version: "conflict", points_below_grade: "failed_precondition" },
   async handle(context) {
     const {
       input,
@@ -244,6 +187,11 @@ export const saveQuestions = operation({
         correct: [...new Set(correct)].sort((one, other) => one - other),
       }),
     );
+    for (const question of earlier) {
+      const hundredthsMax = rows.find(({ id }) => id === question.id)?.hundredths_max;
+      if (hundredthsMax !== undefined)
+        await changePoints(context, question, { hundredthsMax, scalesGrades: input.scalesGrades ?? true });
+    }
     for (const { id, ...columns } of rows)
       if (ids.includes(id))
         await tx.updateTable("paper_questions").set(columns).where("id", "=", id).execute();

@@ -3,13 +3,13 @@
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
 import { recordFacts } from "#slices/activities/api.ts";
-import { deduct } from "#slices/assignments/api.ts";
 import { paperChanged } from "../events.ts";
 import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
 import { isHomework } from "../policy.ts";
 import type { AnswerRow, Db, PageRow, PaperRow, QuestionRow, Writing } from "../tables.ts";
 import { isIncomplete, isPlaced, pagesOfPaper, paperById, paperFacts, setPaper } from "./papers.ts";
+import { scaledAnswer } from "./scaled-answer.ts";
 
 /** Whether a page shows some of the answer to a question. */
 export const showsAnswer = (page: PageRow, question: QuestionRow) =>
@@ -45,6 +45,7 @@ const ungraded = {
   hundredths: null,
   start_hundredths: null,
   deductions: null,
+  exact_shares: null,
   comment: "",
   notes: [],
   graded_by: null,
@@ -97,14 +98,6 @@ function automaticPoints(question: QuestionRow, pages: readonly PageRow[]): numb
   return isSameJson(reading.marked, correct) ? question.hundredths_max : 0;
 }
 
-/** Full points stay full when the points change, and others count up to the new ones. Changing them back loses nothing. */
-function withPoints({ start_hundredths, deductions }: AnswerRow, hundredths_max: number): Partial<AnswerRow> {
-  return {
-    hundredths_max,
-    ...deduct(Math.min(start_hundredths ?? Infinity, hundredths_max), deductions?.applied ?? []),
-  };
-}
-
 /** Adds, updates and removes answers. Returns the points of each question, or null where there are none. */
 async function settleAnswers(
   step: Writing,
@@ -133,7 +126,7 @@ async function settleAnswers(
       await tx.insertInto("paper_answers").values(answer).execute();
     } else if (answer.graded_by !== null) {
       if (answer.hundredths_max !== hundredths_max)
-        answer = await writeAnswer(step, answer, withPoints(answer, hundredths_max), null);
+        answer = await writeAnswer(step, answer, scaledAnswer(answer, hundredths_max), null);
     } else if (answer.hundredths !== hundredths || answer.hundredths_max !== hundredths_max)
       answer = await writeAnswer(step, answer, { hundredths, hundredths_max }, null);
     points.push(answer.hundredths);

@@ -7,6 +7,7 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { canScale, ScaleChoice } from "../../../shared/grading/scale-choice.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
@@ -68,6 +69,12 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
     questions.some((each) => pointsIn(each) === null),
     questions.filter((each) => pointsIn(each) === 0).length,
   ];
+  const [scalesGrades, setScalesGrades] = useState(true);
+  // One choice covers all graded questions whose points change. The first is its example.
+  const [rescaled] = saved.questions.flatMap(({ questionId, points: before }) => {
+    const typed = questions.find(({ key }) => key === questionId)?.points ?? "";
+    return saved.gradedQuestionIds.includes(questionId) && canScale(before, typed) ? { before, typed } : [];
+  });
 
   function show(next: readonly Edited[]) {
     setHistory(next);
@@ -77,7 +84,7 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
   const change = (next: Edited) => show([...history, next]);
 
   async function save() {
-    await saving.run({ examId, version, ...inputOf(edited) });
+    await saving.run({ examId, version, ...inputOf(edited), ...(rescaled && { scalesGrades }) });
     forgetDraft(draft);
     toast(text("paper.saved"));
     router.push(path);
@@ -158,6 +165,11 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
       <IfOpen>
         <div className="paper-footer stack-tight">
           <ErrorNotice error={saving.error} />
+          {rescaled && (
+            <div className="prose">
+              <ScaleChoice {...rescaled} scales={scalesGrades} onChange={setScalesGrades} />
+            </div>
+          )}
           <div className="row">
             <p className="grow" aria-live="polite">
               {text("paper.questionCount", {

@@ -1,0 +1,81 @@
+/** The blank exam with its questions and regions, for the editor. */
+
+import { z } from "zod";
+import { PageArea } from "#engines/documents/cutting/cut.ts";
+import { Box } from "#engines/documents/scans/geometry.ts";
+import { NumberGrid } from "#engines/documents/scans/sheet.ts";
+import { FileReference } from "#kernel/files/held-blobs.ts";
+import { fromHundredths } from "#slices/assignments/api.ts";
+import { fileReader } from "../files.ts";
+import { isStaffOfExam } from "../policy.ts";
+import { examIdField } from "../schema.ts";
+import { operation } from "../tables.ts";
+import { questionsOf } from "./exams.ts";
+import { blankPictureName } from "./upload-blank.ts";
+
+export const getLayout = operation({
+  name: "paper-exams.getPaperExamLayout",
+  summary: "Gets the pages of the blank exam, and its questions with their regions and right boxes.",
+  kind: "read",
+  returns: "blobs",
+  input: z.strictObject({ examId: examIdField }),
+  output: z.object({
+    version: z.int(),
+    pages: z.array(
+      z.object({ width: z.number(), height: z.number(), file: FileReference }).meta({ id: "BlankExamPage" }),
+    ),
+    questions: z.array(
+      z
+        .object({
+          questionId: z.string(),
+          label: z.string(),
+          text: z.string(),
+          points: z.number(),
+          areas: z.array(PageArea),
+          boxes: z.array(Box),
+          correct: z.array(z.int()),
+        })
+        .meta({ id: "PaperQuestion" }),
+    ),
+    gradedQuestionIds: z.array(z.string()).meta({ description: "The questions that people have graded." }),
+    foundBoxes: z.array(PageArea).meta({ description: "Empty squares and circles, for choice questions." }),
+    nameBox: Box.nullable(),
+    numberGrid: NumberGrid.nullable(),
+    regradeRequestDays: z.int().nullable(),
+  }),
+  policy: isStaffOfExam,
+  async handle({ found: { row: exam }, db }) {
+    const fileOf = await fileReader(db, [exam]);
+    const graded = await db
+      .selectFrom("paper_answers")
+      .select("question_id")
+      .distinct()
+      .where("exam_id", "=", exam.id)
+      .where("graded_by", "is not", null)
+      .orderBy("question_id")
+      .execute();
+    return {
+      version: exam.version,
+      pages: exam.pages.flatMap(({ width, height }, at) => {
+        const file = fileOf(exam, blankPictureName(at));
+        return file === null ? [] : { width, height, file };
+      }),
+      questions: (await questionsOf(db, exam)).map(
+        ({ id, label, text, hundredths_max, areas, boxes, correct }) => ({
+          questionId: id,
+          label,
+          text,
+          points: fromHundredths(hundredths_max),
+          areas,
+          boxes,
+          correct,
+        }),
+      ),
+      gradedQuestionIds: graded.map((row) => row.question_id),
+      foundBoxes: exam.found_boxes,
+      nameBox: exam.name_box,
+      numberGrid: exam.number_grid,
+      regradeRequestDays: exam.regrade_request_days,
+    };
+  },
+});
