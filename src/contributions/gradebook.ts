@@ -58,6 +58,7 @@ export interface LateDayRule {
 
 /** Says in which category an activity counts, and whether that gives it no weight. */
 export type CategoryOf = (activity: {
+  readonly id: string;
   readonly category_id: string | null;
   readonly skips_default_category: boolean;
 }) => { readonly categoryId: string | null; readonly isWeightless: boolean };

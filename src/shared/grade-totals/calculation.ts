@@ -9,14 +9,15 @@ import type {
   GradeTotal,
   GradingScheme,
 } from "#slices/grades/schema.ts";
-import { type Cell, letterOf, type Rules, totalOf } from "./total.ts";
+import { bestTotal, type Entry, withMakeUps } from "./replacements.ts";
+import { letterOf, type Rules } from "./total.ts";
 
 /** What a calculation depends on, apart from the student. */
 export interface Terms {
   readonly scheme: Pick<GradingScheme, "method" | "missing" | "letters" | "categories">;
   readonly columns: readonly Pick<
     GradeColumn,
-    "columnId" | "categoryId" | "pointsMax" | "counts" | "curve"
+    "columnId" | "categoryId" | "pointsMax" | "counts" | "curve" | "replaces"
   >[];
 }
 
@@ -58,29 +59,39 @@ export function calculator({ scheme, columns }: Terms) {
     given: readonly BareCell[],
     override: CourseGrade | null = null,
   ): { cells: GradeCell[]; total: GradeTotal } => {
-    const counting: (Cell & { readonly isOwed: boolean })[] = [];
-    const cells = given.map(({ curvedPoints: _, ...cell }) => {
+    const own: Entry[] = [];
+    const cells = given.map(({ curvedPoints, replacedBy, countsAs, ...cell }) => {
       const column = columnOf.get(cell.columnId);
       const points = column === undefined || cell.points === null ? null : curved(cell.points, column);
-      if (column?.counts && !cell.isUnassigned)
-        counting.push({
-          columnId: cell.columnId,
-          categoryId: column.categoryId,
-          hundredthsMax: hundredthsOf(column.pointsMax),
-          hundredths: points === null ? null : hundredthsOf(points),
-          isExcused: cell.isExcused,
-          isMissing: cell.isMissing,
-          isOwed: cell.isOwed === true,
-        });
+      if (column !== undefined && !cell.isUnassigned) own.push(entryOf({ ...cell, points }, column));
       return column?.curve && points !== null ? { ...cell, curvedPoints: points } : cell;
     });
-    const total = totalOf(rules, counting);
+    const { entries, madeUpBy } = withMakeUps(own);
+    const total = bestTotal(rules, entries);
+    const makeUps = new Map(
+      entries.flatMap((each) => (each.placeId === each.columnId ? [] : [[each.columnId, each]])),
+    );
+
+    function explained(cell: BareCell): GradeCell {
+      const { columnId } = cell;
+      const replacedBy = madeUpBy.get(columnId);
+      if (replacedBy !== undefined) return { ...cell, fate: "made_up", replacedBy };
+      const fate = total.fates.get(columnId) ?? "left_out";
+      if (fate !== "counted") return { ...cell, fate };
+      const [raise, makeUp] = [total.raises.get(columnId), makeUps.get(columnId)];
+      if (raise !== undefined)
+        return { ...cell, fate: "replaced", replacedBy: raise.by, countsAs: pointsOf(raise) };
+      const isScaled =
+        makeUp !== undefined && makeUp.hundredthsMax / 100 !== columnOf.get(columnId)?.pointsMax;
+      return { ...cell, fate, ...(isScaled && { countsAs: pointsOf(makeUp) }) };
+    }
+
     const calculated = gradeOf(total.percent);
     // Someone whose only work waits for a grade must not read that they have 0.
     const isWaiting = total.percent === null && given.some(({ isToGrade }) => isToGrade);
     const earned = override?.percent == null ? calculated : gradeFor(override.percent, scheme.letters);
     return {
-      cells: cells.map((cell) => ({ ...cell, fate: total.fates.get(cell.columnId) ?? "left_out" })),
+      cells: cells.map(explained),
       total: {
         percent: earned.percent,
         letter: override?.letter ?? earned.letter,
@@ -92,17 +103,34 @@ export function calculator({ scheme, columns }: Terms) {
           share: share / 100,
         })),
         calculated: override === null ? null : calculated,
-        ifNothingMore: gradeOf(isWaiting ? null : percentIfNothingMore(rules, counting)),
+        ifNothingMore: gradeOf(isWaiting ? null : percentIfNothingMore(rules, entries)),
       },
     };
   };
 }
 
+function entryOf(cell: BareCell, column: Terms["columns"][number]): Entry {
+  return {
+    columnId: cell.columnId,
+    placeId: cell.columnId,
+    categoryId: column.categoryId,
+    counts: column.counts,
+    replaces: column.replaces,
+    hundredthsMax: hundredthsOf(column.pointsMax),
+    hundredths: cell.points === null ? null : hundredthsOf(cell.points),
+    isExcused: cell.isExcused,
+    isMissing: cell.isMissing,
+    isOwed: cell.isOwed === true,
+    isOptional: cell.isOptional === true,
+  };
+}
+
+function pointsOf({ hundredths, hundredthsMax }: Pick<Entry, "hundredths" | "hundredthsMax">) {
+  return { points: (hundredths ?? 0) / 100, pointsMax: hundredthsMax / 100 };
+}
+
 /** Work that waits for a grade stays out, because it has been submitted. */
-function percentIfNothingMore(
-  rules: Rules,
-  cells: readonly (Cell & { readonly isOwed: boolean })[],
-): number | null {
-  const owed = cells.map((cell) => (cell.isOwed ? { ...cell, isMissing: true } : cell));
-  return totalOf({ ...rules, missing: "zero" }, owed).percent;
+function percentIfNothingMore(rules: Rules, entries: readonly Entry[]): number | null {
+  const owed = entries.map((entry) => (entry.isOwed ? { ...entry, isMissing: true } : entry));
+  return bestTotal({ ...rules, missing: "zero" }, owed).percent;
 }

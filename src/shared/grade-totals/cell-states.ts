@@ -14,6 +14,7 @@ const isInState = {
   empty: (cell) => cell.fate === "ungraded" && !cell.isToGrade,
   excused: (cell) => cell.isExcused,
   dropped: (cell) => cell.fate === "dropped",
+  replaced: (cell) => cell.replacedBy !== undefined,
   not_counted: (cell) =>
     countedPoints(cell) !== null && ["left_out", "weightless", "extra_alone"].includes(cell.fate),
   overridden: (cell) => cell.isOverride,

@@ -8,6 +8,7 @@ export {
   workSeenBy,
 } from "./activity/course-work.ts";
 export { activityPositions } from "./activity/places.ts";
+export { originalIdOf, replacementsIn, saveReplaces } from "./activity/replacements.ts";
 export {
   activitiesByIds,
   activitiesIn,
@@ -75,7 +76,7 @@ export {
 } from "./kind.ts";
 export { isStaffOfActivity, managesActivity, seesActivity } from "./policy.ts";
 export { loadQueues, waitingRegradeRequests } from "./queue/queue.ts";
-export { categoryIdField, WorkCounts, WorkState } from "./schema.ts";
+export { categoryIdField, Replacement, replacesField, WorkCounts, WorkState } from "./schema.ts";
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";
 export {
   assignedDates,

@@ -105,4 +105,8 @@ export const migrations = [
   migration("activities/0002-open-materials", [
     { addColumn: "open_materials", to: "activities", as: "json" },
   ]),
+  migration("activities/0003-add-replacements", [
+    { addColumn: "replaces", to: "activities", as: "json" },
+    { addColumn: "duplicate_of_id", to: "activities", as: "text" },
+  ]),
 ];

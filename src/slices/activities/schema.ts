@@ -16,6 +16,37 @@ export const categoryIdField = idField("its category in the gradebook")
   .optional()
   .meta({ description: "Its category in the gradebook. With weights, null means the course's default." });
 
+/** What one activity can replace the lowest of. */
+export const replacedMax = 10;
+
+const ReplacementRule = z.enum(["make_up", "if_better"]).meta({
+  id: "ReplacementRule",
+  description:
+    "`make_up`: for the students who have it, it counts in place of the other work. `if_better`: its percentage also replaces one lower grade.",
+});
+
+/** How an activity replaces other work in the total. */
+export const Replacement = z
+  .strictObject({
+    rule: ReplacementRule,
+    activityIds: z
+      .array(idField("the other work"))
+      .min(1, "Choose the work that it replaces.")
+      .max(replacedMax)
+      .meta({ description: "The original of a make-up, or the work whose lowest grade it can replace." }),
+  })
+  .refine(
+    ({ rule, activityIds }) => rule !== "make_up" || activityIds.length < 2,
+    "A make-up has one original.",
+  )
+  .meta({ id: "Replacement" });
+export type Replacement = z.output<typeof Replacement>;
+
+/** For the operations that change graded work. */
+export const replacesField = Replacement.nullable()
+  .optional()
+  .meta({ description: "The other work that it replaces in the total. Null for none." });
+
 export const DateName = z.enum(["opensAt", "dueAt", "closesAt"]).meta({ id: "ActivityDateName" });
 export type DateName = z.output<typeof DateName>;
 
@@ -107,6 +138,15 @@ export const CourseActivity = z
     pointsMax: z.number(),
     categoryId: z.string().nullable().meta({ description: "The category in which it counts." }),
     countsInTotal: z.boolean().meta({ description: "False if it's left out of the total." }),
+    replaces: Replacement.nullable().meta({ description: "Only for people who teach." }),
+    suggestedOriginal: z
+      .object({ activityId: z.string(), title: z.string() })
+      .meta({ id: "SuggestedOriginal" })
+      .nullable()
+      .meta({
+        description:
+          "For people who teach: the work that this is a duplicate of, if some students have both. Setting `replaces`, even to null, clears it.",
+      }),
     can: ActivityAbilities,
     mine: OwnStanding.nullable().meta({ description: "Only for students." }),
     counts: WorkCounts.nullable().meta({

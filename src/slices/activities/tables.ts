@@ -4,6 +4,7 @@ import { z } from "zod";
 import { flag, integer, json, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { Replacement } from "./schema.ts";
 
 /** When students see a grade that its kind has released. */
 export type GradeRelease = "after_submit" | "after_close" | "on_release" | "never";
@@ -77,6 +78,10 @@ export const activitiesTables = declareTables({
       has_old_rules: flag.withDefault(false),
       /** False if someone chose to leave it out of the total. */
       in_total: flag.withDefault(true),
+      /** It may name work that is gone, so read it with `replacementsIn`. */
+      replaces: json(Replacement).orNull,
+      /** What it was duplicated from, until someone says whether it replaces that. */
+      duplicate_of_id: text.orNull,
       /** Whether students see its column. */
       posted: flag.withDefault(true),
       grade_release: text.as<GradeRelease>().withDefault("after_submit"),

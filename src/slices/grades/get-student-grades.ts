@@ -8,7 +8,14 @@ import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";
-import { Gradebook, GradeCell, GradeTotal, lateDaysLeftField, studentIdField } from "./schema.ts";
+import {
+  Gradebook,
+  GradeCell,
+  type GradeColumn,
+  GradeTotal,
+  lateDaysLeftField,
+  studentIdField,
+} from "./schema.ts";
 import { requireStudent } from "./students.ts";
 import { type GradesTables, operation } from "./tables.ts";
 
@@ -71,10 +78,14 @@ export async function gradesOfStudent(
     scheme: book.scheme,
     columns: book.columns
       .filter(({ columnId }) => shown.has(columnId))
-      .map((column) => ({
-        ...column,
-        dueAt: line?.standingIn(column.columnId).dueAt ?? column.dueAt,
-      })),
+      .map(({ replaces, ...column }): GradeColumn => {
+        const activityIds = replaces?.activityIds.filter((id) => shown.has(id)) ?? [];
+        return {
+          ...column,
+          dueAt: line?.standingIn(column.columnId).dueAt ?? column.dueAt,
+          ...(replaces && activityIds.length > 0 && { replaces: { ...replaces, activityIds } }),
+        };
+      }),
     cells: [...(line?.cells ?? [])],
     lateDaysLeft: line?.lateDaysLeft ?? null,
     total: book.scheme.showsTotal ? (line?.total ?? null) : null,

@@ -8,7 +8,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { cellChanged, columnUpdated } from "./events.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
-import { categoryIn, loadScheme } from "./scheme.ts";
+import { loadCategoryOf, loadScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 
 /** What these students see in one column, in hundredths of a point. Excused students are left out. */
@@ -110,7 +110,7 @@ export const factsOfGradebook = gradebookFacts({
   },
   categoryIds: async (database, courseId) =>
     (await loadScheme(database, courseId)).categories.map(({ categoryId }) => categoryId),
-  loadCategoryOf: async (database, courseId) => categoryIn(await loadScheme(database, courseId)),
+  loadCategoryOf,
   totals: totalsOfStudents,
   shownGrades,
   gradeEvents: [cellChanged, columnUpdated],

@@ -8,9 +8,11 @@ import type { BareCell } from "#shared/grade-totals/calculation.ts";
 import { calculator } from "#shared/grade-totals/calculation.ts";
 import type { Activity, Standing, StandingsQuestion } from "#slices/activities/api.ts";
 import {
+  activitiesIn,
   isDue,
   loadStandings,
   pathsOf,
+  replacementsIn,
   usualDates,
   withParents,
   workInGradebook,
@@ -38,7 +40,9 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
   const parents = await withParents(db, activities);
   const dueAtOf = (row: Activity) => usualDates(row.declared, row, parents.get(row.parent_id ?? "")).dueAt;
   const scheme = await loadScheme(db, courseId);
-  const categoryOf = categoryIn(scheme);
+  const all = await activitiesIn(db, [courseId]);
+  const categoryOf = categoryIn(scheme, all);
+  const replacements = replacementsIn(all);
   const curves = await db.selectFrom("grade_curves").selectAll().where("course_id", "=", courseId).execute();
   const columns = activities.map((row) => ({
     columnId: row.id,
@@ -53,6 +57,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
       curves.find(({ column_id }) => column_id === row.id),
       row.points_max_hundredths,
     ),
+    ...(replacements.has(row.id) && { replaces: replacements.get(row.id) }),
     hidesNames: row.hides_names,
     work: isOwnColumn(row) ? null : { kind: row.kind, ...pathsOf(row.declared, row) },
   }));
@@ -129,11 +134,12 @@ function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff:
     isOverride: own.isOverride && assignmentId !== null,
     isReleased: own.isReleased,
     isMissing: own.isMissing,
-    isExcused: own.isExcused,
+    isExcused: own.isExcused && !own.isMadeUp,
     version: own.cellVersion,
     ...(isToGrade && { isToGrade }),
     ...(own.isLate && { isLate: true }),
-    ...(isOpen && !own.isSubmitted && isExpected && { isOwed: true }),
+    ...(isOpen && !own.isSubmitted && isExpected && !own.isOptional && { isOwed: true }),
+    ...(own.isOptional && { isOptional: true }),
     ...(own.lateDays?.spent && { lateDays: own.lateDays.spent }),
     ...(own.earlierHundredthsMax !== null && { earlierPointsMax: own.earlierHundredthsMax / 100 }),
   };

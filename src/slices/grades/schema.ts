@@ -4,6 +4,7 @@ import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { Replacement } from "#slices/activities/api.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const categoriesMax = 20;
@@ -83,6 +84,7 @@ export const GradeColumn = z
       .meta({ description: "Whether students can see their grades in this column once they're released." }),
     counts: z.boolean().meta({ description: "Whether it counts toward the total." }),
     curve: GradeCurve.nullable(),
+    replaces: Replacement.optional().meta({ description: "The other work that it replaces, if any." }),
     hidesNames: z.boolean().meta({
       description: "Whether the assignment is currently graded anonymously. If so, its grades aren't shown.",
     }),
@@ -134,10 +136,13 @@ const cellFates = [
   "weightless",
   "extra_alone",
   "left_out",
+  "made_up",
+  "replaced",
 ] as const;
 const CellFate = z.enum(cellFates).meta({
   id: "CellFate",
-  description: "How a grade counts toward the total, and why.",
+  description:
+    "How a grade counts toward the total, and why. `made_up`: a make-up counts instead. `replaced`: it counts with the better percentage of other work.",
 });
 
 /** Left out if it's false, because a large gradebook has 100,000 cells. */
@@ -164,6 +169,9 @@ export const GradeCell = z
     isOwed: mark.meta({
       description: "True if there is neither work nor a grade yet, although there should be in the end.",
     }),
+    isOptional: mark.meta({
+      description: "True for a make-up for the whole class that the student hasn't taken.",
+    }),
     lateDays: z.int().optional().meta({ description: "The late days spent on it, if any." }),
     curvedPoints: z
       .number()
@@ -173,6 +181,12 @@ export const GradeCell = z
       description:
         "The maximum when the grade was entered in the gradebook, if the column has another one now.",
     }),
+    replacedBy: z.string().optional().meta({ description: "The column whose grade counts instead, if any." }),
+    countsAs: z
+      .object({ points: z.number(), pointsMax: z.number() })
+      .meta({ id: "CountedPoints" })
+      .optional()
+      .meta({ description: "For a replaced grade, and for a make-up whose original has another maximum." }),
     fate: CellFate,
     version: z
       .int()

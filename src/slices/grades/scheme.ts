@@ -3,6 +3,7 @@
 import type { CategoryOf } from "#contributions/gradebook.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { type ActivityRow, activitiesIn, originalIdOf, replacementsIn } from "#slices/activities/api.ts";
 import type { Versioned } from "#slices/courses/api.ts";
 import type { GradingScheme } from "./schema.ts";
 import type { GradesTables, GradingSchemesTable } from "./tables.ts";
@@ -51,10 +52,20 @@ export async function loadScheme(database: Database, courseId: string): Promise<
   };
 }
 
-/** With weights, work without a category counts in the default one. So does work whose category was removed. */
-export function categoryIn({ method, categories, defaultCategoryId }: GradingScheme): CategoryOf {
+/**
+ * With weights, work without a category counts in the default one. So does work whose category was removed. A make-up
+ * counts in its original's. `activities` are those of the course.
+ */
+export function categoryIn(
+  { method, categories, defaultCategoryId }: GradingScheme,
+  activities: readonly ActivityRow[],
+): CategoryOf {
+  const replacements = replacementsIn(activities);
   const byId = new Map(categories.map((category) => [category.categoryId, category]));
-  return ({ category_id, skips_default_category }) => {
+  return (activity) => {
+    const originalId = originalIdOf(replacements.get(activity.id));
+    const original = originalId === undefined ? undefined : activities.find(({ id }) => id === originalId);
+    const { category_id, skips_default_category } = original ?? activity;
     const category =
       byId.get(category_id ?? "") ?? byId.get(skips_default_category ? "" : (defaultCategoryId ?? ""));
     return {
@@ -62,4 +73,9 @@ export function categoryIn({ method, categories, defaultCategoryId }: GradingSch
       isWeightless: method === "weighted" && !category?.weight,
     };
   };
+}
+
+/** `categoryIn` for a course as it is now. */
+export async function loadCategoryOf(database: Database, courseId: string): Promise<CategoryOf> {
+  return categoryIn(await loadScheme(database, courseId), await activitiesIn(database, [courseId]));
 }

@@ -5,7 +5,13 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { saveCategory, saveInTotal, setActivity } from "#slices/activities/api.ts";
+import {
+  replacesField,
+  saveCategory,
+  saveInTotal,
+  saveReplaces,
+  setActivity,
+} from "#slices/activities/api.ts";
 import { changedBy, courseIdField, manages } from "#slices/courses/api.ts";
 import { columnUpdated } from "./events.ts";
 import { loadBook, requireColumn } from "./gradebook.ts";
@@ -32,6 +38,7 @@ export const updateGradeColumn = operation({
       .optional()
       .meta({ description: "Whether students can see their grades in this column." }),
     counts: z.boolean().optional().meta({ description: "Whether it counts toward the total." }),
+    replaces: replacesField,
     title: titleField.optional(),
     pointsMax: pointsField.optional(),
     scalesGrades: z.boolean().optional().meta({
@@ -53,6 +60,7 @@ export const updateGradeColumn = operation({
           throw invalidField(field, "This comes from the assignment or quiz. Change it there.");
     await saveInTotal(context, row, input.counts);
     await saveCategory(context, row, input.categoryId);
+    await saveReplaces(tx, row, input.replaces);
     const { posted = row.posted, title = row.title, pointsMax = row.points_max_hundredths / 100 } = input;
     const points_max_hundredths = Math.round(pointsMax * 100);
     const hasNewMax = points_max_hundredths !== row.points_max_hundredths;

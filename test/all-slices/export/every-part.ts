@@ -64,6 +64,17 @@ export async function fillEveryPart(
     categoryId: categories[0]?.categoryId ?? null,
   });
 
+  const { columnId: retakeId = "" } = await add("grades.addGradeColumn", { title: "Retake", pointsMax: 4 });
+  for (const [activityId, rule, other] of [
+    [retakeId, "make_up", assignmentId],
+    [
+      assignmentId,
+      "if_better",
+      (await add("grades.addGradeColumn", { title: "Sketch", pointsMax: 2 })).columnId ?? "",
+    ],
+  ] as const)
+    await call("activities.updateActivity", { activityId, replaces: { rule, activityIds: [other] } });
+
   const { materialId = "" } = await add("materials.courseMaterialUpload", {
     ...{ moduleId, title: "A shadow", published: true },
     uploadId: await upload("shadow.webm", demoFile("sky/08-a-shadow-through-the-day.webm")),

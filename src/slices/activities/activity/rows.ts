@@ -117,6 +117,8 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     skips_default_category: false,
     has_old_rules: false,
     in_total: true,
+    replaces: null,
+    duplicate_of_id: null,
     posted: true,
     grade_release: "after_submit",
     released_at: null,

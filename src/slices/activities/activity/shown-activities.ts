@@ -25,7 +25,8 @@ import { ownStandings } from "../standing/load-standings.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
-import { allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
+import { loadSuggestedOriginals, replacementsIn } from "./replacements.ts";
+import { activitiesIn, allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
 import { loadIsInHiddenModule, withParents } from "./visibility.ts";
 
 /** What an extension can give in this activity. */
@@ -54,7 +55,10 @@ export async function shownActivities(
   const isInHiddenModule = await loadIsInHiddenModule(database, rows);
   const timeZone = await courseTimeZone(database, courseId);
   const categoryOf = await gradebookFacts.of(slices)[0]?.loadCategoryOf(database, courseId);
+  const replacements = replacementsIn(isStaff ? await activitiesIn(database, [courseId]) : []);
+  const suggestedOriginalOf = await loadSuggestedOriginals(database, isStaff ? rows : []);
   return rows.map((row) => {
+    const original = suggestedOriginalOf(row);
     const kind = kindOf(slices, row);
     const own = standingIn?.(row);
     const { opensAt, dueAt, closesAt } = own ?? usualDates(kind, row, byId.get(row.parent_id ?? ""));
@@ -80,6 +84,8 @@ export async function shownActivities(
       pointsMax: row.points_max_hundredths / 100,
       categoryId: category?.categoryId ?? null,
       countsInTotal: row.graded && row.in_total && category?.isWeightless !== true,
+      replaces: replacements.get(row.id) ?? null,
+      suggestedOriginal: original === undefined ? null : { activityId: original.id, title: original.title },
       can: {
         dates: [...kind.dates],
         extension: extensionParts(kind),

@@ -23,11 +23,13 @@ import {
   categoryIdField,
   DateName,
   dateFields,
+  replacesField,
   titleLengthMax,
 } from "../schema.ts";
 import { settableDates } from "../standing/dates.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
+import { saveReplaces } from "./replacements.ts";
 import { activitiesByIds, saveActivity, setActivity } from "./rows.ts";
 import { shownActivity } from "./shown-activities.ts";
 
@@ -105,7 +107,7 @@ async function change(command: ActivityCommand, row: ActivityRow, changes: Activ
 export const updateActivity = operation({
   name: "activities.updateActivity",
   summary:
-    "Renames or publishes an activity of any kind, or changes its dates, its category or who it's for.",
+    "Renames or publishes an activity of any kind, or changes its dates, its category, what it replaces or who it's for.",
   kind: "command",
   input: z.strictObject({
     activityId: activityIdField,
@@ -116,17 +118,26 @@ export const updateActivity = operation({
     assignTo: AssignTo.optional(),
     categoryId: categoryIdField,
     countsInTotal: z.boolean().optional().meta({ description: "False leaves it out of the total." }),
+    replaces: replacesField,
   }),
   output: CourseActivity,
   policy: isStaffOfActivity,
   refusals,
   async handle(context) {
     const { row } = context.found;
-    const { activityId, version = row.version, categoryId, countsInTotal, ...changes } = context.input;
+    const {
+      activityId,
+      version = row.version,
+      categoryId,
+      countsInTotal,
+      replaces,
+      ...changes
+    } = context.input;
     await anyActivityRows.requireVersion(context.tx, row, version);
     await change(context, row, changes);
     await saveCategory(context, row, categoryId);
     await saveInTotal(context, row, countsInTotal);
+    await saveReplaces(context.tx, row, replaces);
     return shownActivity(context, activityId);
   },
 });

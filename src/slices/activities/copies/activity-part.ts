@@ -9,7 +9,7 @@ import { nextVersion } from "#slices/courses/api.ts";
 import { activitiesIn, insertActivity } from "../activity/rows.ts";
 import { loadIsInHiddenModule } from "../activity/visibility.ts";
 import type { ActivityRow } from "../tables.ts";
-import { type PortableActivity, portableActivity } from "./portable-activity.ts";
+import { copiedReplaces, type PortableActivity, portableActivity } from "./portable-activity.ts";
 
 interface ActivityPartSpec<Tables, Table extends keyof Tables> {
   readonly about: Subject;
@@ -94,6 +94,8 @@ export function activityPartFor<Tables>() {
               all: row.open_materials.all,
               ids: row.open_materials.ids.flatMap((id) => newIdIfCopied(id) ?? []),
             },
+            replaces: copiedReplaces(row.replaces, newIdIfCopied),
+            duplicate_of_id: null,
             skips_default_category: false,
             has_old_rules: false,
             released_at: null,

@@ -76,6 +76,9 @@ async function copyInto(command: ActivityCommand, row: ActivityRow, title: strin
   const id = step.newIdOf(row.id);
   await setActivity(tx, id, {
     title,
+    // Otherwise publishing it would change the grades of other work.
+    replaces: null,
+    duplicate_of_id: isSameCourse ? row.id : null,
     ...(canBeDraft(kind) ? { published: false } : { posted: false }),
     // In its own course, it has the original's place, and follows it because it's newer.
     ...(!isSameCourse && { module_id: null }),

@@ -51,6 +51,7 @@ const common = rowSchema(activitiesTables.activities, {
   grade_release: reset("after_submit"),
   skips_default_category: reset(false),
   has_old_rules: reset(false),
+  duplicate_of_id: reset(null),
   released_at: reset(null),
   facts_cursor: reset(null),
   deleted_at: reset(null),
@@ -58,7 +59,15 @@ const common = rowSchema(activitiesTables.activities, {
 
 /** The module is only there so that work whose module is refused arrives as a draft. */
 const beyondContent = common
-  .pick({ id: true, module_id: true, open_materials: true, category_id: true, in_total: true, posted: true })
+  .pick({
+    id: true,
+    module_id: true,
+    open_materials: true,
+    category_id: true,
+    in_total: true,
+    replaces: true,
+    posted: true,
+  })
   .extend({ is_exam: z.boolean() });
 
 const noDates = { opens_at: null, due_at: null, closes_at: null };
@@ -73,7 +82,7 @@ export function portableActivity<Tables, Row extends ActivityRow>(
   const schemaWith = (shape: z.ZodRawShape) =>
     z.object({ row: z.object({ ...shape, ...spec.columns?.shape }) }) as unknown as z.ZodType<{ row: Row }>;
   const unset = Object.fromEntries(
-    ["open_materials", ...(spec.instructorColumns ?? [])].map((name) => [name, null]),
+    ["open_materials", "replaces", ...(spec.instructorColumns ?? [])].map((name) => [name, null]),
   );
   const allowed = ({ isInstructor }: ArrivalStep<Tables>, row: Row): Row =>
     isInstructor ? row : { ...row, ...unset };
@@ -121,6 +130,15 @@ export function portableActivity<Tables, Row extends ActivityRow>(
     : { ...rows, owners: [parent], ownerOf: ({ row }) => row.parent_id ?? "" };
 }
 
+/** What a copy replaces: the copies of what its original does. */
+export function copiedReplaces(
+  replaces: ActivityRow["replaces"],
+  newIdIfCopied: (id: string) => string | null,
+): ActivityRow["replaces"] {
+  const activityIds = replaces?.activityIds.flatMap((id) => newIdIfCopied(id) ?? []) ?? [];
+  return replaces === null || activityIds.length === 0 ? null : { rule: replaces.rule, activityIds };
+}
+
 async function completeActivity<Tables>(
   { tx, keepsDates, newIdIfCopied }: ArrivalStep<Tables>,
   { id, module_id: _, ...row }: Pick<ActivityRow, "id" | "module_id"> & Partial<ActivityRow>,
@@ -132,6 +150,7 @@ async function completeActivity<Tables>(
     ...(!keepsDates && noDates),
     category_id: newIdIfCopied(row.category_id ?? null),
     group_set_id: newIdIfCopied(row.group_set_id ?? null),
+    replaces: copiedReplaces(row.replaces ?? null, newIdIfCopied),
     open_materials: open
       ? { all: open.all, ids: open.ids.flatMap((each) => newIdIfCopied(each) ?? []) }
       : null,

@@ -24,6 +24,7 @@ import type { ActivityRow, Facts } from "../tables.ts";
 import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { loadLateDays } from "./late-days.ts";
+import { loadMakeUps } from "./make-ups.ts";
 import type { Reader, Situation, Standing } from "./standing.ts";
 import { noFacts, standingOf } from "./standing.ts";
 
@@ -48,7 +49,8 @@ export async function loadStandings(
   const asked = studentIds.length === 0 ? [] : activities;
   // Counts don't depend on points.
   const lateDays = await loadLateDays(looking, reader === "counter" ? [] : asked, studentIds);
-  const byId = await withParents(database, [...lateDays.related, ...asked]);
+  const makeUps = await loadMakeUps(looking, asked, reader);
+  const byId = await withParents(database, [...makeUps.related, ...lateDays.related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
@@ -121,7 +123,7 @@ export async function loadStandings(
     };
     return standingOf(situation, asReader, now);
   }
-  const standings = lateDays.apply((id, studentId) => standingIn(id, studentId, reader));
+  const standings = lateDays.apply(makeUps.apply((id, studentId) => standingIn(id, studentId, reader)));
   return ({ id }, studentId) => standings(id, studentId);
 }
 

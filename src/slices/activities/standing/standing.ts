@@ -64,6 +64,10 @@ export interface Standing extends Dates {
   /** Null unless the course has late days, and this work takes them. */
   readonly lateDays: LateDays | null;
   readonly isExcused: boolean;
+  /** Set if it's only excused because they have a make-up for it. */
+  readonly isMadeUp?: true;
+  /** Set for a make-up that is for the whole class, until they take it. */
+  readonly isOptional?: true;
   /** Whether they no longer owe it: it's submitted, graded or excused. */
   readonly isDone: boolean;
   /** Whose work it is or would be: a group's or the student's. Null if they need a group and have none. */

@@ -101,8 +101,9 @@ async function loadStudents(db: Db, book: Book, now: Time) {
 
 /** Work that would count, but has no column because students can't see it. */
 async function drafts(db: Db, { courseId, slices, scheme, columns }: Book): Promise<Finding[]> {
-  const categoryOf = categoryIn(scheme);
-  return (await workInCourse({ database: db, slices }, courseId))
+  const all = await workInCourse({ database: db, slices }, courseId);
+  const categoryOf = categoryIn(scheme, all);
+  return all
     .filter((work) => work.graded && work.in_total && !categoryOf(work).isWeightless)
     .filter((work) => !columns.some(({ columnId }) => columnId === work.id))
     .map((work) => finding("draft", work.title, pathsOf(work.declared, work).path));

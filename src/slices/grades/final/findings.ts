@@ -2,6 +2,7 @@
 import { median, sum } from "simple-statistics";
 import { present } from "#base/assert.ts";
 import { countedPoints, filteredPath, hasState } from "#shared/grade-totals/cell-states.ts";
+import { originalIdOf } from "#slices/activities/api.ts";
 import type { GradeCell, GradeColumn, GradingScheme } from "../schema.ts";
 import { type Finding, type FindingKind, finding, type NamedStudent } from "./finding-schema.ts";
 import { unusualGrades } from "./unusual-grades.ts";
@@ -53,7 +54,15 @@ export function findingsIn(given: CheckedCourse): Finding[] {
 
 function weighed({ scheme, columns }: CheckedCourse): WeighedColumn[] {
   const pointsOf = (some: readonly CheckedColumn[]) =>
-    sum(some.map(({ counts, pointsMax }) => (counts ? pointsMax : 0)));
+    sum(
+      some.map(({ counts, pointsMax, replaces }) => (counts && replaces?.rule !== "make_up" ? pointsMax : 0)),
+    );
+  // A make-up has the weight of its original.
+  const placeOf = (column: CheckedColumn) =>
+    columns.find(({ columnId }) => columnId === originalIdOf(column.replaces)) ?? {
+      ...column,
+      replaces: undefined,
+    };
   const allWeights = sum(scheme.categories.map(({ weight }) => weight));
   const isWeighted = scheme.method === "weighted";
   // Without weights, all work is one group.
@@ -62,7 +71,7 @@ function weighed({ scheme, columns }: CheckedCourse): WeighedColumn[] {
       const weight = scheme.categories.find(({ categoryId }) => categoryId === id)?.weight ?? 0;
       const ofGroup = isWeighted ? weight / (allWeights || 1) : 1;
       const points = pointsOf(group) || 1;
-      return group.map((column) => ({ ...column, weight: ofGroup * (pointsOf([column]) / points) }));
+      return group.map((column) => ({ ...column, weight: ofGroup * (pointsOf([placeOf(column)]) / points) }));
     },
   );
 }
@@ -74,7 +83,9 @@ const lacksGrade = (cell: GradeCell) =>
   isZero(cell) || cell.fate === "missing_ignored" || hasState(cell, "empty");
 
 function findingKindsOf(cell: GradeCell, column: WeighedColumn): FindingKind[] {
-  if (!column.counts) return cell.isUnassigned ? [] : ["not_counted"];
+  if (cell.fate === "made_up") return [];
+  if (!column.counts)
+    return cell.isUnassigned || column.replaces?.rule === "if_better" ? [] : ["not_counted"];
   if (column.hidesNames) return ["anonymous"];
   const { pointsMax, weight } = column;
   // No one has to do work for extra credit.

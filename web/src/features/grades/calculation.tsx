@@ -7,6 +7,7 @@ import { inOneLine } from "../../ui/list-text.ts";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Cell, type Column, type CourseGrade, hasState, type Row } from "./book.ts";
+import { replacesText } from "./grade-text.ts";
 
 export interface Grades extends Pick<Book, "scheme" | "columns"> {
   readonly cells: readonly Cell[];
@@ -193,7 +194,7 @@ function Group({
                 );
               },
             },
-            { title: text("status"), cell: ({ cell, column }) => statusText(cell, column) },
+            { title: text("status"), cell: ({ cell, column }) => statusText(cell, column, grades.columns) },
           ]}
         />
       )}
@@ -201,11 +202,20 @@ function Group({
   );
 }
 
-function statusText(cell: Cell, { hidesNames }: Column): string {
-  const { fate, points, curvedPoints, lateDays, isToGrade, isLate } = cell;
+function statusText(cell: Cell, column: Column, columns: readonly Column[]): string {
+  const { fate, points, curvedPoints, countsAs, lateDays, isToGrade, isLate } = cell;
+  const { title = "" } = columns.find(({ columnId }) => columnId === cell.replacedBy) ?? {};
   return inOneLine(
-    fate === "ungraded" && isToGrade ? text("myGrades.awaitsGrade") : text(`gradebook.fate.${fate}`),
-    hidesNames && fate === "ungraded" && !isToGrade && !cell.isOwed && text("gradebook.hidesNames"),
+    fate === "ungraded" && isToGrade
+      ? text("myGrades.awaitsGrade")
+      : text(`gradebook.fate.${fate}`, { title }),
+    replacesText(column, columns),
+    countsAs !== undefined &&
+      text("myGrades.countsAs", {
+        points: pointsText(countsAs.points),
+        pointsMax: pointsText(countsAs.pointsMax),
+      }),
+    column.hidesNames && fate === "ungraded" && !isToGrade && !cell.isOwed && text("gradebook.hidesNames"),
     hasState(cell, "unreleased") && text("gradebook.state.unreleased"),
     lateDays
       ? text("gradebook.lateDays", { count: lateDays })

@@ -4,6 +4,7 @@ import { Badge } from "../../ui/elements.tsx";
 import { inOneLine } from "../../ui/list-text.ts";
 import { text } from "../../ui/text.ts";
 import type { Book, Column } from "./book.ts";
+import { replacesText } from "./grade-text.ts";
 
 export function ColumnFacts({ book, column }: { readonly book: Book; readonly column: Column }) {
   const { pointsMax, posted, counts, hidesNames } = column;
@@ -17,6 +18,7 @@ export function ColumnFacts({ book, column }: { readonly book: Book; readonly co
             ? text("gradebook.extra")
             : text("gradebook.outOf", { points: pointsText(pointsMax) }),
           category?.title ?? "",
+          replacesText(column, book.columns),
           column.curve !== null && text("gradebook.curved"),
           !posted && text("gradebook.hidden"),
           isCounted && isExtraAlone(book, column) && text("gradebook.extraAlone"),

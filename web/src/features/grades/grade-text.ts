@@ -1,13 +1,23 @@
 /** Cells and course grades in words. */
 import { percentText, pointsText } from "../../shared/numbers.ts";
+import { listText } from "../../ui/list-text.ts";
 import { text } from "../../ui/text.ts";
-import { type Cell, type CourseGrade, cellStates, hasState } from "./book.ts";
+import { type Cell, type Column, type CourseGrade, cellStates, hasState } from "./book.ts";
 import type { Figure } from "./figures.ts";
 import type { CellChange } from "./use-cells.ts";
 
 /** "91.5% A", or a dash while nothing counts. */
 export function gradeText({ percent, letter }: CourseGrade): string {
   return [percent === null ? "" : percentText(percent), letter ?? ""].join(" ").trim() || "–";
+}
+
+/** "make-up for Midterm". False if the column replaces none of `columns`. */
+export function replacesText({ replaces }: Column, columns: readonly Column[]): string | false {
+  const titles = columns.flatMap(({ columnId, title }) =>
+    replaces?.activityIds.includes(columnId) ? title : [],
+  );
+  if (replaces === undefined || titles.length === 0) return false;
+  return text(`gradebook.replaces.${replaces.rule}`, { titles: listText(titles) });
 }
 
 export interface CellWords {

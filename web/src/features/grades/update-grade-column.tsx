@@ -5,6 +5,7 @@ import type { ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { CategoryField } from "../../shared/grading/category-field.tsx";
+import { type Replaces, ReplacesField } from "../../shared/grading/replaces-field.tsx";
 import { canScale, ScaleChoice } from "../../shared/grading/scale-choice.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -38,12 +39,15 @@ export function GradeColumnDialog({ courseId, column = null, onClose }: GradeCol
   const isOwn = column?.assignmentId == null;
   const [maximum, setMaximum] = useState(String(column?.pointsMax ?? 10));
   const [scales, setScales] = useState(true);
+  const [chosen, choose] = useState<Replaces>();
+  const replaces = chosen === undefined ? (column?.replaces ?? null) : chosen;
   const asksToScale = useCourse().mayManage && column !== null && canScale(column.pointsMax, maximum);
 
   async function save({ title, pointsMax, counts, ...values }: ValuesOf<typeof form>, key: string) {
     const own = isOwn ? { title, pointsMax, ...(asksToScale && { scalesGrades: scales }) } : {};
+    const changes = { counts, ...values, ...own, ...(chosen !== undefined && { replaces }) };
     if (column === null) await add.run({ courseId, title, pointsMax, ...values }, key);
-    else await update.run({ courseId, columnId: column.columnId, counts, ...values, ...own }, key);
+    else await update.run({ courseId, columnId: column.columnId, ...changes }, key);
     onClose();
     toast(text(column === null ? "column.added" : "column.saved"));
   }
@@ -84,14 +88,28 @@ export function GradeColumnDialog({ courseId, column = null, onClose }: GradeCol
                 )}
               </>
             )}
-            <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={column?.columnId} />
+            {replaces?.rule !== "make_up" && (
+              <CategoryField
+                {...form.field("categoryId")}
+                courseId={courseId}
+                activityId={column?.columnId}
+              />
+            )}
             <Checkbox {...form.field("posted")} defaultSelected={column?.posted ?? true}>
               {text("column.posted")}
             </Checkbox>
             {column !== null && (
-              <Checkbox {...form.field("counts")} defaultSelected={column?.counts ?? true}>
-                {text("column.counts")}
-              </Checkbox>
+              <>
+                <Checkbox {...form.field("counts")} defaultSelected={column.counts}>
+                  {text("column.counts")}
+                </Checkbox>
+                <ReplacesField
+                  courseId={courseId}
+                  activityId={column.columnId}
+                  value={replaces}
+                  onChange={choose}
+                />
+              </>
             )}
             <div className="dialog-actions">
               {column !== null && isOwn && (

@@ -2,11 +2,11 @@
 import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import type { Activity } from "../../client/contract.ts";
+import { useActivities } from "../../shared/course/use-activities.ts";
 import type { NewWorkProps } from "../../shared/feature.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { text } from "../../ui/text.ts";
-import { useActivities } from "../activities/activity/use-activities.ts";
 import { RoundDialog } from "./set-review-round.tsx";
 import "./messages.ts";
 

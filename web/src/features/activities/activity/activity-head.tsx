@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Activity } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { useOverrides } from "../../../shared/grading/overrides.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
@@ -16,6 +17,7 @@ import { text } from "../../../ui/text.ts";
 import { ActivityBadges, useFactsText } from "./activity-facts.tsx";
 
 const ActivityMenu = lazyPart(async () => (await import("./activity-menu.tsx")).ActivityMenu);
+const MakeUpOffer = lazyPart(async () => (await import("./make-up-offer.tsx")).MakeUpOffer);
 
 interface ActivityHeadProps {
   readonly courseId: string;
@@ -67,6 +69,11 @@ export function ActivityHead(props: ActivityHeadProps) {
       />
       <div className="stack work-notes">
         <AssignedTo courseId={courseId} id={activityId} />
+        {activity?.suggestedOriginal && (
+          <IfOpen>
+            <MakeUpOffer activityId={activityId} original={activity.suggestedOriginal} />
+          </IfOpen>
+        )}
         {/* An assignment says this next to its grade. */}
         {activity?.mine?.state === "graded" && activity.kind !== "assignment" && (
           <ChangedGrade courseId={courseId} activity={activity} />

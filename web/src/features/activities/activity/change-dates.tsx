@@ -8,6 +8,7 @@ import { read } from "../../../client/client.ts";
 import type { Activity, Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { useActivities } from "../../../shared/course/use-activities.ts";
 import { daysLater, shiftDates } from "../../../shared/dates/course-time.ts";
 import { DateInput } from "../../../shared/dates/date-input.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -21,7 +22,6 @@ import { labelOf, text } from "../../../ui/text.ts";
 import { timeZoneText } from "../../../ui/time-zone-text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { kindText } from "./activity-facts.tsx";
-import { useActivities } from "./use-activities.ts";
 import "../staff-messages.ts";
 
 type DateName = Activity["can"]["dates"][number];

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Activity } from "../../../client/contract.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
+import { useActivities } from "../../../shared/course/use-activities.ts";
 import { iconOf, things } from "../../../shared/features.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Line } from "../../../shared/short-list.tsx";
@@ -12,7 +13,6 @@ import { Select } from "../../../ui/forms/choices.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { ActivityBadges, kindText, useFactsText } from "./activity-facts.tsx";
-import { useActivities } from "./use-activities.ts";
 import { type Filter, filters, groupsOf, rowsOf } from "./work-list.ts";
 import "../messages.ts";
 

@@ -1,8 +1,10 @@
 /** Edits what all work has. Some kinds have no other form for their dates. */
+import { useState } from "react";
 import type { Activity } from "../../../client/contract.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { CategoryField } from "../../../shared/grading/category-field.tsx";
+import { type Replaces, ReplacesField } from "../../../shared/grading/replaces-field.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
@@ -26,13 +28,15 @@ export interface ActivityDialogProps {
 
 export function UpdateActivityDialog({ activity, onClose }: ActivityDialogProps) {
   const { activityId, courseId, version, title, timeZone, can } = activity;
+  const [chosen, choose] = useState<Replaces>();
+  const replaces = chosen === undefined ? activity.replaces : chosen;
   return (
     <FormDialog
       form={form}
       title={text("work.editTitle", { title })}
       draft={`activity:${activityId}`}
       version={version}
-      given={{ activityId, version }}
+      given={{ activityId, version, ...(chosen !== undefined && { replaces }) }}
       onDone={(saved) => toast(text("work.saved", { title: saved.title }))}
       onClose={onClose}
     >
@@ -48,10 +52,13 @@ export function UpdateActivityDialog({ activity, onClose }: ActivityDialogProps)
       ))}
       {activity.isGraded && (
         <>
-          <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={activityId} />
+          {replaces?.rule !== "make_up" && (
+            <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={activityId} />
+          )}
           <Checkbox {...form.field("countsInTotal")} defaultSelected={activity.countsInTotal}>
             {text("work.counts")}
           </Checkbox>
+          <ReplacesField courseId={courseId} activityId={activityId} value={replaces} onChange={choose} />
         </>
       )}
     </FormDialog>

@@ -1,6 +1,7 @@
 /** Asks who gets more time, and for what. No one is chosen in advance, so that a slip can't give it to the wrong student. */
 import { useState } from "react";
 import { usePages, useRead } from "../../../client/data.ts";
+import { useActivities } from "../../../shared/course/use-activities.ts";
 import { useWhole } from "../../../shared/use-whole.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -9,7 +10,6 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
-import { useActivities } from "../activity/use-activities.ts";
 import type { Target } from "./set-extension.tsx";
 import "../staff-messages.ts";
 

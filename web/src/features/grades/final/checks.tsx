@@ -6,6 +6,7 @@ import { inOneLine, listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Book } from "../book.ts";
+import { replacesText } from "../grade-text.ts";
 
 export type Finding = ReadOutput<"grades.checkFinalGrades">["findings"][number];
 
@@ -99,8 +100,11 @@ export function CountedWork({ book: { scheme, columns } }: { readonly book: Book
         </dd>
       </div>
       {categories.map(({ categoryId, title, weight, dropLowest }) => {
-        const work = (counted.get(categoryId) ?? []).map(({ title, pointsMax }) =>
-          text("final.work", { title, points: pointsText(pointsMax) }),
+        const work = (counted.get(categoryId) ?? []).map((column) =>
+          text("final.work", {
+            title: column.title,
+            points: inOneLine(pointsText(column.pointsMax), replacesText(column, columns)),
+          }),
         );
         return (
           <div key={categoryId}>

@@ -1,13 +1,13 @@
 /** Gives attendance a column in the gradebook. */
 
 import { useRead } from "../../../client/data.ts";
+import { useActivities } from "../../../shared/course/use-activities.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { useActivities } from "../../activities/activity/use-activities.ts";
 
 const form = formFor("live-classes.setAttendanceGrading", ["points", "freeAbsences", "categoryId"]);
 

@@ -1,5 +1,5 @@
-import { usePages } from "../../../client/data.ts";
-import { useWhole } from "../../../shared/use-whole.ts";
+import { usePages } from "../../client/data.ts";
+import { useWhole } from "../use-whole.ts";
 
 /** All work of a course, by due date, as a result for `Loaded`. */
 export function useActivities(courseId: string) {

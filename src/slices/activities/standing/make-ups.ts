@@ -1,0 +1,91 @@
+/** A student who has a make-up no longer owes the original. What that does to their total is in `#shared/grade-totals`. */
+
+import type { School } from "#contributions/subject.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { everyoneElse, loadAssigned } from "#slices/courses/api.ts";
+import { originalIdOf, replacementsIn } from "../activity/replacements.ts";
+import { activitiesIn } from "../activity/rows.ts";
+import { isVisibleToStudents, topIdOf } from "../activity/visibility.ts";
+import type { ActivityRow } from "../tables.ts";
+import { isStarted } from "./facts.ts";
+import type { Reader, Standing } from "./standing.ts";
+
+type StandingIn = (activityId: string, studentId: string) => Standing;
+
+const notMissed = { isMissing: false, missingAfter: null } as const;
+
+/** Work that a make-up replaces is like excused work. What the student has done in it stays. */
+function madeUp(standing: Standing): Standing {
+  if (standing.isExcused) return standing;
+  const state = standing.isDone || standing.isInProgress ? standing.state : "excused";
+  return { ...standing, ...notMissed, state, isExcused: true, isDone: true, isMadeUp: true };
+}
+
+/** No one owes a make-up that is for the whole class. */
+function optional(standing: Standing): Standing {
+  const state = standing.state === "missing" ? "closed" : standing.state;
+  return { ...standing, ...notMissed, state, isOptional: true };
+}
+
+/** The make-ups that have a column and count, newest first. */
+async function makeUpsIn(school: School, courseIds: readonly string[]) {
+  const all = await activitiesIn(school.database, courseIds);
+  const hasColumn = async (row: ActivityRow) =>
+    (await isVisibleToStudents(school.database, row)) || isStarted(school, row);
+  const byCourse = Map.groupBy(all, (row) => row.course_id);
+  const makeUps = await gather([...byCourse.values()], (rows) =>
+    gather([...replacementsIn(rows)], async ([id, replacement]) => {
+      const [row, original] = [id, originalIdOf(replacement)].map((one) =>
+        rows.find((each) => each.id === one),
+      );
+      if (!row?.in_total || original === undefined) return [];
+      return (await hasColumn(row)) ? [{ row, original, isOriginalThere: await hasColumn(original) }] : [];
+    }),
+  );
+  return makeUps.sort((one, other) => (one.row.id < other.row.id ? 1 : -1));
+}
+
+/**
+ * What make-ups need for the standings in `activities`. `related` is the work whose standings must be loaded too.
+ * `apply` turns standings without make-ups into those with them.
+ */
+export async function loadMakeUps(
+  school: School,
+  activities: readonly ActivityRow[],
+  reader: Reader,
+): Promise<{ readonly related: readonly ActivityRow[]; apply(before: StandingIn): StandingIn }> {
+  const courseIds = [...new Set(activities.flatMap((row) => (row.graded ? row.course_id : [])))].sort();
+  const makeUps = courseIds.length === 0 ? [] : await makeUpsIn(school, courseIds);
+  if (makeUps.length === 0) return { related: [], apply: (before) => before };
+  const assigned = await loadAssigned(school.database, courseIds, []);
+  const byOriginal = Map.groupBy(makeUps.filter(({ isOriginalThere }) => isOriginalThere), ({ original }) => original.id);
+  const byId = new Map(makeUps.map((each) => [each.row.id, each]));
+  // A peer review goes with the work that it follows.
+  const followedIds = new Map(
+    activities.map((row) => [row.id, row.due_after_ms === null ? row.id : topIdOf(row)]),
+  );
+
+  function isUntaken(row: ActivityRow, { isSubmitted, hundredths }: Standing): boolean {
+    // Otherwise the original's counts would tell who has submitted anonymously.
+    const hasTaken = (isSubmitted || hundredths !== null) && !(reader === "counter" && row.hides_names);
+    return assigned.isFor(topIdOf(row), everyoneElse) && !hasTaken;
+  }
+
+  const apply =
+    (before: StandingIn): StandingIn =>
+    (id, studentId) => {
+      const standing = before(id, studentId);
+      const own = byId.get(id);
+      if (own !== undefined && isUntaken(own.row, standing)) return optional(standing);
+      const isTheirs = (each: Standing) => each.isAssigned || each.hundredths !== null;
+      const counting = byOriginal
+        .get(own?.original.id ?? followedIds.get(id) ?? id)
+        ?.find(({ row, original }) => {
+          const theirs = before(row.id, studentId);
+          const hasBoth = isTheirs(theirs) && isTheirs(before(original.id, studentId));
+          return hasBoth && !theirs.isExcused && !isUntaken(row, theirs);
+        });
+      return counting === undefined || counting === own ? standing : madeUp(standing);
+    };
+  return { related: makeUps.flatMap(({ row, original }) => [row, original]), apply };
+}
