@@ -14,7 +14,7 @@ import { letterOf, type Rules } from "./total.ts";
 
 /** What a calculation depends on, apart from the student. */
 export interface Terms {
-  readonly scheme: Pick<GradingScheme, "method" | "missing" | "letters" | "categories">;
+  readonly scheme: Pick<GradingScheme, "method" | "missing" | "letters" | "categories" | "absences">;
   readonly columns: readonly Pick<
     GradeColumn,
     "columnId" | "categoryId" | "pointsMax" | "counts" | "curve" | "replaces"
@@ -52,15 +52,14 @@ export function calculator({ scheme, columns }: Terms) {
     missing: scheme.missing,
     categories: scheme.categories.map((category) => ({ ...category, weight: hundredthsOf(category.weight) })),
   };
-  const gradeOf = (hundredths: number | null) =>
-    gradeFor(hundredths === null ? null : hundredths / 100, scheme.letters);
 
   return (
     given: readonly BareCell[],
     override: CourseGrade | null = null,
+    absences = 0,
   ): { cells: GradeCell[]; total: GradeTotal } => {
     const own: Entry[] = [];
-    const cells = given.map(({ curvedPoints, replacedBy, countsAs, ...cell }) => {
+    const cells = given.map(({ curvedPoints, replacedBy, countsAs, rankShare, ...cell }) => {
       const column = columnOf.get(cell.columnId);
       const points = column === undefined || cell.points === null ? null : curved(cell.points, column);
       if (column !== undefined && !cell.isUnassigned) own.push(entryOf({ ...cell, points }, column));
@@ -86,12 +85,18 @@ export function calculator({ scheme, columns }: Terms) {
       return { ...cell, fate, ...(isScaled && { countsAs: pointsOf(makeUp) }) };
     }
 
+    const deduction = absenceDeduction(scheme.absences, absences);
+    const gradeOf = (hundredths: number | null) =>
+      gradeFor(hundredths === null ? null : Math.max(0, hundredths - deduction) / 100, scheme.letters);
     const calculated = gradeOf(total.percent);
     // Someone whose only work waits for a grade must not read that they have 0.
     const isWaiting = total.percent === null && given.some(({ isToGrade }) => isToGrade);
     const earned = override?.percent == null ? calculated : gradeFor(override.percent, scheme.letters);
     return {
-      cells: cells.map(explained),
+      cells: cells.map((cell) => {
+        const share = total.rankShares.get(cell.columnId);
+        return share === undefined ? explained(cell) : { ...explained(cell), rankShare: share / 100 };
+      }),
       total: {
         percent: earned.percent,
         letter: override?.letter ?? earned.letter,
@@ -102,11 +107,25 @@ export function calculator({ scheme, columns }: Terms) {
           percent: percent === null ? null : percent / 100,
           share: share / 100,
         })),
+        ...(scheme.absences && {
+          absences: {
+            count: absences,
+            deduction: deduction / 100,
+            percentBefore: total.percent === null ? null : total.percent / 100,
+          },
+        }),
         calculated: override === null ? null : calculated,
         ifNothingMore: gradeOf(isWaiting ? null : percentIfNothingMore(rules, entries)),
       },
     };
   };
+}
+
+/** What absences take off a total, in hundredths of a percentage point. */
+function absenceDeduction(rule: GradingScheme["absences"], count: number): number {
+  if (rule === undefined) return 0;
+  const deduction = Math.max(0, count - rule.allowed) * hundredthsOf(rule.deductionEach);
+  return Math.min(deduction, hundredthsOf(rule.deductionMax ?? Infinity));
 }
 
 function entryOf(cell: BareCell, column: Terms["columns"][number]): Entry {

@@ -5,6 +5,7 @@
 
 import type { MissingPolicy, TotalMethod } from "#slices/grades/schema.ts";
 import { bestDrops, type Droppable } from "./best-drops.ts";
+import { type Ranking, ranking } from "./ranks.ts";
 
 export interface CategoryRule {
   readonly categoryId: string;
@@ -12,6 +13,8 @@ export interface CategoryRule {
   readonly weight: number;
   /** How many cells to drop at most. We drop those that give the best total. */
   readonly dropLowest: number;
+  /** From the best grade down. They only apply if categories are weighted. */
+  readonly rankWeights?: readonly number[] | undefined;
 }
 
 /** One student's cell in one column. */
@@ -59,6 +62,8 @@ export interface Total {
   readonly percent: number | null;
   readonly categories: readonly CategoryTotal[];
   readonly fates: ReadonlyMap<string, CellFate>;
+  /** For grades that are weighted by rank: their share of their category, out of 10,000. */
+  readonly rankShares: ReadonlyMap<string, number>;
 }
 
 const whole = 10_000;
@@ -77,20 +82,25 @@ export function totalOf(rules: Rules, cells: readonly Cell[]): Total {
   // With added points, the best choice in one category depends on all others. With weights, each category is on its
   // own.
   const together = rules.method === "weighted" ? categories.map((category) => [category]) : [categories];
-  const dropped = new Set(together.flatMap((each) => [...bestDrops(each)]));
+  const dropped = new Set(together.flatMap((each) => each[0]?.ranking?.dropped ?? [...bestDrops(each)]));
   for (const columnId of dropped) fates.set(columnId, "dropped");
   const sums = categories.map((category) => sumOf(category, dropped));
   const weighed = rules.method === "weighted" ? byWeight(sums, known, fates) : byPoints(sums);
-  return { ...weighed, fates };
+  const rankShares = categories.flatMap(({ ranking }) =>
+    [...(ranking?.shares ?? [])].map(([columnId, share]) => [columnId, Math.round(whole * share)] as const),
+  );
+  return { ...weighed, fates, rankShares: new Map(rankShares) };
 }
 
 interface Counting extends Droppable {
   readonly categoryId: string | null;
+  /** Null unless its grades are weighted by rank. */
+  readonly ranking: Ranking | null;
 }
 
 /** What counts in one category before anything is dropped, and why its other cells don't. */
 function countingOf(
-  { missing }: Rules,
+  { method, missing }: Rules,
   category: CategoryRule | null,
   cells: readonly Cell[],
   fates: Map<string, CellFate>,
@@ -103,7 +113,13 @@ function countingOf(
       ? [{ columnId, hundredths: hundredths ?? 0, hundredthsMax }]
       : [];
   });
-  return { categoryId: category?.categoryId ?? null, grades, dropMax: category?.dropLowest ?? 0 };
+  const droppable = { grades, dropMax: category?.dropLowest ?? 0 };
+  const weights = method === "weighted" ? (category?.rankWeights ?? []) : [];
+  return {
+    ...droppable,
+    categoryId: category?.categoryId ?? null,
+    ranking: weights.length === 0 ? null : ranking(droppable, weights),
+  };
 }
 
 interface Sum {
@@ -111,15 +127,17 @@ interface Sum {
   readonly hundredths: number;
   readonly hundredthsMax: number;
   readonly counted: readonly string[];
+  readonly ranking: Ranking | null;
 }
 
 /** Adds up what counts in one category. */
-function sumOf({ categoryId, grades }: Counting, dropped: ReadonlySet<string>): Sum {
+function sumOf({ categoryId, grades, ranking }: Counting, dropped: ReadonlySet<string>): Sum {
   const kept = grades.filter(({ columnId }) => !dropped.has(columnId));
   return {
     categoryId,
     hundredths: kept.reduce((sum, { hundredths }) => sum + hundredths, 0),
     hundredthsMax: kept.reduce((sum, { hundredthsMax }) => sum + hundredthsMax, 0),
+    ranking,
     counted: kept.map(({ columnId }) => columnId),
   };
 }
@@ -131,7 +149,7 @@ function fateOf({ isExcused, hundredths, isMissing }: Cell, missing: MissingPoli
   return missing === "zero" ? "missing_counted" : "missing_ignored";
 }
 
-function byPoints(sums: readonly Sum[]): Omit<Total, "fates"> {
+function byPoints(sums: readonly Sum[]): Pick<Total, "percent" | "categories"> {
   const hundredths = sums.reduce((all, sum) => all + sum.hundredths, 0);
   const hundredthsMax = sums.reduce((all, sum) => all + sum.hundredthsMax, 0);
   return {
@@ -150,7 +168,7 @@ function byWeight(
   sums: readonly Sum[],
   known: ReadonlyMap<string, CategoryRule>,
   fates: Map<string, CellFate>,
-): Omit<Total, "fates"> {
+): Pick<Total, "percent" | "categories"> {
   const weightOf = ({ categoryId, hundredthsMax }: Sum) =>
     categoryId === null || hundredthsMax === 0 ? 0 : (known.get(categoryId)?.weight ?? 0);
   const weights = sums.reduce((all, sum) => all + weightOf(sum), 0);
@@ -163,7 +181,7 @@ function byWeight(
   const percents = sums.map((sum) => ({ sum, weight: weightOf(sum) }));
   // Rounded only at the end, so that three thirds make a whole.
   const total = percents.reduce(
-    (all, { sum, weight }) => (weight === 0 ? all : all + (weight * sum.hundredths) / sum.hundredthsMax),
+    (all, { sum, weight }) => (weight === 0 ? all : all + partOf(weight, sum)),
     0,
   );
   return {
@@ -172,10 +190,15 @@ function byWeight(
       categoryId: sum.categoryId,
       hundredths: sum.hundredths,
       hundredthsMax: sum.hundredthsMax,
-      percent: percentOf(sum.hundredths, sum.hundredthsMax),
+      percent: sum.hundredthsMax === 0 ? null : Math.round(partOf(whole, sum)),
       share: weights === 0 ? 0 : Math.round((whole * weight) / weights),
     })),
   };
+}
+
+/** What a category earns of `amount`. The tiny addend keeps an exact half from rounding down. */
+function partOf(amount: number, { hundredths, hundredthsMax, ranking }: Sum): number {
+  return ranking === null ? (amount * hundredths) / hundredthsMax : amount * (ranking.result + 1e-13);
 }
 
 /** Hundredths of a percent, rounded half up. Null if there is nothing to divide by. */

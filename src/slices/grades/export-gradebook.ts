@@ -45,7 +45,15 @@ export const exportGradebook = operation({
     const among = await visibleStudents(db, found, input.sectionId);
     const sections = await sectionTexts(db, courseId);
     const chunks = [
-      csvText([titleLine(columns, { hasSections: sections !== null })], { separator, bom: input.bom }),
+      csvText(
+        [
+          titleLine(columns, {
+            hasSections: sections !== null,
+            hasAbsences: book.scheme.absences !== undefined,
+          }),
+        ],
+        { separator, bom: input.bom },
+      ),
     ];
     let cursor: string | undefined;
     do {
@@ -67,12 +75,15 @@ export const exportGradebook = operation({
             ...(curve !== null && { curved: cell?.curvedPoints ?? null }),
           };
         });
-        const { percent, letter } = line.total;
+        const { percent, letter, absences } = line.total;
         const { studentNumber, sortName = "", email = "" } = people.get(studentId) ?? {};
         const student = { studentId: studentNumber ?? "", name: sortName, email };
         const section = sections === null ? undefined : (sections.get(studentId) ?? "");
         return [
-          lineOf({ ...student, section, cells, percent, letter }, { decimal, exportedAt: exactTime(now) }),
+          lineOf(
+            { ...student, section, cells, absenceDeduction: absences?.deduction, percent, letter },
+            { decimal, exportedAt: exactTime(now) },
+          ),
         ];
       });
       if (rows.length > 0) chunks.push(csvText(rows, { separator }));

@@ -2,7 +2,8 @@
 
 import type { Kysely } from "kysely";
 import type { Time } from "#base/time.ts";
-import type { Contributors } from "#kernel/contributions/point.ts";
+import { classAbsences } from "#contributions/absences.ts";
+import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { BareCell } from "#shared/grade-totals/calculation.ts";
 import { calculator } from "#shared/grade-totals/calculation.ts";
@@ -98,6 +99,10 @@ export async function loadLines(
     question,
   );
   const overrides = await overridesOf(db, book.courseId, question.studentIds);
+  const absentIds = await gather(book.scheme.absences ? classAbsences.of(book.slices) : [], (load) =>
+    load(db, book.courseId, question.studentIds),
+  );
+  const absences = Map.groupBy(absentIds, (studentId) => studentId);
   const isStaff = question.reader === "staff";
   const columns = book.columns.filter(({ posted }) => isStaff || posted);
   const calculate = calculator(book);
@@ -114,7 +119,11 @@ export async function loadLines(
       const override = overrides.get(studentId);
       return [
         studentId,
-        { ...calculate(cells, override ? gradeIn(override) : null), lateDaysLeft, standingIn },
+        {
+          ...calculate(cells, override ? gradeIn(override) : null, absences.get(studentId)?.length),
+          lateDaysLeft,
+          standingIn,
+        },
       ];
     }),
   );

@@ -18,6 +18,7 @@ export const titles = {
   name: "Name",
   email: "Email",
   section: "Section",
+  absences: "Deducted for absences",
   total: "Total %",
   letter: "Letter",
   base: "Lyceum (leave as it is)",
@@ -105,6 +106,8 @@ export interface StudentLine {
   readonly section?: string | undefined;
   /** In the order of the columns. `curved` is in points, and only there for a column with a curve. */
   readonly cells: readonly (CellValue & { readonly columnId: string; readonly curved?: number | null })[];
+  /** In percentage points. Missing if absences don't lower the total. */
+  readonly absenceDeduction?: number | undefined;
   readonly percent: number | null;
   readonly letter: string | null;
 }
@@ -112,7 +115,7 @@ export interface StudentLine {
 /** A curve gets a column of its own, so that importing the file again doesn't apply it twice. */
 export function titleLine(
   columns: readonly (ColumnName & { readonly curve?: object | null })[],
-  { hasSections = false } = {},
+  { hasSections = false, hasAbsences = false } = {},
 ): string[] {
   return [
     ...[titles.id, titles.name, titles.email],
@@ -121,12 +124,13 @@ export function titleLine(
       columnTitle(column),
       ...(column.curve ? [`${column.title} - Curved`] : []),
     ]),
+    ...(hasAbsences ? [titles.absences] : []),
     ...[titles.total, titles.letter, titles.base],
   ];
 }
 
 export function lineOf(
-  { studentId, name, email, section, cells, percent, letter }: StudentLine,
+  { studentId, name, email, section, cells, absenceDeduction, percent, letter }: StudentLine,
   { decimal, exportedAt }: { readonly decimal: DecimalSign; readonly exportedAt: number },
 ): string[] {
   return [
@@ -136,6 +140,7 @@ export function lineOf(
       valueText(cell, decimal),
       ...(cell.curved === undefined ? [] : [numberText(cell.curved, decimal)]),
     ]),
+    ...(absenceDeduction === undefined ? [] : [numberText(absenceDeduction, decimal)]),
     numberText(percent, decimal),
     letter ?? "",
     baseText(exportedAt, cells),

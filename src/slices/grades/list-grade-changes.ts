@@ -1,10 +1,25 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { courseIdField } from "#slices/courses/api.ts";
+import { courseIdField, PersonName } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { keepsGradebook } from "./policy.ts";
-import { columnIdField, GradeCellChange, studentIdField } from "./schema.ts";
+import { columnIdField, studentIdField } from "./schema.ts";
 import { operation } from "./tables.ts";
+
+const GradeCellChange = z
+  .object({
+    pointsBefore: z.number().nullable(),
+    pointsAfter: z.number().nullable(),
+    excusedBefore: z.boolean(),
+    excusedAfter: z.boolean(),
+    reason: z.string(),
+    changedBy: PersonName,
+    changedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    source: z
+      .enum(["gradebook", "csv"])
+      .meta({ id: "GradeCellSource", description: "Whether the grade was entered by hand or imported." }),
+  })
+  .meta({ id: "GradeCellChange" });
 
 /**
  * Lists the changes of a cell in the gradebook, latest first. Grades given in the assignment have their own history

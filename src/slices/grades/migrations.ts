@@ -234,4 +234,8 @@ export const migrations = [
     { createIndex: "final_grades_by_course", on: "final_grades", columns: ["course_id", "student_id"] },
     { addColumn: "file_columns", to: "grade_imports", as: "json" },
   ]),
+  migration("grades/0005-add-ranks-and-absences", [
+    { addColumn: "absence_rule", to: "grading_schemes", as: "json" },
+    { addColumn: "rank_weights", to: "grade_categories", as: "json" },
+  ]),
 ];

@@ -9,13 +9,21 @@ import { activitiesIn, setActivity } from "#slices/activities/api.ts";
 import { changedBy, nextVersion } from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
 import { type Book, loadBook } from "./gradebook.ts";
-import { categoriesMax, dropLowestMax, percentField, type TotalMethod, titleLengthMax } from "./schema.ts";
+import {
+  categoriesMax,
+  dropLowestMax,
+  percentField,
+  rankWeightsField,
+  type TotalMethod,
+  titleLengthMax,
+} from "./schema.ts";
 import { usualScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 
 const Settings = z.object({
   weight: percentField.default(0),
   dropLowest: z.int().min(0).max(dropLowestMax).default(0),
+  rankWeights: rankWeightsField.default([]),
   /** Whether the original's total was weighted, if it has weights. */
   isWeighted: z.boolean().default(true),
 });
@@ -79,7 +87,7 @@ export const portableCategories = portableKindFor<GradesTables>()({
   },
   async add(step, { id, title, settings }) {
     const { tx, courseId, slices } = step;
-    const { weight, dropLowest, isWeighted } = Settings.parse(settings);
+    const { weight, dropLowest, rankWeights, isWeighted } = Settings.parse(settings);
     const categories = await categoriesIn(tx, courseId);
     if (categories.length >= categoriesMax)
       throw new Refusal("failed_precondition", `A gradebook can have at most ${categoriesMax} categories.`);
@@ -92,6 +100,7 @@ export const portableCategories = portableKindFor<GradesTables>()({
         title: unusedTitle(title, categories),
         weight: Math.round(weight * 100),
         drop_lowest: dropLowest,
+        rank_weights: rankWeights.length === 0 ? null : rankWeights,
         position: Math.max(-1, ...categories.map(({ position }) => position)) + 1,
       })
       .execute();
@@ -115,12 +124,17 @@ export const portableCategories = portableKindFor<GradesTables>()({
     const isWeighted = scheme?.method === "weighted";
     return (await categoriesIn(db, courseId))
       .sort((one, other) => one.position - other.position)
-      .map(({ id, title, weight, drop_lowest }) => ({
+      .map(({ id, title, weight, drop_lowest, rank_weights }) => ({
         ...emptyPortableItem,
         id,
         title,
         isPublished: true,
-        settings: { weight: weight / 100, dropLowest: drop_lowest, isWeighted },
+        settings: {
+          weight: weight / 100,
+          dropLowest: drop_lowest,
+          isWeighted,
+          ...(rank_weights && { rankWeights: rank_weights }),
+        },
       }));
   },
 });

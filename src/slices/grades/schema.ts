@@ -11,6 +11,7 @@ export const categoriesMax = 20;
 export const manualColumnsMax = 100;
 export const charactersMax = 20;
 export const dropLowestMax = 50;
+const ranksMax = 20;
 export const titleLengthMax = 120;
 export const pointsMax = 10_000;
 export const reasonLengthMax = 500;
@@ -46,6 +47,30 @@ export const Letter = z
   })
   .meta({ id: "Letter" });
 
+export const rankWeightsField = z
+  .array(percentField)
+  .max(ranksMax)
+  .refine(([best]) => best !== 0, "Give the best grade a weight above 0.")
+  .meta({
+    description:
+      "If categories are weighted: the relative weights of its grades, from each student's best down. The last is also for all further grades.",
+  });
+
+const percentagePoints = z.number().min(0).max(100).refine(twoDecimals, "Use at most two decimals.");
+
+export const AbsenceRule = z
+  .strictObject({
+    allowed: z.int().min(0).max(365).meta({ description: "The absences that cost nothing." }),
+    deductionEach: percentagePoints.meta({
+      description: "The percentage points that each further one costs.",
+    }),
+    deductionMax: percentagePoints
+      .nullable()
+      .default(null)
+      .meta({ description: "The most that they cost together. Null for no limit." }),
+  })
+  .meta({ id: "AbsenceRule" });
+
 const GradeCategory = z
   .object({
     categoryId: z.string(),
@@ -54,6 +79,7 @@ const GradeCategory = z
     dropLowest: z.int().meta({
       description: "The number of grades to drop, chosen so that the student gets the best total.",
     }),
+    rankWeights: rankWeightsField.optional(),
   })
   .meta({ id: "GradeCategory" });
 
@@ -121,6 +147,7 @@ export const GradingScheme = z
       .meta({ description: "Where work without a category counts. Null unless categories are weighted." }),
     lateDays: lateDaysField,
     lateDaysEach: lateDaysEachField,
+    absences: AbsenceRule.optional().meta({ description: "Only if absences lower the total." }),
     version: z.int(),
   })
   .meta({ id: "GradingScheme" });
@@ -187,6 +214,10 @@ export const GradeCell = z
       .meta({ id: "CountedPoints" })
       .optional()
       .meta({ description: "For a replaced grade, and for a make-up whose original has another maximum." }),
+    rankShare: z
+      .number()
+      .optional()
+      .meta({ description: "Its percentage of its category, if that weights grades by rank." }),
     fate: CellFate,
     version: z
       .int()
@@ -213,10 +244,19 @@ export const CourseGrade = z
   .meta({ id: "CourseGrade" });
 export type CourseGrade = z.output<typeof CourseGrade>;
 
+const AbsenceDeduction = z
+  .object({
+    count: z.int().meta({ description: "The absences that weren't excused." }),
+    deduction: z.number().meta({ description: "In percentage points." }),
+    percentBefore: z.number().nullable().meta({ description: "The total without the deduction." }),
+  })
+  .meta({ id: "AbsenceDeduction" });
+
 export const GradeTotal = z
   .object({
     ...CourseGrade.shape,
     categories: z.array(CategoryTotal),
+    absences: AbsenceDeduction.optional().meta({ description: "Only if absences lower the total." }),
     calculated: CourseGrade.nullable().meta({
       description: "What the grades come to, if an instructor has overridden that. Otherwise null.",
     }),
@@ -249,18 +289,3 @@ export const Gradebook = z.object({
   scheme: GradingScheme,
   columns: z.array(GradeColumn),
 });
-
-export const GradeCellChange = z
-  .object({
-    pointsBefore: z.number().nullable(),
-    pointsAfter: z.number().nullable(),
-    excusedBefore: z.boolean(),
-    excusedAfter: z.boolean(),
-    reason: z.string(),
-    changedBy: PersonName,
-    changedAt: z.int().meta({ description: "Milliseconds UTC." }),
-    source: z
-      .enum(["gradebook", "csv"])
-      .meta({ id: "GradeCellSource", description: "Whether the grade was entered by hand or imported." }),
-  })
-  .meta({ id: "GradeCellChange" });

@@ -16,6 +16,7 @@ export const usualScheme: Omit<GradingSchemesTable, "course_id" | keyof Versione
   default_category_id: null,
   late_days: 0,
   late_days_each: null,
+  absence_rule: null,
 };
 
 export async function loadScheme(database: Database, courseId: string): Promise<GradingScheme> {
@@ -38,16 +39,18 @@ export async function loadScheme(database: Database, courseId: string): Promise<
     missing: scheme.missing,
     letters: scheme.letters.map(({ letter, from }) => ({ letter, from: from / 100 })),
     showsTotal: scheme.shows_total,
-    categories: categories.map(({ id, title, weight, drop_lowest }) => ({
+    categories: categories.map(({ id, title, weight, drop_lowest, rank_weights }) => ({
       categoryId: id,
       title,
       weight: weight / 100,
       dropLowest: drop_lowest,
+      ...(rank_weights && { rankWeights: rank_weights }),
     })),
     defaultCategoryId:
       (weighted.find(({ id }) => id === scheme.default_category_id) ?? weighted[0])?.id ?? null,
     lateDays: scheme.late_days,
     lateDaysEach: scheme.late_days_each,
+    ...(scheme.absence_rule && { absences: scheme.absence_rule }),
     version: row?.version ?? 1,
   };
 }

@@ -9,6 +9,7 @@ import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
 import { FileColumn } from "./imports/file-column.ts";
 import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
 import {
+  AbsenceRule,
   GradeCell,
   GradeColumn,
   GradeCurve,
@@ -33,6 +34,8 @@ export const gradesTables = declareTables({
       /** What each student has for the term, and the most for one assignment. */
       late_days: integer.withDefault(0),
       late_days_each: integer.orNull,
+      /** Null if absences don't lower the total. */
+      absence_rule: json(AbsenceRule).orNull,
       version: integer,
       updated_by: text,
       updated_at: integer,
@@ -49,6 +52,8 @@ export const gradesTables = declareTables({
       title: text,
       weight: integer,
       drop_lowest: integer,
+      /** From the best grade down. Null if its points are added up. */
+      rank_weights: json(z.array(z.number())).orNull,
       position: integer,
     },
     key: ["id"],

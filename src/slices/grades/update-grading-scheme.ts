@@ -13,6 +13,7 @@ import {
 import { schemeUpdated } from "./events.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
+  AbsenceRule,
   categoriesMax,
   categoryIdField,
   charactersMax,
@@ -23,6 +24,7 @@ import {
   lateDaysField,
   MissingPolicy,
   percentField,
+  rankWeightsField,
   TotalMethod,
   titleField,
 } from "./schema.ts";
@@ -35,6 +37,10 @@ const CategoryInput = z
     title: titleField,
     weight: percentField,
     dropLowest: z.int().min(0).max(dropLowestMax).default(0),
+    rankWeights: rankWeightsField.optional().meta({
+      description:
+        "The relative weights of its grades, from the best down. Empty to add up points. Default: as before.",
+    }),
   })
   .meta({ id: "GradeCategoryWish" });
 
@@ -59,6 +65,9 @@ export const updateGradingScheme = operation({
       .meta({ description: "The categories, in the order to show them." }),
     lateDays: lateDaysField.optional(),
     lateDaysEach: lateDaysEachField.optional(),
+    absences: AbsenceRule.nullable()
+      .optional()
+      .meta({ description: "Null if absences don't lower the total. Default: as before." }),
     defaultCategoryId: idField("the category for work without one").nullable().optional(),
     defaultCategoryIndex: z.int().min(0).max(categoriesMax).optional().meta({
       description:
@@ -79,12 +88,13 @@ export const updateGradingScheme = operation({
     await requireVersion(tx, "the grading scheme", before, input.version);
     requireDistinct(input);
     const old = await loadScheme(tx, courseId);
-    const { lateDays = old.lateDays, lateDaysEach = old.lateDaysEach } = input;
+    const { lateDays = old.lateDays, lateDaysEach = old.lateDaysEach, absences = old.absences } = input;
     const categoryIds = await replaceCategories(tx, courseId, input.categories, newId);
     const scheme = {
       default_category_id: defaultOf(input, categoryIds, old.defaultCategoryId),
       late_days: lateDays,
       late_days_each: lateDaysEach,
+      absence_rule: absences ?? null,
       method: input.method,
       missing: input.missing,
       letters: input.letters.map(({ letter, from }) => ({ letter, from: Math.round(from * 100) })),
@@ -180,11 +190,19 @@ async function replaceCategories(
       title: request.title.trim(),
       weight: Math.round(request.weight * 100),
       drop_lowest: request.dropLowest,
+      ...(request.rankWeights && {
+        rank_weights: request.rankWeights.length === 0 ? null : request.rankWeights,
+      }),
       position,
     };
     await tx
       .insertInto("grade_categories")
-      .values({ id: present(categoryIds[position], "each has an id"), course_id: courseId, ...facts })
+      .values({
+        id: present(categoryIds[position], "each has an id"),
+        course_id: courseId,
+        rank_weights: null,
+        ...facts,
+      })
       .onConflict((conflict) => conflict.column("id").doUpdateSet(facts))
       .execute();
   }

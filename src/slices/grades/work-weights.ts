@@ -5,7 +5,7 @@ import { categoryIn, loadScheme } from "./scheme.ts";
 
 export const gradebookWeights = instructorSettings(async ({ database }, courseId, work) => {
   const scheme = await loadScheme(database, courseId);
-  const { missing, letters, lateDays, lateDaysEach } = scheme;
+  const { missing, letters, lateDays, lateDaysEach, absences } = scheme;
   const categoryOf = categoryIn(scheme, work);
   // Publishing a make-up, or assigning it to someone, changes what its original is worth to them.
   const replacing = work.flatMap((row) => {
@@ -19,7 +19,8 @@ export const gradebookWeights = instructorSettings(async ({ database }, courseId
     .filter(({ graded }) => graded)
     .map((row) => {
       const category = scheme.categories.find(({ categoryId }) => categoryId === categoryOf(row).categoryId);
-      const share = scheme.method === "weighted" ? [category?.categoryId, category?.weight] : null;
+      const share =
+        scheme.method === "weighted" ? [category?.categoryId, category?.weight, category?.rankWeights] : null;
       return {
         id: row.id,
         title: row.title,
@@ -31,6 +32,7 @@ export const gradebookWeights = instructorSettings(async ({ database }, courseId
           letters,
           lateDays,
           lateDaysEach,
+          absences,
           row.replaces,
           new Set(replacing.filter(({ replaces }) => replaces.activityIds.includes(row.id))),
         ],

@@ -31,7 +31,7 @@ import { syncAllMedia, syncMediaJob } from "./media/sync-media.ts";
 import { migrations } from "./migrations.ts";
 import { liveClassesPerson } from "./person-life.ts";
 import { checkIn } from "./roll-call/check-in.ts";
-import { attendanceColumn, attendanceSubject } from "./roll-call/column.ts";
+import { absencesFromClasses, attendanceColumn, attendanceSubject } from "./roll-call/column.ts";
 import { getAttendanceGrading } from "./roll-call/get-attendance-grading.ts";
 import { getCheckInCode } from "./roll-call/get-check-in-code.ts";
 import { getMyAttendance } from "./roll-call/get-my-attendance.ts";
@@ -122,5 +122,11 @@ export const liveClassesSlice = {
   things: [classThing, activityThing(attendanceSubject)],
   schedules: [endForgottenClasses, syncAllMedia],
   jobs: [addClassesJob, dropAbsencesJob, dropActivityJob, syncMediaJob, recordAbsencesJob],
-  contributes: [...liveClassesContributions, moderatedQuestions, attendanceColumn, lastAttended],
+  contributes: [
+    ...liveClassesContributions,
+    moderatedQuestions,
+    attendanceColumn,
+    absencesFromClasses,
+    lastAttended,
+  ],
 } as const satisfies Slice;

@@ -50,12 +50,13 @@ export async function fillEveryPart(
   const { categories } = await call<{ categories: { categoryId: string }[] }>("grades.updateGradingScheme", {
     courseId,
     ...{ version: 1, method: "weighted", missing: "zero", showsTotal: true, lateDays: 3 },
+    absences: { allowed: 3, deductionEach: 2, deductionMax: 10 },
     letters: [
       { letter: "pass", from: 50 },
       { letter: "fail", from: 0 },
     ],
     categories: [
-      { title: "Homework", weight: 100, dropLowest: 1 },
+      { title: "Homework", weight: 100, dropLowest: 1, rankWeights: [2, 1] },
       { title: "Unused", weight: 0, dropLowest: 0 },
     ],
   });

@@ -31,6 +31,7 @@ const studentColumns = {
   email: [...personColumns.email, "sisloginid"],
   section: [foldTitle(titles.section)],
   base: [foldTitle(titles.base)],
+  absences: [foldTitle(titles.absences)],
   total: [foldTitle(titles.total)],
   letter: [foldTitle(titles.letter)],
 } as const;

@@ -1,5 +1,6 @@
 /** One column in the gradebook for all classes of a course: the share that each student attended. */
 
+import { classAbsences } from "#contributions/absences.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { ActivityRow, FactSource } from "#slices/activities/api.ts";
@@ -29,22 +30,33 @@ export async function freeAbsencesIn(database: Database, courseId: string): Prom
   return row?.free_absences ?? 0;
 }
 
+async function recordsInCourse(database: Database, courseId: string, studentIds: readonly string[]) {
+  const classes = await selectClasses(database)
+    .clearSelect()
+    .select("id")
+    .where("course_id", "=", courseId)
+    .execute();
+  return loadRecords(
+    tablesOf(database),
+    classes.map(({ id }) => id),
+    studentIds,
+  );
+}
+
+/** They don't depend on the column, or on its free absences. */
+export const absencesFromClasses = classAbsences(async (database, courseId, studentIds) =>
+  (await recordsInCourse(database, courseId, studentIds)).flatMap(({ status, person_id }) =>
+    status === "absent" ? person_id : [],
+  ),
+);
+
 const attendanceFacts: FactSource = async (
   database,
   { course_id, graded, points_max_hundredths },
   studentIds,
 ) => {
   if (!graded) return [];
-  const classes = await selectClasses(database)
-    .clearSelect()
-    .select("id")
-    .where("course_id", "=", course_id)
-    .execute();
-  const records = await loadRecords(
-    tablesOf(database),
-    classes.map(({ id }) => id),
-    studentIds,
-  );
+  const records = await recordsInCourse(database, course_id, studentIds);
   const free = await freeAbsencesIn(database, course_id);
   const counted = records.filter(({ status }) => status !== "excused");
   return [...Map.groupBy(counted, (record) => record.person_id)].map(([studentId, own]) => {

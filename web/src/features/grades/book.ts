@@ -33,7 +33,7 @@ export function differsFromRecord({ total, finalized }: Row): boolean {
 export function recalculated(rows: readonly Row[], terms: Terms): Row[] {
   const calculate = calculator(terms);
   return rows.map((row) => {
-    const next = calculate(row.cells);
+    const next = calculate(row.cells, null, row.total.absences?.count);
     return { ...row, cells: next.cells, total: row.total.calculated === null ? next.total : row.total };
   });
 }

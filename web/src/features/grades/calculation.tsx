@@ -7,7 +7,7 @@ import { inOneLine } from "../../ui/list-text.ts";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Cell, type Column, type CourseGrade, hasState, type Row } from "./book.ts";
-import { replacesText } from "./grade-text.ts";
+import { absenceRuleText, ranksText, replacesText } from "./grade-text.ts";
 
 export interface Grades extends Pick<Book, "scheme" | "columns"> {
   readonly cells: readonly Cell[];
@@ -60,6 +60,8 @@ function TotalCard({ grades: { total, scheme, lateDaysLeft = null } }: { readonl
       </>
     );
   const calculated = total.calculated ?? total;
+  const { absences } = total;
+  const earned = absences?.percentBefore ?? calculated.percent;
   return (
     <div className="card stack-tight total-card">
       <div className="total-figures">
@@ -72,10 +74,25 @@ function TotalCard({ grades: { total, scheme, lateDaysLeft = null } }: { readonl
           <TotalFigure label={text("gradebook.ifNothingMore")} grade={total.ifNothingMore} />
         )}
       </div>
-      {calculated.percent !== null && (
-        <p className="number">{text("myGrades.sum", { sum: sumText(scheme, total, calculated.percent) })}</p>
+      {earned !== null && (
+        <p className="number">{text("myGrades.sum", { sum: sumText(scheme, total, earned) })}</p>
+      )}
+      {earned !== null && absences !== undefined && absences.deduction > 0 && (
+        <p className="number">
+          {text("myGrades.afterAbsences", {
+            before: percentText(earned),
+            deduction: percentText(Math.min(earned, absences.deduction)),
+            after: percentText(calculated.percent ?? 0),
+          })}
+        </p>
       )}
       <p className="soft prose">{text(`myGrades.explain.${scheme.missing}`)}</p>
+      {scheme.absences && absences && (
+        <p className="soft prose">
+          {text("myGrades.absences", { absences: absences.count, allowed: scheme.absences.allowed })}{" "}
+          {absenceRuleText(scheme.absences)}
+        </p>
+      )}
       {lateDays}
     </div>
   );
@@ -133,6 +150,7 @@ function Group({
   const total = grades.total?.categories.find((each) => each.categoryId === (category?.categoryId ?? null));
   const title = category?.title ?? (grades.scheme.categories.length > 0 ? text("myGrades.other") : null);
   const weight = grades.scheme.method === "weighted" ? category?.weight : undefined;
+  const ranks = ranksText(grades.scheme, category?.rankWeights);
   const rows = cells.flatMap((cell) => {
     const column = columnOf.get(cell.columnId);
     return column === undefined || cell.isUnassigned ? [] : [{ cell, column }];
@@ -148,6 +166,7 @@ function Group({
           <p className="soft">
             {inOneLine(
               total?.percent != null &&
+                !ranks &&
                 text("myGrades.pointsOf", {
                   points: pointsText(total.points),
                   pointsMax: pointsText(total.pointsMax),
@@ -158,6 +177,7 @@ function Group({
                 total.share !== weight &&
                 text("myGrades.share", { percent: percentText(total.share) }),
               (category?.dropLowest ?? 0) > 0 && text("myGrades.drops", { count: category?.dropLowest ?? 0 }),
+              ranks,
               rows.length === 0 && text("myGrades.none"),
             )}
           </p>
@@ -215,6 +235,7 @@ function statusText(cell: Cell, column: Column, columns: readonly Column[]): str
         points: pointsText(countsAs.points),
         pointsMax: pointsText(countsAs.pointsMax),
       }),
+    cell.rankShare !== undefined && text("myGrades.rankShare", { percent: percentText(cell.rankShare) }),
     column.hidesNames && fate === "ungraded" && !isToGrade && !cell.isOwed && text("gradebook.hidesNames"),
     hasState(cell, "unreleased") && text("gradebook.state.unreleased"),
     lateDays

@@ -2,7 +2,7 @@
 import { percentText, pointsText } from "../../shared/numbers.ts";
 import { listText } from "../../ui/list-text.ts";
 import { text } from "../../ui/text.ts";
-import { type Cell, type Column, type CourseGrade, cellStates, hasState } from "./book.ts";
+import { type Book, type Cell, type Column, type CourseGrade, cellStates, hasState } from "./book.ts";
 import type { Figure } from "./figures.ts";
 import type { CellChange } from "./use-cells.ts";
 
@@ -18,6 +18,23 @@ export function replacesText({ replaces }: Column, columns: readonly Column[]): 
   );
   if (replaces === undefined || titles.length === 0) return false;
   return text(`gradebook.replaces.${replaces.rule}`, { titles: listText(titles) });
+}
+
+/** How a category weights its grades by rank. False if it adds up their points. */
+export function ranksText({ method }: Book["scheme"], weights: readonly number[] = []): string | false {
+  if (method !== "weighted" || weights.length === 0) return false;
+  return text("myGrades.ranks", { weights: weights.map((weight) => pointsText(weight)).join(" / ") });
+}
+
+/** What absences cost beyond the allowed ones. */
+export function absenceRuleText({
+  deductionEach,
+  deductionMax,
+}: NonNullable<Book["scheme"]["absences"]>): string {
+  const each = text("myGrades.absenceRule", { count: deductionEach });
+  return deductionMax === null
+    ? each
+    : `${each} ${text("myGrades.absenceMax", { points: pointsText(deductionMax) })}`;
 }
 
 export interface CellWords {

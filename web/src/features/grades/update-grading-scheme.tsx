@@ -16,19 +16,28 @@ import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { AbsenceFields } from "./absence-rule.tsx";
 import { type LetterLine, Letters } from "./letter-grades.tsx";
+import { rankWeightsIn } from "./rank-weights.ts";
 import "./grades.css";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
 
-const form = formFor("grades.updateGradingScheme", [
-  "method",
-  "missing",
-  "showsTotal",
-  "lateDays",
-  "lateDaysEach",
-]);
+const form = formFor(
+  "grades.updateGradingScheme",
+  [
+    "method",
+    "missing",
+    "showsTotal",
+    "lateDays",
+    "lateDaysEach",
+    "absences.allowed",
+    "absences.deductionEach",
+    "absences.deductionMax",
+  ],
+  { lowersTotal: "boolean" },
+);
 const rows = formFor("grades.updateGradingScheme", [
   "categories.title",
   "categories.weight",
@@ -44,6 +53,7 @@ interface CategoryLine {
   readonly title: string;
   readonly weight: string;
   readonly dropLowest: string;
+  readonly rankWeights: string;
 }
 
 export function GradingSchemePage() {
@@ -70,14 +80,15 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
   const [categories, setCategories, version] = useKeptState<readonly CategoryLine[]>({
     ...draft,
     field: "categories",
-    initial: scheme.categories.map(({ categoryId, title, weight, dropLowest }) => ({
+    initial: scheme.categories.map(({ categoryId, title, weight, dropLowest, rankWeights = [] }) => ({
       key: categoryId,
       categoryId,
       title,
       weight: String(weight),
       dropLowest: String(dropLowest),
+      rankWeights: rankWeights.join(", "),
     })),
-    parse: textRows<CategoryLine>(["key", "title", "weight", "dropLowest"]),
+    parse: textRows<CategoryLine>(["key", "title", "weight", "dropLowest", "rankWeights"]),
   });
   const [letters, setLetters] = useKeptState<readonly LetterLine[]>({
     ...draft,
@@ -91,17 +102,20 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
     categories.find(({ key }) => key === chosenKey) ?? categories.find(({ weight }) => numberIn(weight) > 0);
   const hasDefault = method === "weighted" && defaultCategory !== undefined;
 
-  async function save(values: ValuesOf<typeof form>, key: string) {
+  async function save(given: ValuesOf<typeof form>, key: string) {
+    const { lowersTotal, allowed, deductionEach, deductionMax = null, ...values } = given;
     const cellChange: Input = {
       courseId,
       version,
       ...values,
+      absences: lowersTotal ? { allowed, deductionEach, deductionMax } : null,
       ...(hasDefault && { defaultCategoryIndex: categories.indexOf(defaultCategory) }),
-      categories: categories.map(({ categoryId, title, weight, dropLowest }) => ({
+      categories: categories.map(({ categoryId, title, weight, dropLowest, rankWeights }) => ({
         ...(categoryId === undefined ? {} : { categoryId }),
         title,
         weight: numberIn(weight),
         dropLowest: numberIn(dropLowest),
+        rankWeights: rankWeightsIn(rankWeights) ?? [],
       })),
       letters: letters.map(({ letter, from }) => ({ letter, from: numberIn(from) })),
     };
@@ -147,6 +161,7 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
               />
             </div>
           </section>
+          <AbsenceFields field={form.field} saved={scheme.absences} />
           {/* The draft above already keeps these rows. */}
           <Draft name={null}>
             <Categories lines={categories} onChange={setCategories} hasWeights={method === "weighted"}>
@@ -218,6 +233,14 @@ function Categories({
             value={line.dropLowest}
             onChange={(dropLowest) => set(line.key, { dropLowest })}
           />
+          {hasWeights && (
+            <TextField
+              label={text("scheme.ranks")}
+              value={line.rankWeights}
+              validate={(typed) => (rankWeightsIn(typed) === null ? text("scheme.ranksProblem") : null)}
+              onChange={(rankWeights) => set(line.key, { rankWeights })}
+            />
+          )}
           <IconButton
             icon="close"
             label={text("scheme.removeCategory", { category: line.title || text("scheme.unnamed") })}
@@ -226,13 +249,19 @@ function Categories({
         </div>
       ))}
       {hasWeights && lines.length > 0 && (
-        <p className="soft">{text("scheme.weights", { percent: pointsText(sum) })}</p>
+        <div className="stack-tight soft prose">
+          <p>{text("scheme.weights", { percent: pointsText(sum) })}</p>
+          <p>{text("scheme.ranksHint")}</p>
+        </div>
       )}
       <div>
         <Button
           icon="plus"
           onPress={() =>
-            onChange([...lines, { key: crypto.randomUUID(), title: "", weight: "0", dropLowest: "0" }])
+            onChange([
+              ...lines,
+              { key: crypto.randomUUID(), title: "", weight: "0", dropLowest: "0", rankWeights: "" },
+            ])
           }
         >
           {text("scheme.addCategory")}

@@ -40,7 +40,11 @@ export function WhatIf({ grades }: { readonly grades: Grades }) {
     <div className="stack what-if-page">
       <Notice>{text("whatIf.hint")}</Notice>
       <Calculation
-        grades={{ ...grades, columns, ...calculator({ ...grades, columns })(tried) }}
+        grades={{
+          ...grades,
+          columns,
+          ...calculator({ ...grades, columns })(tried, null, grades.total?.absences?.count),
+        }}
         pointsOf={field}
       />
     </div>

@@ -6,7 +6,7 @@ import { inOneLine, listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Book } from "../book.ts";
-import { replacesText } from "../grade-text.ts";
+import { absenceRuleText, ranksText, replacesText } from "../grade-text.ts";
 
 export type Finding = ReadOutput<"grades.checkFinalGrades">["findings"][number];
 
@@ -89,7 +89,7 @@ export function CountedWork({ book: { scheme, columns } }: { readonly book: Book
     ({ categoryId }) => categoryId,
   );
   const rest = text(scheme.categories.length === 0 ? "final.allWork" : "final.noCategory");
-  const uncategorized = { categoryId: null, title: rest, weight: 0, dropLowest: 0 };
+  const uncategorized = { categoryId: null, title: rest, weight: 0, dropLowest: 0, rankWeights: [] };
   const categories = [...scheme.categories, ...(counted.has(null) ? [uncategorized] : [])];
   return (
     <dl className="card stack-tight">
@@ -99,7 +99,7 @@ export function CountedWork({ book: { scheme, columns } }: { readonly book: Book
           {text(`gradebook.fate.missing_${scheme.missing === "zero" ? "counted" : "ignored"}`)}
         </dd>
       </div>
-      {categories.map(({ categoryId, title, weight, dropLowest }) => {
+      {categories.map(({ categoryId, title, weight, dropLowest, rankWeights }) => {
         const work = (counted.get(categoryId) ?? []).map((column) =>
           text("final.work", {
             title: column.title,
@@ -113,12 +113,21 @@ export function CountedWork({ book: { scheme, columns } }: { readonly book: Book
                 title,
                 ...(isWeighted ? [percentText(weight)] : []),
                 ...(dropLowest > 0 ? [text("final.drops", { count: dropLowest })] : []),
+                ranksText(scheme, rankWeights),
               )}
             </dt>
             <dd className="soft">{work.length === 0 ? text("final.noWork") : listText(work)}</dd>
           </div>
         );
       })}
+      {scheme.absences && (
+        <div>
+          <dt className="item-title">
+            {text("final.allowedAbsences", { allowed: scheme.absences.allowed })}
+          </dt>
+          <dd className="soft">{absenceRuleText(scheme.absences)}</dd>
+        </div>
+      )}
     </dl>
   );
 }
