@@ -1,15 +1,17 @@
 /** Sets one student's course grade by hand, with a reason. */
+import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import type { Row } from "../book.ts";
+import type { Book, Row } from "../book.ts";
 import { gradeText } from "../grade-text.ts";
 
 const form = formFor("grades.overrideTotal", ["letter", "percent", "reason"]);
@@ -17,14 +19,17 @@ const form = formFor("grades.overrideTotal", ["letter", "percent", "reason"]);
 export type Override = ReadOutput<"grades.getFinalGrades">["overrides"][number];
 
 interface OverrideDialogProps {
-  readonly courseId: string;
+  readonly book: Book;
   readonly row: Row;
   readonly override: Override | undefined;
   readonly onClose: () => void;
 }
 
 export function OverrideDialog({
-  courseId,
+  book: {
+    course: { courseId },
+    scheme,
+  },
   row: { student, total },
   override,
   onClose,
@@ -42,13 +47,7 @@ export function OverrideDialog({
     >
       <p className="soft">{text("override.hint", { grade: gradeText(total.calculated ?? total) })}</p>
       <div className="scheme-line">
-        <TextField
-          {...form.field("letter")}
-          label={text("scheme.letter")}
-          defaultValue={override?.letter ?? ""}
-          isRequired={false}
-          autoFocus
-        />
+        <LetterField letters={scheme.letters} saved={override?.letter ?? ""} />
         <NumberField
           {...form.field("percent")}
           label={text("override.percent")}
@@ -76,5 +75,45 @@ export function OverrideDialog({
         </div>
       )}
     </FormDialog>
+  );
+}
+
+/** It's longer than any letter can be. */
+const otherChoice = "another letter";
+
+/** Offers the course's letters, so that a typo can't reach the registrar. Anything else is typed under "Other". */
+function LetterField({
+  letters,
+  saved,
+}: {
+  readonly letters: Book["scheme"]["letters"];
+  readonly saved: string;
+}) {
+  const listed = letters.toSorted((one, other) => other.from - one.from).map(({ letter }) => letter);
+  const savedOther = listed.includes(saved) ? "" : saved;
+  const [chosen, choose] = useState(savedOther === "" ? saved : otherChoice);
+  const field = form.field("letter");
+  if (listed.length === 0)
+    return (
+      <TextField {...field} label={text("scheme.letter")} defaultValue={saved} isRequired={false} autoFocus />
+    );
+  return (
+    <>
+      <Select
+        label={text("scheme.letter")}
+        options={[
+          { value: "", label: text("override.byPercent") },
+          ...listed.map((letter) => ({ value: letter, label: letter })),
+          { value: otherChoice, label: text("override.other") },
+        ]}
+        value={chosen}
+        onChange={choose}
+      />
+      {chosen === otherChoice ? (
+        <TextField {...field} label={text("override.otherGrade")} defaultValue={savedOther} isRequired />
+      ) : (
+        <input type="hidden" name={field.name} value={chosen} />
+      )}
+    </>
   );
 }

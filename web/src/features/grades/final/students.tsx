@@ -128,7 +128,7 @@ export function GradeTable({ book, rows, overrides }: Props & { readonly overrid
       {open?.dialog === "total" && <TotalDialog book={book} row={open.row} onClose={() => setOpen(null)} />}
       {open?.dialog === "override" && (
         <OverrideDialog
-          courseId={book.course.courseId}
+          book={book}
           row={open.row}
           override={overrideOf(open.row)}
           onClose={() => setOpen(null)}
