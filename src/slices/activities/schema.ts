@@ -17,7 +17,7 @@ export const categoryIdField = idField("its category in the gradebook")
   .meta({ description: "Its category in the gradebook. With weights, null means the course's default." });
 
 /** What one activity can replace the lowest of. */
-export const replacedMax = 10;
+const replacedMax = 10;
 
 const ReplacementRule = z.enum(["make_up", "if_better"]).meta({
   id: "ReplacementRule",

@@ -10,7 +10,7 @@ export const gradebookWeights = instructorSettings(async ({ database }, courseId
   // Publishing a make-up, or assigning it to someone, changes what its original is worth to them.
   const replacing = work.flatMap((row) => {
     const { id, replaces, in_total, isVisible, assigned } = row;
-    if (replaces === null) return [];
+    if (!replaces) return [];
     const isFor = (ownerId: string) => assigned.isFor(topIdOf(row), ownerId);
     const exceptions = assigned.ownerIds().filter((ownerId) => isFor(ownerId) !== isFor(everyoneElse));
     return { id, replaces, reach: [in_total, isVisible, isFor(everyoneElse), exceptions.sort()] };

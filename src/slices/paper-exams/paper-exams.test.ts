@@ -132,6 +132,7 @@ eachCourse("paper exams", used, (built) => {
     await send("instructor", "gradePaperAnswer", { answerId, version: 1, deductionIds: [deductionId] });
     await send("instructor", "returnPapers", { examId });
     await teach("updateDeduction", { deductionId, version: 1, uses: 1, title: "Sign error", points: 3 });
+    await settle();
     const other = await buildPaper(built().test, examId, null);
     await send("instructor", "gradePaperAnswer", { answerId: other.answerId, version: 1, points: 6 });
     for (const points of [0, 12]) {

@@ -23,7 +23,7 @@ export function replacementsIn(activities: readonly ActivityRow[]): ReadonlyMap<
   const choosers = graded.flatMap((row) => (isChooser(row) ? row.id : [])).sort();
   return new Map(
     graded.flatMap(({ id, replaces }) => {
-      if (replaces === null || choosers.indexOf(id) >= choosersMax) return [];
+      if (!replaces || choosers.indexOf(id) >= choosersMax) return [];
       const activityIds = replaces.activityIds.filter((other) => other !== id && replaceable.has(other));
       return activityIds.length === 0 ? [] : [[id, { rule: replaces.rule, activityIds }] as const];
     }),
@@ -74,7 +74,7 @@ function problemOf(row: ActivityRow, others: readonly ActivityRow[]): string | n
  * students, and they still have the original too. `rows` are of one course.
  */
 export async function loadSuggestedOriginals(database: Database, rows: readonly ActivityRow[]) {
-  const courseIds = [...new Set(rows.flatMap((row) => (row.duplicate_of_id === null ? [] : row.course_id)))];
+  const courseIds = [...new Set(rows.flatMap((row) => (row.duplicate_of_id ? row.course_id : [])))];
   if (courseIds.length === 0) return () => undefined;
   const activities = await activitiesIn(database, courseIds);
   const assigned = await loadAssigned(database, courseIds);

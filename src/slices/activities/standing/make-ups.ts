@@ -54,11 +54,16 @@ export async function loadMakeUps(
   activities: readonly ActivityRow[],
   reader: Reader,
 ): Promise<{ readonly related: readonly ActivityRow[]; apply(before: StandingIn): StandingIn }> {
-  const courseIds = [...new Set(activities.flatMap((row) => (row.graded ? row.course_id : [])))].sort();
+  const courseIds = [
+    ...new Set(activities.flatMap((row) => (row.graded || row.parent_id !== null ? row.course_id : []))),
+  ].sort();
   const makeUps = courseIds.length === 0 ? [] : await makeUpsIn(school, courseIds);
   if (makeUps.length === 0) return { related: [], apply: (before) => before };
   const assigned = await loadAssigned(school.database, courseIds, []);
-  const byOriginal = Map.groupBy(makeUps.filter(({ isOriginalThere }) => isOriginalThere), ({ original }) => original.id);
+  const byOriginal = Map.groupBy(
+    makeUps.filter(({ isOriginalThere }) => isOriginalThere),
+    ({ original }) => original.id,
+  );
   const byId = new Map(makeUps.map((each) => [each.row.id, each]));
   // A peer review goes with the work that it follows.
   const followedIds = new Map(

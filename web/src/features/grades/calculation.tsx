@@ -192,14 +192,17 @@ function Group({
             {
               title: text("myGrades.what"),
               isLead: true,
-              cell: ({ column }) =>
-                column.work === null || !hasLinks ? (
-                  column.title
-                ) : (
-                  <PlaceLink href={column.work.path}>
-                    <bdi>{column.title}</bdi>
-                  </PlaceLink>
-                ),
+              cell: ({ column }) => (
+                <span className="calculation-title">
+                  {column.work === null || !hasLinks ? (
+                    column.title
+                  ) : (
+                    <PlaceLink href={column.work.path}>
+                      <bdi>{column.title}</bdi>
+                    </PlaceLink>
+                  )}
+                </span>
+              ),
             },
             {
               title: text("myGrades.points"),

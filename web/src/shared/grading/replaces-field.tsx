@@ -4,6 +4,7 @@ import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { text } from "../../ui/text.ts";
 import { useActivities } from "../course/use-activities.ts";
 import "./grading-messages.ts";
+import "./replaces-field.css";
 
 /** Null if it replaces nothing. */
 export type Replaces = Activity["replaces"];
@@ -27,16 +28,18 @@ export function ReplacesField({ courseId, activityId, value, onChange }: Replace
   const chosenIds = value?.activityIds ?? [];
   const originalId = chosenIds[0] ?? first.activityId;
   return (
-    <div className="stack-tight">
-      <Select
-        label={text("replaces.label")}
-        options={rules.map((rule) => ({ value: rule, label: text(`replaces.rule.${rule}`) }))}
-        value={value?.rule ?? "none"}
-        onChange={(rule) =>
-          onChange(rule === "none" ? null : { rule, activityIds: rule === "make_up" ? [originalId] : [] })
-        }
-      />
-      {value !== null && <p className="field-hint">{text(`replaces.hint.${value.rule}`)}</p>}
+    <>
+      <div className="stack-tight">
+        <Select
+          label={text("replaces.label")}
+          options={rules.map((rule) => ({ value: rule, label: text(`replaces.rule.${rule}`) }))}
+          value={value?.rule ?? "none"}
+          onChange={(rule) =>
+            onChange(rule === "none" ? null : { rule, activityIds: rule === "make_up" ? [originalId] : [] })
+          }
+        />
+        {value !== null && <p className="field-hint">{text(`replaces.hint.${value.rule}`)}</p>}
+      </div>
       {value?.rule === "make_up" && (
         <Select
           label={text("replaces.original")}
@@ -46,7 +49,7 @@ export function ReplacesField({ courseId, activityId, value, onChange }: Replace
         />
       )}
       {value?.rule === "if_better" && (
-        <fieldset className="bare stack-tight" aria-label={text("replaces.choices")}>
+        <fieldset className="bare replaces-choices" aria-label={text("replaces.choices")}>
           {others.map(({ activityId: id, title }) => (
             <Checkbox
               key={id}
@@ -64,6 +67,6 @@ export function ReplacesField({ courseId, activityId, value, onChange }: Replace
           ))}
         </fieldset>
       )}
-    </div>
+    </>
   );
 }
