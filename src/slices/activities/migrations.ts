@@ -138,6 +138,10 @@ export const migrations = [
     { createIndex: "kept_grades_by_course", on: "kept_grades", columns: ["course_id"] },
     { createIndex: "kept_grades_by_student", on: "kept_grades", columns: ["student_id"] },
   ]),
+  migration("activities/0004-add-replacements", [
+    { addColumn: "replaces", to: "activities", as: "json" },
+    { addColumn: "duplicate_of_id", to: "activities", as: "text" },
+  ]),
   // It has this number so that it runs after `grades/0007`.
   migration("activities/0008-drop-rule-of-03", [
     { dropColumn: "skips_default_category", from: "activities" },

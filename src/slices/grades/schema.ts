@@ -4,12 +4,14 @@ import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { Replacement } from "#slices/activities/api.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
 export const categoriesMax = 20;
 export const manualColumnsMax = 100;
 export const charactersMax = 20;
 export const dropLowestMax = 50;
+const ranksMax = 20;
 export const titleLengthMax = 120;
 export const pointsMax = 10_000;
 export const reasonLengthMax = 500;
@@ -45,6 +47,30 @@ export const Letter = z
   })
   .meta({ id: "Letter" });
 
+export const rankWeightsField = z
+  .array(percentField)
+  .max(ranksMax)
+  .refine(([best]) => best !== 0, "Give the best grade a weight above 0.")
+  .meta({
+    description:
+      "If categories are weighted: the relative weights of its grades, from each student's best down. The last is also for all further grades.",
+  });
+
+const percentagePoints = z.number().min(0).max(100).refine(twoDecimals, "Use at most two decimals.");
+
+export const AbsenceRule = z
+  .strictObject({
+    allowed: z.int().min(0).max(365).meta({ description: "The absences that cost nothing." }),
+    deductionEach: percentagePoints.meta({
+      description: "The percentage points that each further one costs.",
+    }),
+    deductionMax: percentagePoints
+      .nullable()
+      .default(null)
+      .meta({ description: "The most that they cost together. Null for no limit." }),
+  })
+  .meta({ id: "AbsenceRule" });
+
 const GradeCategory = z
   .object({
     categoryId: z.string(),
@@ -53,6 +79,7 @@ const GradeCategory = z
     dropLowest: z.int().meta({
       description: "The number of grades to drop, chosen so that the student gets the best total.",
     }),
+    rankWeights: rankWeightsField.optional(),
   })
   .meta({ id: "GradeCategory" });
 
@@ -83,6 +110,7 @@ export const GradeColumn = z
       .meta({ description: "Whether students can see their grades in this column once they're released." }),
     counts: z.boolean().meta({ description: "Whether it counts toward the total." }),
     curve: GradeCurve.nullable(),
+    replaces: Replacement.optional().meta({ description: "The other work that it replaces, if any." }),
     hidesNames: z.boolean().meta({
       description: "Whether the assignment is currently graded anonymously. If so, its grades aren't shown.",
     }),
@@ -119,6 +147,7 @@ export const GradingScheme = z
       .meta({ description: "Where work without a category counts. Null unless categories are weighted." }),
     lateDays: lateDaysField,
     lateDaysEach: lateDaysEachField,
+    absences: AbsenceRule.optional().meta({ description: "Only if absences lower the total." }),
     version: z.int(),
   })
   .meta({ id: "GradingScheme" });
@@ -134,10 +163,13 @@ const cellFates = [
   "weightless",
   "extra_alone",
   "left_out",
+  "made_up",
+  "replaced",
 ] as const;
 const CellFate = z.enum(cellFates).meta({
   id: "CellFate",
-  description: "How a grade counts toward the total, and why.",
+  description:
+    "How a grade counts toward the total, and why. `made_up`: a make-up counts instead. `replaced`: it counts with the better percentage of other work.",
 });
 
 /** Left out if it's false, because a large gradebook has 100,000 cells. */
@@ -164,6 +196,9 @@ export const GradeCell = z
     isOwed: mark.meta({
       description: "True if there is neither work nor a grade yet, although there should be in the end.",
     }),
+    isOptional: mark.meta({
+      description: "True for a make-up for the whole class that the student hasn't taken.",
+    }),
     lateDays: z.int().optional().meta({ description: "The late days spent on it, if any." }),
     curvedPoints: z
       .number()
@@ -173,6 +208,16 @@ export const GradeCell = z
       description:
         "The maximum when the grade was entered in the gradebook, if the column has another one now.",
     }),
+    replacedBy: z.string().optional().meta({ description: "The column whose grade counts instead, if any." }),
+    countsAs: z
+      .object({ points: z.number(), pointsMax: z.number() })
+      .meta({ id: "CountedPoints" })
+      .optional()
+      .meta({ description: "For a replaced grade, and for a make-up whose original has another maximum." }),
+    rankShare: z
+      .number()
+      .optional()
+      .meta({ description: "Its percentage of its category, if that weights grades by rank." }),
     fate: CellFate,
     version: z
       .int()
@@ -199,10 +244,19 @@ export const CourseGrade = z
   .meta({ id: "CourseGrade" });
 export type CourseGrade = z.output<typeof CourseGrade>;
 
+const AbsenceDeduction = z
+  .object({
+    count: z.int().meta({ description: "The absences that weren't excused." }),
+    deduction: z.number().meta({ description: "In percentage points." }),
+    percentBefore: z.number().nullable().meta({ description: "The total without the deduction." }),
+  })
+  .meta({ id: "AbsenceDeduction" });
+
 export const GradeTotal = z
   .object({
     ...CourseGrade.shape,
     categories: z.array(CategoryTotal),
+    absences: AbsenceDeduction.optional().meta({ description: "Only if absences lower the total." }),
     calculated: CourseGrade.nullable().meta({
       description: "What the grades come to, if an instructor has overridden that. Otherwise null.",
     }),
@@ -235,18 +289,3 @@ export const Gradebook = z.object({
   scheme: GradingScheme,
   columns: z.array(GradeColumn),
 });
-
-export const GradeCellChange = z
-  .object({
-    pointsBefore: z.number().nullable(),
-    pointsAfter: z.number().nullable(),
-    excusedBefore: z.boolean(),
-    excusedAfter: z.boolean(),
-    reason: z.string(),
-    changedBy: PersonName,
-    changedAt: z.int().meta({ description: "Milliseconds UTC." }),
-    source: z
-      .enum(["gradebook", "csv"])
-      .meta({ id: "GradeCellSource", description: "Whether the grade was entered by hand or imported." }),
-  })
-  .meta({ id: "GradeCellChange" });

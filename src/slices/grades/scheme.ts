@@ -3,6 +3,7 @@
 import type { CategoryOf } from "#contributions/gradebook.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { type ActivityRow, activitiesIn, originalIdOf, replacementsIn } from "#slices/activities/api.ts";
 import type { Versioned } from "#slices/courses/api.ts";
 import type { GradingScheme } from "./schema.ts";
 import type { GradesTables, GradingSchemesTable } from "./tables.ts";
@@ -15,6 +16,7 @@ export const usualScheme: Omit<GradingSchemesTable, "course_id" | keyof Versione
   default_category_id: null,
   late_days: 0,
   late_days_each: null,
+  absence_rule: null,
 };
 
 export async function loadScheme(database: Database, courseId: string): Promise<GradingScheme> {
@@ -37,28 +39,44 @@ export async function loadScheme(database: Database, courseId: string): Promise<
     missing: scheme.missing,
     letters: scheme.letters.map(({ letter, from }) => ({ letter, from: from / 100 })),
     showsTotal: scheme.shows_total,
-    categories: categories.map(({ id, title, weight, drop_lowest }) => ({
+    categories: categories.map(({ id, title, weight, drop_lowest, rank_weights }) => ({
       categoryId: id,
       title,
       weight: weight / 100,
       dropLowest: drop_lowest,
+      ...(rank_weights && { rankWeights: rank_weights }),
     })),
     defaultCategoryId:
       (weighted.find(({ id }) => id === scheme.default_category_id) ?? weighted[0])?.id ?? null,
     lateDays: scheme.late_days,
     lateDaysEach: scheme.late_days_each,
+    ...(scheme.absence_rule && { absences: scheme.absence_rule }),
     version: row?.version ?? 1,
   };
 }
 
-/** With weights, work without a category counts in the default one. So does work whose category was removed. */
-export function categoryIn({ method, categories, defaultCategoryId }: GradingScheme): CategoryOf {
+/**
+ * With weights, work without a category counts in the default one. So does work whose category was removed. A make-up
+ * counts in its original's. `activities` are those of the course.
+ */
+export function categoryIn(
+  { method, categories, defaultCategoryId }: GradingScheme,
+  activities: readonly ActivityRow[],
+): CategoryOf {
+  const replacements = replacementsIn(activities);
   const byId = new Map(categories.map((category) => [category.categoryId, category]));
-  return ({ category_id }) => {
-    const category = byId.get(category_id ?? "") ?? byId.get(defaultCategoryId ?? "");
+  return (activity) => {
+    const originalId = originalIdOf(replacements.get(activity.id));
+    const original = originalId === undefined ? undefined : activities.find(({ id }) => id === originalId);
+    const category = byId.get((original ?? activity).category_id ?? "") ?? byId.get(defaultCategoryId ?? "");
     return {
       categoryId: category?.categoryId ?? null,
       isWeightless: method === "weighted" && !category?.weight,
     };
   };
+}
+
+/** `categoryIn` for a course as it is now. */
+export async function loadCategoryOf(database: Database, courseId: string): Promise<CategoryOf> {
+  return categoryIn(await loadScheme(database, courseId), await activitiesIn(database, [courseId]));
 }

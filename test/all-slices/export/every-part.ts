@@ -50,12 +50,13 @@ export async function fillEveryPart(
   const { categories } = await call<{ categories: { categoryId: string }[] }>("grades.updateGradingScheme", {
     courseId,
     ...{ version: 1, method: "weighted", missing: "zero", showsTotal: true, lateDays: 3 },
+    absences: { allowed: 3, deductionEach: 2, deductionMax: 10 },
     letters: [
       { letter: "pass", from: 50 },
       { letter: "fail", from: 0 },
     ],
     categories: [
-      { title: "Homework", weight: 100, dropLowest: 1 },
+      { title: "Homework", weight: 100, dropLowest: 1, rankWeights: [2, 1] },
       { title: "Unused", weight: 0, dropLowest: 0 },
     ],
   });
@@ -63,6 +64,17 @@ export async function fillEveryPart(
     activityId: assignmentId,
     categoryId: categories[0]?.categoryId ?? null,
   });
+
+  const { columnId: retakeId = "" } = await add("grades.addGradeColumn", { title: "Retake", pointsMax: 4 });
+  for (const [activityId, rule, other] of [
+    [retakeId, "make_up", assignmentId],
+    [
+      assignmentId,
+      "if_better",
+      (await add("grades.addGradeColumn", { title: "Sketch", pointsMax: 2 })).columnId ?? "",
+    ],
+  ] as const)
+    await call("activities.updateActivity", { activityId, replaces: { rule, activityIds: [other] } });
 
   const { materialId = "" } = await add("materials.courseMaterialUpload", {
     ...{ moduleId, title: "A shadow", published: true },

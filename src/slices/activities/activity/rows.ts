@@ -122,6 +122,8 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     update_cursor: null,
     has_old_rules: false,
     in_total: true,
+    replaces: null,
+    duplicate_of_id: null,
     posted: true,
     grade_release: "after_submit",
     released_at: null,

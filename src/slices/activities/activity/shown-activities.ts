@@ -35,7 +35,8 @@ import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
 import { lateSettingsOf } from "./late-settings.ts";
-import { allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
+import { loadSuggestedOriginals, replacementsIn } from "./replacements.ts";
+import { activitiesIn, allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
 import { loadIsInHiddenModule, withParents } from "./visibility.ts";
 
 /** What an extension can give in this activity. */
@@ -64,7 +65,10 @@ export async function shownActivities(
   const isInHiddenModule = await loadIsInHiddenModule(database, rows);
   const timeZone = await courseTimeZone(database, courseId);
   const categoryOf = await gradebookFacts.of(slices)[0]?.loadCategoryOf(database, courseId);
+  const replacements = replacementsIn(isStaff ? await activitiesIn(database, [courseId]) : []);
+  const suggestedOriginalOf = await loadSuggestedOriginals(database, isStaff ? rows : []);
   return rows.map((row) => {
+    const original = suggestedOriginalOf(row);
     const kind = kindOf(slices, row);
     const own = standingIn?.(row);
     const { opensAt, dueAt, closesAt } = own ?? usualDates(kind, row, byId.get(row.parent_id ?? ""));
@@ -91,6 +95,8 @@ export async function shownActivities(
       categoryId: category?.categoryId ?? null,
       countsInTotal: row.graded && row.in_total && category?.isWeightless !== true,
       ...lateSettingsOf(row),
+      replaces: replacements.get(row.id) ?? null,
+      suggestedOriginal: original === undefined ? null : { activityId: original.id, title: original.title },
       can: {
         dates: [...kind.dates],
         extension: extensionParts(kind),

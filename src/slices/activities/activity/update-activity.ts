@@ -25,12 +25,14 @@ import {
   categoryIdField,
   DateName,
   dateFields,
+  replacesField,
   titleLengthMax,
 } from "../schema.ts";
 import { settableDates } from "../standing/dates.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { LateSettings, lateColumnsOf } from "./late-settings.ts";
+import { saveReplaces } from "./replacements.ts";
 import { activitiesByIds, saveActivity, setActivity } from "./rows.ts";
 import { shownActivity } from "./shown-activities.ts";
 
@@ -127,7 +129,7 @@ async function change(command: ActivityCommand, row: ActivityRow, changes: Activ
 export const updateActivity = operation({
   name: "activities.updateActivity",
   summary:
-    "Renames or publishes an activity of any kind, or changes its dates, its late policy, its category or who it's for.",
+    "Renames or publishes an activity of any kind, or changes its dates, its late policy, its category, what it replaces or who it's for.",
   kind: "command",
   input: z.strictObject({
     activityId: activityIdField,
@@ -139,19 +141,21 @@ export const updateActivity = operation({
     categoryId: categoryIdField,
     countsInTotal: z.boolean().optional().meta({ description: "False leaves it out of the total." }),
     ...LateSettings.partial().shape,
+    replaces: replacesField,
   }),
   output: CourseActivity,
   policy: isStaffOfActivity,
   refusals,
   async handle(context) {
     const { row } = context.found;
-    const { activityId, version = row.version, categoryId, countsInTotal, ...others } = context.input;
+    const { activityId, version = row.version, categoryId, countsInTotal, replaces, ...others } = context.input;
     const { latePolicy, latePercent, lateFloorPercent, ...changes } = others;
     await anyActivityRows.requireVersion(context.tx, row, version);
     await change(context, row, changes);
     await saveLatePolicy(context, activityId, { latePolicy, latePercent, lateFloorPercent });
     await saveCategory(context, row, categoryId);
     await saveInTotal(context, row, countsInTotal);
+    await saveReplaces(context.tx, row, replaces);
     return shownActivity(context, activityId);
   },
 });

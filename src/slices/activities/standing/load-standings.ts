@@ -26,6 +26,7 @@ import type { ActivityRow, Facts } from "../tables.ts";
 import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
+import { loadMakeUps } from "./make-ups.ts";
 import type { Reader, Situation, Standing } from "./standing.ts";
 import { noFacts, standingOf } from "./standing.ts";
 
@@ -53,7 +54,8 @@ export async function loadStandings(
   // Counts don't depend on points.
   const lateDays = await coursesWithLateDays(looking, reader === "counter" ? [] : asked);
   const related = [...lateDays.values()].flatMap((course) => course.activities);
-  const byId = await withParents(database, [...related, ...asked]);
+  const makeUps = await loadMakeUps(looking, asked, reader);
+  const byId = await withParents(database, [...makeUps.related, ...related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
@@ -133,7 +135,7 @@ export async function loadStandings(
     };
     return standingOf(situation, asReader, now);
   }
-  const standings = afterLateDays(lateDays, (id, studentId) => standingIn(id, studentId, reader));
+  const standings = afterLateDays(lateDays, makeUps.apply((id, studentId) => standingIn(id, studentId, reader)));
   return ({ id }, studentId) => standings(id, studentId);
 }
 

@@ -7,6 +7,7 @@ import { inOneLine } from "../../ui/list-text.ts";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Cell, type Column, type CourseGrade, hasState, type Row } from "./book.ts";
+import { absenceRuleText, ranksText, replacesText } from "./grade-text.ts";
 
 export interface Grades extends Pick<Book, "scheme" | "columns"> {
   readonly cells: readonly Cell[];
@@ -59,6 +60,8 @@ function TotalCard({ grades: { total, scheme, lateDaysLeft = null } }: { readonl
       </>
     );
   const calculated = total.calculated ?? total;
+  const { absences } = total;
+  const earned = absences?.percentBefore ?? calculated.percent;
   return (
     <div className="card stack-tight total-card">
       <div className="total-figures">
@@ -71,10 +74,25 @@ function TotalCard({ grades: { total, scheme, lateDaysLeft = null } }: { readonl
           <TotalFigure label={text("gradebook.ifNothingMore")} grade={total.ifNothingMore} />
         )}
       </div>
-      {calculated.percent !== null && (
-        <p className="number">{text("myGrades.sum", { sum: sumText(scheme, total, calculated.percent) })}</p>
+      {earned !== null && (
+        <p className="number">{text("myGrades.sum", { sum: sumText(scheme, total, earned) })}</p>
+      )}
+      {earned !== null && absences !== undefined && absences.deduction > 0 && (
+        <p className="number">
+          {text("myGrades.afterAbsences", {
+            before: percentText(earned),
+            deduction: percentText(Math.min(earned, absences.deduction)),
+            after: percentText(calculated.percent ?? 0),
+          })}
+        </p>
       )}
       <p className="soft prose">{text(`myGrades.explain.${scheme.missing}`)}</p>
+      {scheme.absences && absences && (
+        <p className="soft prose">
+          {text("myGrades.absences", { absences: absences.count, allowed: scheme.absences.allowed })}{" "}
+          {absenceRuleText(scheme.absences)}
+        </p>
+      )}
       {lateDays}
     </div>
   );
@@ -132,6 +150,7 @@ function Group({
   const total = grades.total?.categories.find((each) => each.categoryId === (category?.categoryId ?? null));
   const title = category?.title ?? (grades.scheme.categories.length > 0 ? text("myGrades.other") : null);
   const weight = grades.scheme.method === "weighted" ? category?.weight : undefined;
+  const ranks = ranksText(grades.scheme, category?.rankWeights);
   const rows = cells.flatMap((cell) => {
     const column = columnOf.get(cell.columnId);
     return column === undefined || cell.isUnassigned ? [] : [{ cell, column }];
@@ -147,6 +166,7 @@ function Group({
           <p className="soft">
             {inOneLine(
               total?.percent != null &&
+                !ranks &&
                 text("myGrades.pointsOf", {
                   points: pointsText(total.points),
                   pointsMax: pointsText(total.pointsMax),
@@ -157,6 +177,7 @@ function Group({
                 total.share !== weight &&
                 text("myGrades.share", { percent: percentText(total.share) }),
               (category?.dropLowest ?? 0) > 0 && text("myGrades.drops", { count: category?.dropLowest ?? 0 }),
+              ranks,
               rows.length === 0 && text("myGrades.none"),
             )}
           </p>
@@ -171,14 +192,17 @@ function Group({
             {
               title: text("myGrades.what"),
               isLead: true,
-              cell: ({ column }) =>
-                column.work === null || !hasLinks ? (
-                  column.title
-                ) : (
-                  <PlaceLink href={column.work.path}>
-                    <bdi>{column.title}</bdi>
-                  </PlaceLink>
-                ),
+              cell: ({ column }) => (
+                <span className="calculation-title">
+                  {column.work === null || !hasLinks ? (
+                    column.title
+                  ) : (
+                    <PlaceLink href={column.work.path}>
+                      <bdi>{column.title}</bdi>
+                    </PlaceLink>
+                  )}
+                </span>
+              ),
             },
             {
               title: text("myGrades.points"),
@@ -193,7 +217,7 @@ function Group({
                 );
               },
             },
-            { title: text("status"), cell: ({ cell, column }) => statusText(cell, column) },
+            { title: text("status"), cell: ({ cell, column }) => statusText(cell, column, grades.columns) },
           ]}
         />
       )}
@@ -201,11 +225,21 @@ function Group({
   );
 }
 
-function statusText(cell: Cell, { hidesNames }: Column): string {
-  const { fate, points, curvedPoints, lateDays, isToGrade, isLate } = cell;
+function statusText(cell: Cell, column: Column, columns: readonly Column[]): string {
+  const { fate, points, curvedPoints, countsAs, lateDays, isToGrade, isLate } = cell;
+  const { title = "" } = columns.find(({ columnId }) => columnId === cell.replacedBy) ?? {};
   return inOneLine(
-    fate === "ungraded" && isToGrade ? text("myGrades.awaitsGrade") : text(`gradebook.fate.${fate}`),
-    hidesNames && fate === "ungraded" && !isToGrade && !cell.isOwed && text("gradebook.hidesNames"),
+    fate === "ungraded" && isToGrade
+      ? text("myGrades.awaitsGrade")
+      : text(`gradebook.fate.${fate}`, { title }),
+    replacesText(column, columns),
+    countsAs !== undefined &&
+      text("myGrades.countsAs", {
+        points: pointsText(countsAs.points),
+        pointsMax: pointsText(countsAs.pointsMax),
+      }),
+    cell.rankShare !== undefined && text("myGrades.rankShare", { percent: percentText(cell.rankShare) }),
+    column.hidesNames && fate === "ungraded" && !isToGrade && !cell.isOwed && text("gradebook.hidesNames"),
     hasState(cell, "unreleased") && text("gradebook.state.unreleased"),
     lateDays
       ? text("gradebook.lateDays", { count: lateDays })

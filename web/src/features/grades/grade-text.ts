@@ -1,13 +1,40 @@
 /** Cells and course grades in words. */
 import { percentText, pointsText } from "../../shared/numbers.ts";
+import { listText } from "../../ui/list-text.ts";
 import { text } from "../../ui/text.ts";
-import { type Cell, type CourseGrade, cellStates, hasState } from "./book.ts";
+import { type Book, type Cell, type Column, type CourseGrade, cellStates, hasState } from "./book.ts";
 import type { Figure } from "./figures.ts";
 import type { CellChange } from "./use-cells.ts";
 
 /** "91.5% A", or a dash while nothing counts. */
 export function gradeText({ percent, letter }: CourseGrade): string {
   return [percent === null ? "" : percentText(percent), letter ?? ""].join(" ").trim() || "–";
+}
+
+/** "make-up for Midterm". False if the column replaces none of `columns`. */
+export function replacesText({ replaces }: Column, columns: readonly Column[]): string | false {
+  const titles = columns.flatMap(({ columnId, title }) =>
+    replaces?.activityIds.includes(columnId) ? title : [],
+  );
+  if (replaces === undefined || titles.length === 0) return false;
+  return text(`gradebook.replaces.${replaces.rule}`, { titles: listText(titles) });
+}
+
+/** How a category weights its grades by rank. False if it adds up their points. */
+export function ranksText({ method }: Book["scheme"], weights: readonly number[] = []): string | false {
+  if (method !== "weighted" || weights.length === 0) return false;
+  return text("myGrades.ranks", { weights: weights.map((weight) => pointsText(weight)).join(" / ") });
+}
+
+/** What absences cost beyond the allowed ones. */
+export function absenceRuleText({
+  deductionEach,
+  deductionMax,
+}: NonNullable<Book["scheme"]["absences"]>): string {
+  const each = text("myGrades.absenceRule", { count: deductionEach });
+  return deductionMax === null
+    ? each
+    : `${each} ${text("myGrades.absenceMax", { points: pointsText(deductionMax) })}`;
 }
 
 export interface CellWords {

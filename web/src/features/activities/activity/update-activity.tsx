@@ -1,11 +1,12 @@
 /** Edits what all work has. Some kinds have no other form for their dates. */
-
+import { useState } from "react";
 import type { Activity } from "../../../client/contract.ts";
 import { runCommand } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { CategoryField } from "../../../shared/grading/category-field.tsx";
 import { floorPercentOf, LatePolicyFields } from "../../../shared/grading/late-policy-fields.tsx";
+import { type Replaces, ReplacesField } from "../../../shared/grading/replaces-field.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
@@ -26,6 +27,8 @@ export interface ActivityDialogProps {
 
 export function UpdateActivityDialog({ activity, onClose }: ActivityDialogProps) {
   const { activityId, courseId, version, title, timeZone, can } = activity;
+  const [chosen, choose] = useState<Replaces>();
+  const replaces = chosen === undefined ? activity.replaces : chosen;
   return (
     <FormDialog
       form={form}
@@ -38,7 +41,7 @@ export function UpdateActivityDialog({ activity, onClose }: ActivityDialogProps)
         };
         const saved = await runCommand(
           "activities.updateActivity",
-          { activityId, version, ...values, ...late },
+          { activityId, version, ...values, ...late, ...(chosen !== undefined && { replaces }) },
           key,
         );
         toast(text("work.saved", { title: saved.title }));
@@ -58,10 +61,13 @@ export function UpdateActivityDialog({ activity, onClose }: ActivityDialogProps)
       {activity.isGraded && (
         <>
           {can.acceptLateWork && <LatePolicyFields saved={activity} />}
-          <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={activityId} />
+          {replaces?.rule !== "make_up" && (
+            <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={activityId} />
+          )}
           <Checkbox {...form.field("countsInTotal")} defaultSelected={activity.countsInTotal}>
             {text("work.counts")}
           </Checkbox>
+          <ReplacesField courseId={courseId} activityId={activityId} value={replaces} onChange={choose} />
         </>
       )}
     </FormDialog>
