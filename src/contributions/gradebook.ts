@@ -50,10 +50,10 @@ export interface GradebookCell {
 }
 
 /** Says in which category an activity counts, and whether that gives it no weight. */
-export type CategoryOf = (activity: {
-  readonly id: string;
-  readonly category_id: string | null;
-}) => { readonly categoryId: string | null; readonly isWeightless: boolean };
+export type CategoryOf = (activity: { readonly id: string; readonly category_id: string | null }) => {
+  readonly categoryId: string | null;
+  readonly isWeightless: boolean;
+};
 
 /** Without a gradebook, no one is excused, and there are no categories and no totals. */
 export const gradebookFacts = contributionPoint<{

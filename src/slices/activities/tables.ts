@@ -4,8 +4,8 @@ import { z } from "zod";
 import { flag, integer, json, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { Replacement } from "./schema.ts";
 import type { CountedAttempt, LatePolicyKind } from "./activity/late-settings.ts";
+import { Replacement } from "./schema.ts";
 
 /**
  * Why an earlier version had another grade. `deduction`: it stored the late deduction, and the dates or the policy changed afterwards.

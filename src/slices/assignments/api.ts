@@ -1,16 +1,5 @@
 /** What other slices may use from assignments. Everything else in this folder is private. */
 
-export {
-  afterChange,
-  Deducted,
-  type DeductedPoints,
-  deduct,
-  deductionFields,
-  fromHundredths,
-  hasTwoDecimals,
-  shownDeductions,
-  toHundredths,
-} from "#slices/grading/api.ts";
 export { Annotation, annotationFields, annotationIdField } from "./annotations/annotation-schema.ts";
 export { isBlankAnnotation, requireFittingShape } from "./annotations/annotations.ts";
 export { assignmentsSeenBy, hiddenTaskIds } from "./assignment/seen-assignments.ts";
@@ -23,10 +12,6 @@ export {
   textRefusals,
 } from "./assignment/text-work.ts";
 export { datesOf } from "./deadlines/extensions.ts";
-export { deductionsPart } from "./deductions/deduction-life.ts";
-export { applyDeductions, deductionIdsField } from "./deductions/deductions.ts";
-export { detailsOf, requireNoDetails } from "./deductions/grade-details.ts";
-export { type GradedPart, gradedPapers } from "./deductions/papers.ts";
 export {
   assignmentDueChanged,
   assignmentPublished,

@@ -3,8 +3,8 @@
 import { z } from "zod";
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
+import { deductionsPart } from "#slices/grading/api.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
-import { deductionsPart } from "./deductions/deduction-life.ts";
 import { feedbackBytes, feedbackFiles } from "./grading/feedback-files.ts";
 import { gradingRows, rubricRows } from "./grading/grading-life.ts";
 import { assignmentSubject } from "./subjects.ts";

@@ -604,6 +604,15 @@ export const migrations = [
       moveRows: `update activities set has_kept_grades = 1, update_cursor = ''
         where has_old_rules = 1 or id in (select activity_id from kept_grades)`,
     },
+    {
+      moveRows: `insert into part_deductions (id, course_id, activity_id, part_id, position, title, hundredths, is_used,
+          version, updated_by, updated_at)
+        select id, course_id, activity_id, part_id, position, title, hundredths, is_used, version, updated_by, updated_at
+        from deductions`,
+    },
+    { dropIndex: "deductions_by_part" },
+    { dropIndex: "deductions_by_course" },
+    { dropTable: "deductions" },
     ...dropColumns("assignments", ["late_policy", "late_percent", "late_floor_percent"]),
     ...dropColumns("grades", [
       "points_hundredths",

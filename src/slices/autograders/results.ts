@@ -10,7 +10,6 @@ import {
   assignmentIdField,
   attemptForGraders,
   datesOf,
-  fromHundredths,
   loadAttempt,
   loadHistory,
   seesAssignment,
@@ -18,6 +17,7 @@ import {
   submissionIdField,
 } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { runOf, runsOfSubmission, settingsOf, trialOf } from "./rows.ts";
 import { countedRuns } from "./runs/follow-submissions.ts";
 import { newGradeOf } from "./scores.ts";

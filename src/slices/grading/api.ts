@@ -1,4 +1,6 @@
 /** What other slices may use from grading. Everything else in this folder is private. */
+
+export { compareGraders } from "./deductions/compare-graders.ts";
 export {
   type Applied,
   AppliedDeduction,
@@ -13,8 +15,39 @@ export {
   scaledPoints,
   shownDeductions,
   startOf,
-} from "./deducted.ts";
-export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
+} from "./deductions/deducted.ts";
+export { deductionsPart } from "./deductions/deduction-life.ts";
+export {
+  appliedOf,
+  applyDeductions,
+  changesDeduction,
+  checkedDeduction,
+  Deduction,
+  deductionById,
+  deductionIdField,
+  deductionIdsField,
+  deductionOf,
+  deductionPointsField,
+  deductionRows,
+  deductionsMax,
+  deductionsOf,
+  deductionTitleField,
+  dropDeduction,
+  insertDeduction,
+  managesDeduction,
+  partFields,
+  partOf,
+  scaleDeductions,
+} from "./deductions/deductions.ts";
+export { detailsOf, requireNoDetails } from "./deductions/grade-details.ts";
+export {
+  type GradedPaper,
+  type GradedPart,
+  gradedPapers,
+  papersOf,
+  papersOfKind,
+} from "./deductions/papers.ts";
+export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
 export {
   bestOf,
   Choice,
@@ -34,4 +67,4 @@ export {
   selectScores,
   withScores,
 } from "./scores.ts";
-export type { Score } from "./tables.ts";
+export type { DeductionRow, Score } from "./tables.ts";

@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { type DeductedPoints, deduct } from "./deducted.ts";
+import { type DeductedPoints, deduct } from "./deductions/deducted.ts";
 import { fromHundredths, toHundredths } from "./points.ts";
 
 export const Level = z.object({

@@ -3,8 +3,8 @@
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { pointsOfAttempts } from "#shared/grade-totals/attempt-points.ts";
-import type { Applied, DeductedPoints } from "./deducted.ts";
-import { deduct, startOf, sumOf } from "./deducted.ts";
+import type { Applied, DeductedPoints } from "./deductions/deducted.ts";
+import { deduct, startOf, sumOf } from "./deductions/deducted.ts";
 import type { GradingTables, Score } from "./tables.ts";
 
 const tables = (database: Database) => tablesOf<GradingTables>(database);

@@ -7,7 +7,7 @@ import { gradingTables } from "./tables.ts";
 export const gradingSlice = {
   name: "grading",
   grpcService: "GradingService",
-  uses: [],
+  uses: ["courses", "activities"],
   summary: "The scores that graders and tests give. The operations of each kind of work use them.",
   operations: [],
   migrations,

@@ -1,8 +1,8 @@
 /** The tables of the grading slice. Points are whole hundredths. */
 import { z } from "zod";
-import { flag, integer, json, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { Deducted } from "./deducted.ts";
+import { Deducted } from "./deductions/deducted.ts";
 import { Choice } from "./rubric.ts";
 
 export const gradingTables = declareTables({
@@ -49,7 +49,31 @@ export const gradingTables = declareTables({
       inView: true,
     },
   }),
+
+  /** What graders take off for a mistake, in an assignment or in one question. Scores keep a copy. */
+  part_deductions: table({
+    columns: {
+      id: text,
+      course_id: text,
+      activity_id: text,
+      /** The question. Empty if the activity is graded as a whole. */
+      part_id: text,
+      /** From 0. It decides the key, so it never changes. */
+      position: integer,
+      title: text,
+      hundredths: integer,
+      /** Whether it was ever applied. */
+      is_used: flag,
+      ...versioned,
+    },
+    key: ["id"],
+    unique: { part_deductions_by_part: ["activity_id", "part_id", "position"] },
+    indexes: { part_deductions_by_course: ["course_id"] },
+    personal: ["updated_by"],
+    person: { authored: ["updated_by"], inView: true },
+  }),
 });
 
 export type GradingTables = RowsOf<typeof gradingTables>;
+export type DeductionRow = GradingTables["part_deductions"];
 export type Score = GradingTables["scores"];

@@ -6,7 +6,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor, copiedIds } from "#slices/activities/api.ts";
-import { deductionsPart } from "#slices/assignments/api.ts";
+import { deductionsPart } from "#slices/grading/api.ts";
 import { isPrint } from "./exam/print-copies.ts";
 import { GivenArea, GivenBox } from "./exam/save-questions.ts";
 import { paperFiles } from "./files.ts";

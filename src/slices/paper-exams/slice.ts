@@ -39,7 +39,7 @@ async function studentOf({ database }: Question<unknown>, paperId: string): Prom
 export const paperExamsSlice = {
   name: "paper-exams",
   grpcService: "PaperExamsService",
-  uses: ["identity", "courses", "activities", "assignments", "problems"],
+  uses: ["identity", "courses", "activities", "grading", "assignments", "problems"],
   audience: "none",
   summary: "Exams on paper and handwritten homework: printing, scanning, and grading one question at a time.",
   operations: [

@@ -30,7 +30,7 @@ import { type ReviewsTable, reviewsTables } from "./tables.ts";
 export const peerReviewsSlice = {
   name: "reviews",
   grpcService: "ReviewsService",
-  uses: ["identity", "courses", "activities", "assignments", "moderation"],
+  uses: ["identity", "courses", "activities", "grading", "assignments", "moderation"],
   summary: "Peer review: students read and comment on each other's submissions.",
   operations: [
     setReviewRound,

@@ -2,7 +2,7 @@
 
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
-import { deductionsPart } from "#slices/assignments/api.ts";
+import { deductionsPart } from "#slices/grading/api.ts";
 import { answerFiles } from "./attempts/answer-files.ts";
 import { newQuitPassword } from "./exams/exam-browser.ts";
 import { quizSubject } from "./subjects.ts";

@@ -148,7 +148,14 @@ export const updateActivity = operation({
   refusals,
   async handle(context) {
     const { row } = context.found;
-    const { activityId, version = row.version, categoryId, countsInTotal, replaces, ...others } = context.input;
+    const {
+      activityId,
+      version = row.version,
+      categoryId,
+      countsInTotal,
+      replaces,
+      ...others
+    } = context.input;
     const { latePolicy, latePercent, lateFloorPercent, ...changes } = others;
     await anyActivityRows.requireVersion(context.tx, row, version);
     await change(context, row, changes);

@@ -135,7 +135,10 @@ export async function loadStandings(
     };
     return standingOf(situation, asReader, now);
   }
-  const standings = afterLateDays(lateDays, makeUps.apply((id, studentId) => standingIn(id, studentId, reader)));
+  const standings = afterLateDays(
+    lateDays,
+    makeUps.apply((id, studentId) => standingIn(id, studentId, reader)),
+  );
   return ({ id }, studentId) => standings(id, studentId);
 }
 

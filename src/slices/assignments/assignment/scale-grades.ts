@@ -6,11 +6,14 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
-import { changedBy, manages, nextVersion } from "#slices/courses/api.ts";
+import { changedBy, manages } from "#slices/courses/api.ts";
 import {
   fromHundredths,
+  type Scale,
   type Score,
   type ScoredAttempt,
+  scaleBetween,
+  scaleDeductions,
   scaledPoints,
   scoredAttempts,
   scorePoints,
@@ -25,14 +28,6 @@ export const scalesGradesField = z.boolean().default(true).meta({
   description:
     "If the maximum changes: whether grades keep their percentage. With false, they keep their points.",
 });
-
-type Scale = (hundredths: number) => number;
-
-/** Converts points to a new maximum. Null if there is nothing to scale. Extra credit has no maximum. */
-export function scaleBetween(earlierMax: number, hundredthsMax: number): Scale | null {
-  if (earlierMax === hundredthsMax || earlierMax === 0 || hundredthsMax === 0) return null;
-  return (hundredths) => Math.round((hundredths * hundredthsMax) / earlierMax);
-}
 
 /** Levels get their points from the rubric, so only points between them are scaled. */
 function scaledLevels(levels: Score["levels"], scaled: Scale): Score["levels"] {
@@ -95,12 +90,7 @@ export async function scaleGrades(
       .where("grader_id", "=", grader_id)
       .execute();
   }
-  for (const row of await tx.selectFrom("deductions").selectAll().where("activity_id", "=", id).execute())
-    await tx
-      .updateTable("deductions")
-      .set({ hundredths: scaled(row.hundredths), ...nextVersion(row, by, now) })
-      .where("id", "=", row.id)
-      .execute();
+  await scaleDeductions({ tx, by, now }, { activity: assignment, partId: "" }, scaled);
   // Graders who have a paper open must not save points out of the old maximum.
   await tx
     .updateTable("submissions")

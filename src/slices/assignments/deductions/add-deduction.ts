@@ -2,7 +2,6 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { isStaffOfActivity } from "#slices/activities/api.ts";
 import { changedBy, nextVersion } from "#slices/courses/api.ts";
-import { operation } from "../tables.ts";
 import {
   checkedDeduction,
   Deduction,
@@ -11,9 +10,11 @@ import {
   deductionsMax,
   deductionsOf,
   deductionTitleField,
+  insertDeduction,
+  papersOf,
   partFields,
-} from "./deductions.ts";
-import { papersOf } from "./papers.ts";
+} from "#slices/grading/api.ts";
+import { operation } from "../tables.ts";
 
 /** Any grader can add one. It changes no grade until someone applies it. */
 export const addDeduction = operation({
@@ -43,7 +44,7 @@ export const addDeduction = operation({
       is_used: false,
       ...nextVersion({ version: 0 }, changedBy(actor), now),
     };
-    await tx.insertInto("deductions").values(row).execute();
+    await insertDeduction(tx, row);
     return deductionOf(row);
   },
 });

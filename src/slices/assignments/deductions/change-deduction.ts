@@ -3,23 +3,24 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { changedBy, type FoundRow, versionField } from "#slices/courses/api.ts";
-import { appliedIn } from "#slices/grading/api.ts";
-import type { DeductionsTable } from "../grading/grading-tables.ts";
-import { type AssignmentsTables, operation } from "../tables.ts";
-import { deductionJob } from "./deduction-job.ts";
 import {
+  appliedIn,
   changesDeduction,
   checkedDeduction,
   Deduction,
+  type DeductionRow,
   deductionIdField,
   deductionOf,
   deductionPointsField,
   deductionRows,
   deductionsOf,
   deductionTitleField,
+  dropDeduction,
+  papersOf,
   partOf,
-} from "./deductions.ts";
-import { papersOf } from "./papers.ts";
+} from "#slices/grading/api.ts";
+import { type AssignmentsTables, operation } from "../tables.ts";
+import { deductionJob } from "./deduction-job.ts";
 
 const SeenDeduction = z.strictObject({
   deductionId: deductionIdField,
@@ -31,7 +32,7 @@ type Context = CommandContext<
   AssignmentsTables,
   z.output<typeof SeenDeduction>,
   undefined,
-  FoundRow<DeductionsTable>
+  FoundRow<DeductionRow>
 >;
 
 const refusals = { stale_version: "conflict", stale_preview: "conflict" } as const;
@@ -81,7 +82,7 @@ export const deleteDeduction = operation({
   async handle(context) {
     const { deductionId } = context.input;
     await beginChange(context);
-    await context.tx.deleteFrom("deductions").where("id", "=", deductionId).execute();
+    await dropDeduction(context.tx, deductionId);
     return { deductionId };
   },
 });

@@ -2,10 +2,8 @@
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
-import { appliedIn } from "#slices/grading/api.ts";
+import { appliedIn, appliedOf, deductionById, papersOfKind } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { appliedOf } from "./deductions.ts";
-import { papersOfKind } from "./papers.ts";
 
 /** One paper per step. Each reads the deduction again, so changes can overlap, and no one has to stop grading. */
 export const deductionJob = jobFor<AssignmentsTables>()({
@@ -31,11 +29,7 @@ export const deductionJob = jobFor<AssignmentsTables>()({
       signal.throwIfAborted();
       progress(done / total, `${done} of ${total} grades`);
       await write(async (step) => {
-        const row = await step.tx
-          .selectFrom("deductions")
-          .selectAll()
-          .where("id", "=", deductionId)
-          .executeTakeFirst();
+        const row = await deductionById(step.tx, deductionId);
         await papers.update(step, id, {
           deductionId,
           current: row === undefined ? null : appliedOf(row),

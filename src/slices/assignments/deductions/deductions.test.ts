@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
+import { compareGraders } from "#slices/grading/api.ts";
 import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
@@ -12,7 +13,6 @@ import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import type { SubmittedWork } from "../submissions/submission-schema.ts";
 import { deskOf, setting } from "../testing.ts";
-import { compareGraders } from "./compare-graders.ts";
 
 test("a harsh grader is named, and equal graders rarely are", () => {
   const random = seededRandom(55);

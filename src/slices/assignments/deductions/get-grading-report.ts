@@ -2,12 +2,18 @@ import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { managesActivity } from "#slices/activities/api.ts";
 import { PersonName } from "#slices/courses/api.ts";
-import { appliedIn, fromHundredths } from "#slices/grading/api.ts";
+import {
+  appliedIn,
+  compareGraders,
+  Deduction,
+  deductionOf,
+  deductionsOf,
+  fromHundredths,
+  papersOf,
+  partFields,
+} from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { operation } from "../tables.ts";
-import { compareGraders } from "./compare-graders.ts";
-import { Deduction, deductionOf, deductionsOf, partFields } from "./deductions.ts";
-import { papersOf } from "./papers.ts";
 
 const GraderSummary = z
   .object({

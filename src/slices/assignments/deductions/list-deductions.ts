@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { isStaffOfActivity } from "#slices/activities/api.ts";
+import { Deduction, deductionOf, deductionsOf, partFields } from "#slices/grading/api.ts";
 import { operation } from "../tables.ts";
 import { deductionJob } from "./deduction-job.ts";
-import { Deduction, deductionOf, deductionsOf, partFields } from "./deductions.ts";
 
 /** `job` is a change that hasn't reached every paper yet. */
 export const listDeductions = operation({

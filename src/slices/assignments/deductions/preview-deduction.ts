@@ -1,10 +1,19 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
-import { afterChange, appliedIn, fromHundredths, toHundredths } from "#slices/grading/api.ts";
+import {
+  afterChange,
+  appliedIn,
+  appliedOf,
+  deductionIdField,
+  deductionPointsField,
+  fromHundredths,
+  managesDeduction,
+  papersOf,
+  partOf,
+  toHundredths,
+} from "#slices/grading/api.ts";
 import { operation } from "../tables.ts";
-import { appliedOf, deductionIdField, deductionPointsField, managesDeduction, partOf } from "./deductions.ts";
-import { papersOf } from "./papers.ts";
 
 const DeductionMove = z
   .object({

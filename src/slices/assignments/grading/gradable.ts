@@ -14,8 +14,14 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { fromHundredths, type ScoredAttempt, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
-import { detailsOf, requireNoDetails } from "../deductions/grade-details.ts";
+import {
+  detailsOf,
+  fromHundredths,
+  requireNoDetails,
+  type ScoredAttempt,
+  scoredAttempts,
+  scoresOfWork,
+} from "#slices/grading/api.ts";
 import { assignmentRows, mayGradeSubmission, submitsAssignment } from "../policy.ts";
 import { currentRubric, rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";

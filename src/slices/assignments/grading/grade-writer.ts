@@ -5,6 +5,7 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Choice, DeductedPoints, Score } from "#slices/grading/api.ts";
 import {
+  applyDeductions,
   bestOf,
   deduct,
   pointsOfChoices,
@@ -16,7 +17,6 @@ import {
   toHundredths,
   withScores,
 } from "#slices/grading/api.ts";
-import { applyDeductions } from "../deductions/deductions.ts";
 import { gradeChanged, submissionGraded } from "../events.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { recordWork } from "../submissions/facts.ts";

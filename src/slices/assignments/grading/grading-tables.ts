@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, json, text, textList, versioned } from "#kernel/declare/column.ts";
+import { integer, json, text, textList } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { Choice, Criterion, Deducted } from "#slices/grading/api.ts";
 import { AnnotationShape } from "../annotations/annotation-schema.ts";
@@ -57,29 +57,6 @@ export const gradingTables = declareTables({
     key: ["assignment_id", "version"],
     personal: ["made_by"],
     person: { authored: ["made_by"], inView: true },
-  }),
-
-  /** What graders take off for a mistake, in an assignment or in one question of a quiz. Grades keep a copy. */
-  deductions: table({
-    columns: {
-      id: text,
-      course_id: text,
-      activity_id: text,
-      /** The question. Empty if the activity is graded as a whole. */
-      part_id: text,
-      /** From 0. It decides the key, so it never changes. */
-      position: integer,
-      title: text,
-      hundredths: integer,
-      /** Whether it was ever applied. */
-      is_used: flag,
-      ...versioned,
-    },
-    key: ["id"],
-    unique: { deductions_by_part: ["activity_id", "part_id", "position"] },
-    indexes: { deductions_by_course: ["course_id"] },
-    personal: ["updated_by"],
-    person: { authored: ["updated_by"], inView: true },
   }),
 
   /** How an assignment is graded. Without a row, the defaults apply. */
@@ -259,7 +236,6 @@ export const gradingTables = declareTables({
 
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type AnnotationsTable = GradingTables["annotations"];
-export type DeductionsTable = GradingTables["deductions"];
 export type RubricsTable = GradingTables["rubrics"];
 export type AssignmentGradingTable = GradingTables["assignment_grading"];
 export type GradeChangesTable = GradingTables["grade_changes"];

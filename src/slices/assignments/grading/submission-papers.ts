@@ -8,6 +8,7 @@ import {
   appliedIn,
   type DeductionChange,
   fromHundredths,
+  gradedPapers,
   scoredAttempts,
   scorePoints,
   scoresOfWork,
@@ -15,7 +16,6 @@ import {
   startOf,
 } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
-import { gradedPapers } from "../deductions/papers.ts";
 import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { changeScores, markAllAsChanged } from "./change-scores.ts";

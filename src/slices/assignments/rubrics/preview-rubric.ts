@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
-import { scaleBetween, scaledScore, scalesGradesField } from "../assignment/scale-grades.ts";
+import { fromHundredths, scaleBetween } from "#slices/grading/api.ts";
+import { scaledScore, scalesGradesField } from "../assignment/scale-grades.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";

@@ -2,7 +2,8 @@
 
 import { hash } from "node:crypto";
 import { present } from "#base/assert.ts";
-import { datesOf, fromHundredths, loadHistory, reviewedAssignments } from "#slices/assignments/api.ts";
+import { datesOf, loadHistory, reviewedAssignments } from "#slices/assignments/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { isTrial } from "../rows.ts";
 import type { Results } from "../stored-values.ts";

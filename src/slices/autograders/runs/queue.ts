@@ -10,7 +10,8 @@ import type { RunnerStatus } from "#engines/sandbox/port.ts";
 import { counter } from "#engines/telemetry/measurements.ts";
 import type { AnyNodeJobSpec } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { noteNewTestScore, toHundredths } from "#slices/assignments/api.ts";
+import { noteNewTestScore } from "#slices/assignments/api.ts";
+import { toHundredths } from "#slices/grading/api.ts";
 import { testsFailed } from "../events.ts";
 import type { RunKey } from "../rows.ts";
 import {

@@ -10,7 +10,6 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { loadDates } from "#slices/activities/api.ts";
-import { fromHundredths } from "#slices/assignments/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import {
   assignedStudents,
@@ -20,6 +19,7 @@ import {
   teaches,
   visibleStudents,
 } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { fileNamed, ofOwner, paperFiles } from "../files.ts";
 import { pdfJob } from "../papers/paper-pdfs.ts";
 import { canBeReturned, homeworkTiming, isIncomplete, papersOf } from "../papers/papers.ts";

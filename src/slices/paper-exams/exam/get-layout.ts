@@ -5,7 +5,7 @@ import { PageArea } from "#engines/documents/cutting/cut.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { fromHundredths } from "#slices/assignments/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { isStaffOfExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";

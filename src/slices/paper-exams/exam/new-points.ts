@@ -1,19 +1,28 @@
 /** What happens to grades at once when questions get other points. `settlePaper` scales them afterward, unless they're kept. */
 
 import { Refusal } from "#kernel/declare/errors.ts";
-import { fromHundredths } from "#slices/assignments/api.ts";
+import { fromHundredths, scaleBetween, scaleDeductions } from "#slices/grading/api.ts";
 import { scaledAnswer } from "../papers/scaled-answer.ts";
 import { writeAnswer } from "../papers/settle.ts";
-import type { QuestionRow, Writing } from "../tables.ts";
+import type { ExamRow, QuestionRow, Writing } from "../tables.ts";
+
+interface NewPoints {
+  readonly exam: ExamRow;
+  readonly by: string;
+  readonly hundredthsMax: number;
+  readonly scalesGrades: boolean;
+}
 
 /** Call it for each question that was there before. With 0 points, there are none to keep. */
 export async function changePoints(
   step: Writing,
   earlier: QuestionRow,
-  { hundredthsMax, scalesGrades }: { readonly hundredthsMax: number; readonly scalesGrades: boolean },
+  { exam, by, hundredthsMax, scalesGrades }: NewPoints,
 ): Promise<void> {
   if (earlier.hundredths_max === hundredthsMax) return;
   if (!scalesGrades && hundredthsMax > 0) await keepPoints(step, earlier, hundredthsMax);
+  const scaled = scalesGrades ? scaleBetween(earlier.hundredths_max, hundredthsMax) : null;
+  if (scaled !== null) await scaleDeductions({ ...step, by }, { activity: exam, partId: earlier.id }, scaled);
   // Graders who have an answer open must not save points out of the old maximum.
   await step.tx
     .updateTable("paper_answers")

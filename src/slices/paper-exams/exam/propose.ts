@@ -3,7 +3,7 @@
 import type { PageArea, Strip } from "#engines/documents/cutting/cut.ts";
 import type { Box } from "#engines/documents/scans/geometry.ts";
 import { wholePage } from "#engines/documents/scans/sheet.ts";
-import { toHundredths } from "#slices/assignments/api.ts";
+import { toHundredths } from "#slices/grading/api.ts";
 import { findMarks, outlineOf, spansOf } from "#slices/problems/api.ts";
 import { areasMax, boxesMax, questionsMax } from "../schema.ts";
 import type { QuestionRow } from "../tables.ts";

@@ -8,8 +8,9 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { hasTwoDecimals, regradeRequestDaysMax, toHundredths } from "#slices/assignments/api.ts";
-import { manages, versionField } from "#slices/courses/api.ts";
+import { regradeRequestDaysMax } from "#slices/assignments/api.ts";
+import { changedBy, manages, versionField } from "#slices/courses/api.ts";
+import { hasTwoDecimals, toHundredths } from "#slices/grading/api.ts";
 import { examQuestionsChanged } from "../events.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { examRows, isHomework, isStaffOfExam } from "../policy.ts";
@@ -190,7 +191,12 @@ export const saveQuestions = operation({
     for (const question of earlier) {
       const hundredthsMax = rows.find(({ id }) => id === question.id)?.hundredths_max;
       if (hundredthsMax !== undefined)
-        await changePoints(context, question, { hundredthsMax, scalesGrades: input.scalesGrades ?? true });
+        await changePoints(context, question, {
+          exam: context.found.row,
+          by: changedBy(context.actor),
+          hundredthsMax,
+          scalesGrades: input.scalesGrades ?? true,
+        });
     }
     for (const { id, ...columns } of rows)
       if (ids.includes(id))

@@ -3,12 +3,8 @@
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
 import type { MayRequestRegrade } from "#slices/assignments/api.ts";
-import {
-  deductionFields,
-  fromHundredths,
-  mayRequestRegrade,
-  shownDeductions,
-} from "#slices/assignments/api.ts";
+import { mayRequestRegrade } from "#slices/assignments/api.ts";
+import { deductionFields, fromHundredths, shownDeductions } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { isReturned } from "../papers/papers.ts";
 import { regionPrefix } from "../scans/cut-pages.ts";

@@ -8,10 +8,6 @@ import { denyForbidden, personOf, refusalOfDecision } from "#kernel/declare/poli
 import {
   acceptsField,
   answeredRequest,
-  applyDeductions,
-  deduct,
-  deductionIdsField,
-  fromHundredths,
   openedRequest,
   openRequestRefusals,
   pointsField,
@@ -19,9 +15,15 @@ import {
   regradeRequestRefused,
   requireAnswered,
   samePoints,
-  toHundredths,
 } from "#slices/assignments/api.ts";
 import { changedBy, idField, versionField } from "#slices/courses/api.ts";
+import {
+  applyDeductions,
+  deduct,
+  deductionIdsField,
+  fromHundredths,
+  toHundredths,
+} from "#slices/grading/api.ts";
 import { paperRegradeAnswered } from "../events.ts";
 import { isPlaced, pagesOfPaper, paperById, papersByStudent } from "../papers/papers.ts";
 import { answersOf, settlePaper, writeAnswer } from "../papers/settle.ts";

@@ -13,8 +13,9 @@ import {
   ownStandings,
   type Standing,
 } from "#slices/activities/api.ts";
-import { fromHundredths, RegradeThread, threadReader } from "#slices/assignments/api.ts";
+import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { PersonName, visibleStudents } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { questionsOf } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { loadClass, recordAllFacts } from "#slices/activities/api.ts";
-import { fromHundredths } from "#slices/assignments/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { papersReturned } from "../events.ts";
 import { questionsOf } from "../exam/exams.ts";
 import { examRows, isStaffOfExam, managesExam } from "../policy.ts";

@@ -1,7 +1,7 @@
 /** Grades on paper when their question gets other points. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { deduct } from "#slices/assignments/api.ts";
+import { deduct } from "#slices/grading/api.ts";
 import { type AnswerPoints, scaledAnswer } from "./scaled-answer.ts";
 
 function graded(start: number, hundredths_max: number, ...deductions: number[]): AnswerPoints {

@@ -1,6 +1,6 @@
 /** What a grade becomes when its question gets other points. Pure. */
 
-import { deduct } from "#slices/assignments/api.ts";
+import { deduct } from "#slices/grading/api.ts";
 import type { AnswerRow } from "../tables.ts";
 
 /** The columns of an answer that depend on its question's points. */

@@ -6,8 +6,8 @@ import {
   gradeByRubric,
   isBlankAnnotation,
   loadRubric,
-  toHundredths,
 } from "#slices/assignments/api.ts";
+import { toHundredths } from "#slices/grading/api.ts";
 import { reviewSubmitted } from "../events.ts";
 import { loadWork } from "../files/files.ts";
 import { writesReview } from "../policy.ts";

@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { fromHundredths, loadRubric, loadSubmitters } from "#slices/assignments/api.ts";
+import { loadRubric, loadSubmitters } from "#slices/assignments/api.ts";
 import { PersonName, sectionFilterField, studentsByName, visibleStudents } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { isStaffOfRound } from "../policy.ts";
 import { progressOf, selectReviews, stateOf } from "../review/reviews.ts";
 import { roundIdField } from "../schema.ts";

@@ -5,7 +5,8 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { activitySubject, withActivities } from "#slices/activities/api.ts";
-import { fromHundredths, type ReviewedAssignment, reviewedAssignments } from "#slices/assignments/api.ts";
+import { type ReviewedAssignment, reviewedAssignments } from "#slices/assignments/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import type { Round } from "../schema.ts";
 import type { ReviewsTables, RoundsTable } from "../tables.ts";
 

@@ -14,9 +14,9 @@ import {
   isStaffOfAssignment,
   pointsMaxField,
   setAllowsRevision,
-  toHundredths,
 } from "#slices/assignments/api.ts";
 import { manages } from "#slices/courses/api.ts";
+import { toHundredths } from "#slices/grading/api.ts";
 import { checkAt } from "../allocation/checks.ts";
 import { roundRows } from "../policy.ts";
 import { hasStartedReviews } from "../review/reviews.ts";

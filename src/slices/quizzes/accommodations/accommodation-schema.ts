@@ -4,8 +4,8 @@ import { z } from "zod";
 import { personField } from "#kernel/access/person-field.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { minutesMax, timeFactorMax } from "#slices/activities/api.ts";
-import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
+import { hasTwoDecimals } from "#slices/grading/api.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";
 
 /** Per quiz, so that one command can delete a quiz with all of them. */

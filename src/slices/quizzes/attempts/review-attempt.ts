@@ -1,15 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
-import {
-  ChosenLevel,
-  deductionFields,
-  fromHundredths,
-  RegradeThread,
-  shownDeductions,
-  threadReader,
-} from "#slices/assignments/api.ts";
+import { ChosenLevel, RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
+import { deductionFields, fromHundredths, shownDeductions } from "#slices/grading/api.ts";
 import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";

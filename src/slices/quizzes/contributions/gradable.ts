@@ -4,8 +4,8 @@ import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
-import { fromHundredths, requireNoDetails } from "#slices/assignments/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { fromHundredths, requireNoDetails } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import {
   criteriaOf,

@@ -1,7 +1,7 @@
 /** The answers to a question as papers, for deductions and the grading report. */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { withActivities } from "#slices/activities/api.ts";
-import { afterChange, type GradedPart, gradedPapers } from "#slices/assignments/api.ts";
+import { afterChange, type GradedPart, gradedPapers } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadReview } from "../quiz/review.ts";

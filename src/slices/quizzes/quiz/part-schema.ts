@@ -1,7 +1,7 @@
 /** What a quiz asks: parts of slots. A slot is one item, or a random draw from the question bank. */
 import { z } from "zod";
-import { hasTwoDecimals } from "#slices/assignments/api.ts";
 import { idField } from "#slices/courses/api.ts";
+import { hasTwoDecimals } from "#slices/grading/api.ts";
 import { ItemPool } from "#slices/question-bank/api.ts";
 
 const partsMax = 30;

@@ -1,7 +1,7 @@
 /** Checks the parts of a quiz against the question bank. */
 import type { Database } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { toHundredths } from "#slices/assignments/api.ts";
+import { toHundredths } from "#slices/grading/api.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/question-bank/api.ts";
 import { distinctChoices } from "../attempts/draw.ts";
 import { whyUnreachable } from "../exams/requirements.ts";

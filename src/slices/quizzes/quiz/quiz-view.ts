@@ -6,7 +6,6 @@ import type { Time } from "#base/time.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
 import { WorkState } from "#slices/activities/api.ts";
-import { fromHundredths } from "#slices/assignments/api.ts";
 import {
   assignedDatesField,
   type InCourse,
@@ -19,6 +18,7 @@ import {
   teaches,
   visibleStudents,
 } from "#slices/courses/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import { datesOfQuiz, QuizRules, rulesFor } from "../accommodations/rules.ts";
 import { pointsOf } from "../results/grade.ts";
 import { loadStudentResults } from "../results/student-results.ts";

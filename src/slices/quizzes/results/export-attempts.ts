@@ -4,7 +4,7 @@ import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { loadVisibility } from "#slices/activities/api.ts";
-import { shownDeductions } from "#slices/assignments/api.ts";
+import { shownDeductions } from "#slices/grading/api.ts";
 import { variantOf } from "#slices/question-bank/api.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";

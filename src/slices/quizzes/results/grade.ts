@@ -1,5 +1,5 @@
 /** A student's grade for a quiz. It's calculated from their attempts each time, and never stored. */
-import { fromHundredths } from "#slices/assignments/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import type { QuizAttemptsTable, QuizzesTable } from "../tables.ts";
 
 type GradedQuiz = Pick<QuizzesTable, "grade_method" | "points_max_hundredths">;

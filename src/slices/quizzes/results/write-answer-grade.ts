@@ -3,20 +3,18 @@ import { z } from "zod";
 import type { GivenGrade } from "#contributions/gradable.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { ChosenLevelInput, criteriaMax, gradeByRubric } from "#slices/assignments/api.ts";
+import { requireVersion } from "#slices/courses/api.ts";
 import {
   applyDeductions,
-  ChosenLevelInput,
-  criteriaMax,
   type DeductedPoints,
   deduct,
   deductionIdsField,
   detailsOf,
   fromHundredths,
-  gradeByRubric,
   hasTwoDecimals,
   toHundredths,
-} from "#slices/assignments/api.ts";
-import { requireVersion } from "#slices/courses/api.ts";
+} from "#slices/grading/api.ts";
 import { criteriaOf } from "#slices/question-bank/api.ts";
 import type { ManualGradeColumns, QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { requireAsked } from "./answers.ts";

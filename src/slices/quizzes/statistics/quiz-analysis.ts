@@ -1,6 +1,6 @@
 /** The statistics of a quiz, from one attempt of each student. */
 import { sum } from "simple-statistics";
-import { fromHundredths } from "#slices/assignments/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
 import type { StoredItem } from "#slices/question-bank/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, type ScoredAttempt } from "../results/grade.ts";

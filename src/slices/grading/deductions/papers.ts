@@ -7,7 +7,7 @@ import { type Contributors, contributionPoint } from "#kernel/contributions/poin
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import type { Deducted, DeductedPoints, DeductionChange } from "#slices/grading/api.ts";
+import type { Deducted, DeductedPoints, DeductionChange } from "./deducted.ts";
 
 /** What is graded with one list of deductions: an activity, or one of its questions. */
 export interface GradedPart {

@@ -4,13 +4,13 @@ import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
 import { nextVersion } from "#slices/courses/api.ts";
-import type { AssignmentsTables } from "../tables.ts";
-import { assignmentsTables } from "../tables.ts";
+import type { GradingTables } from "../tables.ts";
+import { gradingTables } from "../tables.ts";
 import { deductionsMax, deductionTitleField } from "./deductions.ts";
 
 /** The part for the `course.parts` of a kind that is copied with `choice`. */
 export function deductionsPart({ kind, choice }: { readonly kind: string; readonly choice: string }) {
-  return coursePartFor<AssignmentsTables>()({
+  return coursePartFor<GradingTables>()({
     choice,
     rowsEach: 1,
     withActivity: "always",
@@ -19,12 +19,17 @@ export function deductionsPart({ kind, choice }: { readonly kind: string; readon
         .map(({ id }) => id)
         .filter((id) => only?.activityIds.includes(id) ?? true);
       if (ids.length === 0) return [];
-      return db.selectFrom("deductions").selectAll().where("activity_id", "in", ids).orderBy("id").execute();
+      return db
+        .selectFrom("part_deductions")
+        .selectAll()
+        .where("activity_id", "in", ids)
+        .orderBy("id")
+        .execute();
     },
     idOf: (row) => row.id,
     portable: {
       name: `${kind}_deductions`,
-      schema: rowSchema(assignmentsTables.deductions, { title: deductionTitleField, is_used: reset(false) }),
+      schema: rowSchema(gradingTables.part_deductions, { title: deductionTitleField, is_used: reset(false) }),
       // Each question has its own list.
       max: 30 * deductionsMax,
       owners: [kind],
@@ -36,7 +41,7 @@ export function deductionsPart({ kind, choice }: { readonly kind: string; readon
         const partId = row.part_id === "" ? "" : newIdIfCopied(row.part_id);
         if (partId === null) continue;
         await tx
-          .insertInto("deductions")
+          .insertInto("part_deductions")
           .values({
             ...row,
             id: newIdOf(row.id),

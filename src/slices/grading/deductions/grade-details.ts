@@ -1,7 +1,7 @@
 /** Deductions and points between levels, for the page that grades with AI. It shows neither, and must not lose them. */
 import type { GivenGrade } from "#contributions/gradable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { type DeductedPoints, shownDeductions } from "#slices/grading/api.ts";
+import { type DeductedPoints, shownDeductions } from "./deducted.ts";
 
 /** The `details` of a grade, to spread into it. */
 export function detailsOf(grade: DeductedPoints, levels: GivenGrade["levels"]): Pick<GivenGrade, "details"> {

@@ -1,5 +1,4 @@
 /** The list of deductions that the graders of an assignment or question share. */
-import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { cleanLine } from "#base/folding.ts";
@@ -8,16 +7,10 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { allow, denyForbidden, denyNotFound } from "#kernel/declare/policy.ts";
 import { activitiesByIds } from "#slices/activities/api.ts";
-import { courseRow, idField, manages, teaches } from "#slices/courses/api.ts";
-import {
-  type Applied,
-  AppliedDeduction,
-  fromHundredths,
-  hasTwoDecimals,
-  toHundredths,
-} from "#slices/grading/api.ts";
-import type { DeductionsTable } from "../grading/grading-tables.ts";
-import type { AssignmentsTables } from "../tables.ts";
+import { courseRow, idField, manages, nextVersion, teaches } from "#slices/courses/api.ts";
+import { fromHundredths, hasTwoDecimals, toHundredths } from "../points.ts";
+import type { DeductionRow, GradingTables } from "../tables.ts";
+import { type Applied, AppliedDeduction } from "./deducted.ts";
 import type { GradedPart } from "./papers.ts";
 
 /** Deductions per assignment or question. */
@@ -52,19 +45,19 @@ export const Deduction = AppliedDeduction.extend({
 }).meta({ id: "Deduction" });
 
 /** A deduction for the API. */
-export function deductionOf(row: DeductionsTable): z.output<typeof Deduction> {
+export function deductionOf(row: DeductionRow): z.output<typeof Deduction> {
   const { id: deductionId, title, position, is_used: isUsed, version } = row;
   return { deductionId, title, points: fromHundredths(row.hundredths), position, isUsed, version };
 }
 
 /** A deduction as a grade keeps it. */
-export function appliedOf({ id: deductionId, title, hundredths }: DeductionsTable): Applied {
+export function appliedOf({ id: deductionId, title, hundredths }: DeductionRow): Applied {
   return { deductionId, title, hundredths };
 }
 
 /** For students, deductions only exist in their own grades. */
-export const deductionRows = courseRow<AssignmentsTables>()({
-  table: "deductions",
+export const deductionRows = courseRow<GradingTables>()({
+  table: "part_deductions",
   noun: "deduction",
   idField: "deductionId",
   isThere: async (database, row) => (await activitiesByIds(database, [row.activity_id])).length > 0,
@@ -88,18 +81,15 @@ export const managesDeduction = deductionRows.policy("manages the deduction's co
 });
 
 /** The assignment or question that a deduction belongs to. */
-export async function partOf(database: Database, row: DeductionsTable): Promise<GradedPart> {
+export async function partOf(database: Database, row: DeductionRow): Promise<GradedPart> {
   const [activity] = await activitiesByIds(database, [row.activity_id]);
   return { activity: present(activity, "the policy has found it"), partId: row.part_id };
 }
 
 /** The deductions of an assignment or question, by position. */
-export function deductionsOf(
-  db: Kysely<AssignmentsTables>,
-  { activity, partId }: GradedPart,
-): Promise<DeductionsTable[]> {
-  return db
-    .selectFrom("deductions")
+export function deductionsOf(database: Database, { activity, partId }: GradedPart): Promise<DeductionRow[]> {
+  return tablesOf<GradingTables>(database)
+    .selectFrom("part_deductions")
     .selectAll()
     .where("activity_id", "=", activity.id)
     .where("part_id", "=", partId)
@@ -110,8 +100,8 @@ export function deductionsOf(
 /** The columns for what a grader typed. Refuses more than a paper can get, and a title that `others` have. */
 export function checkedDeduction(
   given: { readonly title: string; readonly points: number },
-  { others, hundredthsMax }: { readonly others: readonly DeductionsTable[]; readonly hundredthsMax: number },
-): Pick<DeductionsTable, "title" | "hundredths"> {
+  { others, hundredthsMax }: { readonly others: readonly DeductionRow[]; readonly hundredthsMax: number },
+): Pick<DeductionRow, "title" | "hundredths"> {
   const title = cleanLine(given.title);
   const hundredths = toHundredths(given.points);
   if (hundredths > hundredthsMax)
@@ -128,12 +118,44 @@ export async function applyDeductions(
   deductionIds: readonly string[],
 ): Promise<Applied[]> {
   if (deductionIds.length === 0) return [];
-  const tx = tablesOf<AssignmentsTables>(database);
+  const tx = tablesOf<GradingTables>(database);
   const chosen = (await deductionsOf(tx, part)).filter(({ id }) => deductionIds.includes(id));
   if (chosen.length < new Set(deductionIds).size)
     throw invalidField("deductionIds", "One of these deductions isn't in the list anymore. Check the grade.");
   const unused = chosen.flatMap((row) => (row.is_used ? [] : row.id));
   if (unused.length > 0)
-    await tx.updateTable("deductions").set({ is_used: true }).where("id", "in", unused).execute();
+    await tx.updateTable("part_deductions").set({ is_used: true }).where("id", "in", unused).execute();
   return chosen.map(appliedOf);
+}
+
+/** The deduction with this id, unless it was deleted. */
+export function deductionById(database: Database, id: string): Promise<DeductionRow | undefined> {
+  return tablesOf<GradingTables>(database)
+    .selectFrom("part_deductions")
+    .selectAll()
+    .where("id", "=", id)
+    .executeTakeFirst();
+}
+
+export async function insertDeduction(tx: Database, row: DeductionRow): Promise<void> {
+  await tablesOf<GradingTables>(tx).insertInto("part_deductions").values(row).execute();
+}
+
+/** Removes it from the list. The grades that have it need a job. */
+export async function dropDeduction(tx: Database, id: string): Promise<void> {
+  await tablesOf<GradingTables>(tx).deleteFrom("part_deductions").where("id", "=", id).execute();
+}
+
+/** Scales the list of a part whose maximum changes, so that later grades lose the same share as earlier ones. */
+export async function scaleDeductions(
+  { tx, by, now }: { readonly tx: Database; readonly by: string; readonly now: number },
+  part: GradedPart,
+  scaled: (hundredths: number) => number,
+): Promise<void> {
+  for (const row of await deductionsOf(tx, part))
+    await tablesOf<GradingTables>(tx)
+      .updateTable("part_deductions")
+      .set({ hundredths: scaled(row.hundredths), ...nextVersion(row, by, now) })
+      .where("id", "=", row.id)
+      .execute();
 }
