@@ -22,8 +22,9 @@ const ownLimits = {
   "place-scanned-pages.tsx: min={1}": "gives phones a keyboard with only digits",
   "save-paper-questions.tsx: min={0}": "gives phones a keyboard without a minus",
   "set-tests.tsx: min={0}": "gives phones a keyboard without a minus",
-  "settings-fields.tsx: max={100}": "the largest deduction, while the input has what remains",
-  "settings-fields.tsx: min={1}": "megabytes, and a late penalty that is turned on",
+  "late-policy-fields.tsx: min={1}": "a late deduction that is turned on",
+  "late-policy-fields.tsx: max={100}": "the largest deduction, while the input has what remains",
+  "settings-fields.tsx: min={1}": "megabytes",
   "type-fields.tsx: min={0}": "a percentage, while the input has a share",
 };
 

@@ -142,8 +142,4 @@ export const migrations = [
     { addColumn: "replaces", to: "activities", as: "json" },
     { addColumn: "duplicate_of_id", to: "activities", as: "text" },
   ]),
-  // It has this number so that it runs after `grades/0007`.
-  migration("activities/0008-drop-rule-of-03", [
-    { dropColumn: "skips_default_category", from: "activities" },
-  ]),
 ];

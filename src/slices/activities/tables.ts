@@ -105,6 +105,8 @@ export const activitiesTables = declareTables({
       update_cursor: text.orNull,
       /** Only for that update: 0.3's rules decided who had missed this peer review or group work. */
       has_old_rules: flag.withDefault(false),
+      /** Always false. The migrations from 0.3 and 0.4 need it. */
+      skips_default_category: flag.withDefault(false),
       /** False if someone chose to leave it out of the total. */
       in_total: flag.withDefault(true),
       /** It may name work that is gone, so read it with `replacementsIn`. */

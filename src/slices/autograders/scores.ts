@@ -118,7 +118,7 @@ export const listScores = operation({
 export const applyScores = operation({
   name: "autograders.applyTestScores",
   summary:
-    "Turns test scores into grades. Points given by hand, deductions and feedback stay. It releases nothing, and ends no one's time to submit.",
+    "Turns test scores into grades. Points given by hand, deductions and feedback stay. It releases nothing, and students can still submit.",
   kind: "command",
   leavesWorkAlone: true,
   input: z.strictObject({

@@ -261,5 +261,6 @@ export const migrations = [
       moveRows: `insert into grade_categories (id, course_id, title, weight, drop_lowest, position)
         select distinct category_id, course_id, 'No weight', 0, 0, 1000 from activities where skips_default_category = 1`,
     },
+    { moveRows: "update activities set skips_default_category = 0 where skips_default_category = 1" },
   ]),
 ];

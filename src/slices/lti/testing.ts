@@ -21,7 +21,7 @@ export const issuer = "http://school.test";
 const needed = [
   "identity",
   "courses",
-  "activities",
+  "activities", "grading",
   "sso",
   "observers",
   "consent",

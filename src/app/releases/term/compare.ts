@@ -6,7 +6,7 @@ import { differences } from "./tables.ts";
 
 /** Whether a difference is only that work which 0.3 gave no weight is now in a category of weight 0. */
 export function isOnlyNewCategory(difference: string): boolean {
-  const [, was = "", is = ""] = / was (.*), is (.*)$/.exec(difference) ?? [];
+  const [was = "", is = ""] = difference.slice(difference.indexOf(" was ") + " was ".length).split(", is ");
   const sorted = (values: string) =>
     values
       .split(/(?<=\)) /)

@@ -121,6 +121,7 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     has_kept_grades: false,
     update_cursor: null,
     has_old_rules: false,
+    skips_default_category: false,
     in_total: true,
     replaces: null,
     duplicate_of_id: null,

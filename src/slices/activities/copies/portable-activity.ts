@@ -51,6 +51,7 @@ const common = rowSchema(activitiesTables.activities, {
   hides_names: reset(false),
   grade_release: reset("after_submit"),
   has_old_rules: reset(false),
+  skips_default_category: reset(false),
   has_kept_grades: reset(false),
   update_cursor: reset(null),
   late_policy: LateSettings.shape.latePolicy.default("none"),

@@ -21,7 +21,7 @@ import { gradeChanged, submissionGraded } from "../events.ts";
 import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { recordWork } from "../submissions/facts.ts";
 import { requireWithin } from "../submissions/submission.ts";
-import { countedMembers } from "../submissions/take-part.ts";
+import { countedFor, countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { addChange, type Change, type GradeContext } from "./change-scores.ts";
 import { gradeFacts } from "./grade-facts.ts";
@@ -182,9 +182,11 @@ export async function putGrades(
   const { tx, now, by, emit, slices } = context;
   const { id: submissionId, assignment_id: assignmentId, course_id: courseId } = work;
   const hundredthsMax = assignment.points_max_hundredths;
-  const counted = await countedMembers(tx, work, attempt);
-  const members = attempt === work.attempt ? [...new Set([...counted, work.student_id])] : counted;
-  if (members.length === 0) throw invalidField("attempt", "This attempt no longer counts for anyone.");
+  const authors = new Set(await countedMembers(tx, work, attempt));
+  if (attempt === work.attempt) authors.add(work.student_id);
+  // Other members of a group only get the scores of their own attempts.
+  const members = authors.union(new Set(await countedFor(tx, work)));
+  if (authors.size === 0) throw invalidField("attempt", "This attempt no longer counts for anyone.");
   const grades = await gradesOf(tx, submissionId);
   const scores = Map.groupBy(await scoresOfWork(tx, [submissionId]), (each) => each.student_id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
@@ -198,7 +200,7 @@ export async function putGrades(
     const tests = withScores(before, parts).find(
       (each) => each.attempt === attempt && each.source === "tests",
     );
-    if (decision !== null)
+    if (decision !== null && authors.has(studentId))
       parts.push({
         ...{ work_id: submissionId, student_id: studentId, attempt, part_id: "", source: "grader" },
         ...{ activity_id: assignmentId, course_id: courseId, hundredths_max: hundredthsMax, ...graded },
@@ -206,7 +208,7 @@ export async function putGrades(
       });
     const scored = scoredAttempts(withScores(before, parts), hundredthsMax);
     const latest = scored.at(-1);
-    if (latest === undefined) continue;
+    if (latest === undefined || parts.length === 0) continue;
     for (const part of parts) await saveScore(tx, part);
     const place = {
       submission_id: submissionId,
