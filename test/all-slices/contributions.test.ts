@@ -177,7 +177,9 @@ test("the web app has a label for every kind and tab, and declares the same kind
     "assistants",
   ];
   const needed = [
-    ...product.flatMap(({ name, operations }) => (notForTokens.includes(name) || operations.length === 0 ? [] : [`tokens.area.${name}`])),
+    ...product.flatMap(({ name, operations }) =>
+      notForTokens.includes(name) || operations.length === 0 ? [] : [`tokens.area.${name}`],
+    ),
     ...product.filter((slice) => plansOf(slice).length > 0).map(({ name }) => `data.area.${name}`),
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
     ...[...inWeb("pages")].map((name) => `page.${name}`),

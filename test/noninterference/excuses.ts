@@ -6,7 +6,9 @@ export const uncoveredTables: Excuses = {
   "Only staff read it. `test/all-slices/work/assistant-effects.test.ts` checks what it opens.": [
     "quiz_graders",
   ],
-  "Only the update from 0.4 writes it. `standingOf` treats a kept grade like the one that it replaces.": ["kept_grades"],
+  "Only the update from 0.4 writes it. `standingOf` treats a kept grade like the one that it replaces.": [
+    "kept_grades",
+  ],
   "Rules for the whole school, which everyone is meant to notice.": [
     "terms",
     "course_defaults",

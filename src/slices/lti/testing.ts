@@ -21,7 +21,8 @@ export const issuer = "http://school.test";
 const needed = [
   "identity",
   "courses",
-  "activities", "grading",
+  "activities",
+  "grading",
   "sso",
   "observers",
   "consent",

@@ -198,7 +198,12 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
             .execute();
         for (const student_id of graded?.members ?? [])
           await saveScore(tx, {
-            ...{ work_id: submissionId, student_id, attempt: attempts.indexOf(graded ?? last) + 1, part_id: "" },
+            ...{
+              work_id: submissionId,
+              student_id,
+              attempt: attempts.indexOf(graded ?? last) + 1,
+              part_id: "",
+            },
             ...{ activity_id: assignmentId, course_id: place.course_id, source: "grader" },
             ...{
               hundredths: points * 100,

@@ -19,13 +19,9 @@ export const downloadSubmission = operation({
   returns: "blob",
   input: z.strictObject({
     submissionId: submissionIdField,
-    attempt: z
-      .int()
-      .min(1)
-      .optional()
-      .meta({
-        description: "The attempt. Default: the latest, or for graders the one that `getSubmission` returns.",
-      }),
+    attempt: z.int().min(1).optional().meta({
+      description: "The attempt. Default: the latest, or for graders the one that `getSubmission` returns.",
+    }),
     place: z.int().min(1).default(1).meta({ description: "The number of the file, starting at 1." }),
   }),
   output: FileReference,
