@@ -1,6 +1,6 @@
 /**
  * Writes the generated files (`npm run write`): the gRPC contract in `proto/`, the guides to settings and closed book, the
- * lists of contributions and routes, and the vectors of the classifiers' examples.
+ * lists of contributions, routes and commands that change grades, and the vectors of the classifiers' examples.
  * With `--check`, it writes nothing and fails if a file is out of date. With `--release`, it also saves the contract as
  * `proto/released.binpb`. From then on, `buf breaking` refuses changes that would break its clients.
  */
@@ -15,6 +15,7 @@ import { closedBookPage } from "./closed-book-page.ts";
 import { contributionsPage } from "./contributions-page.ts";
 import { updateExampleVectors } from "./example-vectors.ts";
 import { featureRoutesFile } from "./feature-routes.ts";
+import { gradeCommandsFile } from "./grade-commands.ts";
 import { settingsPage } from "./settings/settings-page.ts";
 import { slices } from "./slices.ts";
 
@@ -34,6 +35,7 @@ async function wantedFiles(): Promise<Map<string, string | null>> {
     ["docs/teach/closed-book.md", closedBookPage(slices)],
     ["docs/design/contributions.md", await contributionsPage(slices)],
     ["web/src/app/frame/feature-routes.ts", featureRoutesFile()],
+    ["web/src/client/grade-commands.ts", gradeCommandsFile(slices)],
   ]);
   for (const [name, text] of generatedFiles(buildContract(createRegistry(slices), readFieldNumbers())))
     wanted.set(`proto/${name}`, text);

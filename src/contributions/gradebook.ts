@@ -86,6 +86,6 @@ export const gradebookFacts = contributionPoint<{
    * one are left out, and so are excused students.
    */
   shownGrades(database: Database, question: ColumnQuestion): Promise<ReadonlyMap<string, number>>;
-  /** After which those may have changed, although the activity's own grades haven't. */
-  readonly gradeEvents: readonly EventType<{ courseId: string; columnId: string }>[];
+  /** After which those may have changed, without an event of the activity's kind. */
+  readonly gradeEvents: readonly EventType<{ courseId: string }>[];
 }>();

@@ -1,7 +1,7 @@
 /** The notifications that a slice sends. The notifications slice stores, shows and emails them. */
 
 import type { Database } from "#engines/store/port.ts";
-import { contributionPoint } from "#kernel/contributions/point.ts";
+import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventRule } from "#kernel/declare/event.ts";
 import type { CourseRole } from "./membership.ts";
 import type { Looking, Subject } from "./subject.ts";
@@ -46,6 +46,8 @@ export interface NotificationKind {
   readonly about: Subject;
   /** After an event, or before a due date. */
   readonly when: EventRule<Occasion> | Reminder;
+  /** After more events, which other slices declare. */
+  alsoWhen?(slices: Contributors): readonly EventRule<Occasion>[];
   /** Those of `personIds` that it's meant for, if roles alone can't say that. */
   meantFor?(database: Database, courseId: string, personIds: readonly string[]): Promise<readonly string[]>;
   /** When it's emailed by default: soon if people have to act on it, otherwise in the digest. */

@@ -38,6 +38,8 @@ export interface SeenSubject {
   readonly title: string;
   /** The thing that it is part of, if it is shown on a page of that. */
   readonly parentId?: string;
+  /** What it is and its page, if the subject stands for several kinds of things. */
+  readonly as?: { readonly kind: string; readonly path: string };
   /** As in `Subject`, for this one thing. */
   readonly keepsTitle?: boolean;
 }

@@ -6,6 +6,9 @@ export const uploadMissing = "upload_missing";
 /** Not all nodes have the new version yet. Work that was saved offline must be sent again later. */
 export const schoolUpdating = "school_updating";
 
+/** The command would change released grades. To accept that, send it again with their digest and a new key. */
+export const gradesWouldChange = "grades_would_change";
+
 /**
  * Whether the school itself has said no, so that the next try needs a new key. After anything else, this try or an earlier one
  * may have been done. `code` is "unknown" for the error page of a proxy or a hotel's network.

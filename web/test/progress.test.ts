@@ -278,6 +278,12 @@ test("an instructor sees what is open, curves, overrides and finalizes, and a la
   await page.getByRole("button", { name: say("curve.title") }).click();
   await dialog.getByLabel(say("curve.amount.add")).fill("1");
   await save();
+  const question = page.getByRole("alertdialog");
+  await question.getByRole("button", { name: say("cancel") }).click();
+  await dialog.getByText("Nothing was saved").waitFor();
+  await save();
+  await question.getByRole("row").filter({ hasText: "Jonas Weber" }).waitFor();
+  await question.getByRole("button", { name: say("gradeChanges.accept") }).click();
   await page
     .getByRole("region", { name: say("final.differences") })
     .getByText("Jonas Weber")

@@ -28,11 +28,17 @@ export function connectErrorOf(
     desc: present(files.getMessage(`google.rpc.${name}`), `google.rpc.${name}`),
     value,
   });
+  // The list of changes would exceed many clients' limit on trailers.
+  const changes = failure.gradeChanges && {
+    grade_count: String(failure.gradeChanges.gradeCount),
+    total_count: String(failure.gradeChanges.totalCount),
+    digest: failure.gradeChanges.digest,
+  };
   const details = [
     detail("ErrorInfo", {
       reason: failure.code,
       domain,
-      metadata: { request_id: requestId, kind: failure.kind },
+      metadata: { request_id: requestId, kind: failure.kind, ...changes },
     }),
   ];
   if (failure.problems.length > 0)

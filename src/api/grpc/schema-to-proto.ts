@@ -2,8 +2,9 @@
  * Derives the gRPC contract from the registry: a service for each slice, a method for each operation, and messages from
  * the Zod schemas. Things that proto can't express, such as null and missing values, always get the same form.
  */
-import type { z } from "zod";
+import { z } from "zod";
 import { assert, present } from "#base/assert.ts";
+import { gradeChangesOutput } from "#kernel/declare/grade-changes.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
 import {
@@ -211,11 +212,17 @@ class Derivation {
 
   #output(operation: RegisteredOperation): { output: WireMessage; outputBoxed: boolean } {
     const name = `${operation.grpcMethod}${streams(operation) ? "Answer" : "Response"}`;
-    const { inner, absence } = unwrap(operation.output);
+    const { inner, absence } = unwrap(operation.ownOutput);
     assert(absence === "never", `${operation.name}: an output may not be null or absent as a whole`);
     if (defOf(inner).type === "object") {
       const id = nounIdOf(inner);
       const output = id === null ? this.#object(name, inner, false, "") : this.#noun(id, inner);
+      // A noun gets the field itself, because a method's response must keep its type.
+      if (
+        operation.changesGrades !== null &&
+        !output.fields.some(({ jsonName }) => jsonName in gradeChangesOutput)
+      )
+        this.#fill(output, z.object(gradeChangesOutput));
       if (operation.kind === "stream")
         for (const [at, field] of output.fields.entries()) output.fields[at] = { ...field, oneof: "chunk" };
       return { output, outputBoxed: false };

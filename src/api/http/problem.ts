@@ -23,6 +23,7 @@ export interface ProblemDocument {
   /** The id of the request in the server's log. */
   readonly requestId: string;
   readonly retryAfterMs?: number;
+  readonly gradeChanges?: Failure["gradeChanges"];
 }
 
 /** Errors that only HTTP has: 404 for a path, 405 and 415. */
@@ -93,6 +94,7 @@ export function problemDocument(
     problems: failure.problems.map(({ field, message }) => ({ field, message: translate(message) })),
     requestId: facts.requestId,
     ...(failure.retryAfterMs === null ? {} : { retryAfterMs: failure.retryAfterMs }),
+    ...(failure.gradeChanges && { gradeChanges: failure.gradeChanges }),
   };
 }
 

@@ -5,6 +5,7 @@
 import { BlobError } from "#engines/blobs/port.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
 import { Unavailable } from "#engines/errors.ts";
+import type { GradeChanges } from "./grade-changes.ts";
 
 export { Unavailable } from "#engines/errors.ts";
 
@@ -32,6 +33,8 @@ export interface RefusalDetails {
   readonly kind?: RefusalKind;
   readonly problems?: readonly Problem[];
   readonly retryAfterMs?: number;
+  /** What the command would have changed. */
+  readonly gradeChanges?: GradeChanges | undefined;
 }
 
 /** An expected error: shown to the person as it is, and kept in the idempotency record. Nothing was changed. */
@@ -42,6 +45,7 @@ export class Refusal extends Error {
   readonly kind: RefusalKind;
   readonly problems: readonly Problem[];
   readonly retryAfterMs: number | null;
+  readonly gradeChanges: GradeChanges | undefined;
 
   constructor(code: string, message: string, details: RefusalDetails = {}) {
     super(message);
@@ -49,6 +53,7 @@ export class Refusal extends Error {
     this.kind = details.kind ?? (isRefusalKind(code) ? code : "failed_precondition");
     this.problems = details.problems ?? [];
     this.retryAfterMs = details.retryAfterMs ?? null;
+    this.gradeChanges = details.gradeChanges;
   }
 }
 
@@ -87,6 +92,7 @@ export interface Failure {
   readonly message: string;
   readonly problems: readonly Problem[];
   readonly retryAfterMs: number | null;
+  readonly gradeChanges?: GradeChanges;
 }
 
 /** Returns a refusal, also for refusals of the engines, or null for other errors. */
@@ -103,8 +109,8 @@ export function asRefusal(error: unknown): Refusal | null {
 export function toFailure(error: unknown): Failure {
   const refusal = asRefusal(error);
   if (refusal !== null) {
-    const { kind, code, message, problems, retryAfterMs } = refusal;
-    return { kind, code, message, problems, retryAfterMs };
+    const { kind, code, message, problems, retryAfterMs, gradeChanges } = refusal;
+    return { kind, code, message, problems, retryAfterMs, ...(gradeChanges && { gradeChanges }) };
   }
   if (error instanceof Unavailable) {
     const { message, retryAfterMs } = error;
@@ -124,6 +130,7 @@ export function refusalOf(failure: Failure): Refusal {
   return new Refusal(failure.code, failure.message, {
     kind: isRefusalKind(failure.kind) ? failure.kind : "failed_precondition",
     problems: failure.problems,
+    gradeChanges: failure.gradeChanges,
     ...(failure.retryAfterMs === null ? {} : { retryAfterMs: failure.retryAfterMs }),
   });
 }

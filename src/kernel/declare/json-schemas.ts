@@ -2,6 +2,7 @@
 import { z } from "zod";
 import type { JsonValue } from "#base/json.ts";
 import { type Failure, failureTable } from "./errors.ts";
+import { GradeChanges } from "./grade-changes.ts";
 
 /** For a value whose form another schema decides, such as a job's input. */
 export const anyJson = z.custom<JsonValue>();
@@ -16,4 +17,5 @@ export const FailureShape = z.object({
   message: z.string(),
   problems: z.array(Problem).readonly(),
   retryAfterMs: z.number().nullable(),
+  gradeChanges: GradeChanges.exactOptional(),
 });

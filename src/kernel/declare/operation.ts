@@ -16,6 +16,7 @@ import type { UploadedBlob } from "../files/held-blobs.ts";
 import type { Actor } from "./actor.ts";
 import type { ClusterStatus } from "./cluster-status.ts";
 import type { RefusalKind } from "./errors.ts";
+import type { GradeScopeOf } from "./grade-changes.ts";
 import type { Policy } from "./policy.ts";
 import type { Services } from "./services.ts";
 import type { Slice } from "./slice.ts";
@@ -227,6 +228,13 @@ export interface CommandSpec<
   readonly queue?: string;
   /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
   readonly leavesWorkAlone?: true;
+  /**
+   * For a change of dates, points, rules or tests: the released grades that it can alter. Students are notified, the output
+   * reports them, and the caller can ask to see them first. See `grade-changes.ts`.
+   */
+  readonly changesGrades?: GradeScopeOf<NoInfer<z.output<Input>>, NoInfer<Found>>;
+  /** The same for submitting and grading: students are notified, but the caller isn't asked or told. */
+  readonly announcesGrades?: GradeScopeOf<NoInfer<z.output<Input>>, NoInfer<Found>>;
   /** Who reads what a student sends with it in a course. Default: that of its slice, or else `class`. */
   readonly audience?: Audience | AudienceOf<z.output<Input>, NoInfer<Found>>;
   /** `blob`: the input has an `uploadId`, and the transports accept the file before the call. */
@@ -295,6 +303,8 @@ export interface Operation {
   readonly strong: (input: never) => boolean;
   readonly queue: string | null;
   readonly leavesWorkAlone: boolean;
+  readonly changesGrades: GradeScopeOf<never, never> | null;
+  readonly announcesGrades: GradeScopeOf<never, never> | null;
   readonly audience: Audience | AudienceOf<never, never> | null;
   readonly clockFields: readonly string[];
   readonly recheckMs: (output: never, now: number) => number | null;
@@ -398,6 +408,8 @@ export function operationFor<Tables>() {
       heavy: spec.kind === "read" && spec.cost === "heavy",
       priority: spec.priority ?? (canWait ? "low" : "normal"),
       leavesWorkAlone: spec.kind === "command" && spec.leavesWorkAlone === true,
+      changesGrades: spec.kind === "command" ? (spec.changesGrades ?? null) : null,
+      announcesGrades: spec.kind === "command" ? (spec.announcesGrades ?? null) : null,
       queue: spec.kind === "command" ? (spec.queue ?? null) : null,
       audience: spec.kind === "command" ? (spec.audience ?? null) : null,
       isPrivate: spec.kind === "command" && spec.isPrivate === true,

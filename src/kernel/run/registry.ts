@@ -5,7 +5,9 @@
 
 import { z } from "zod";
 import { assert } from "#base/assert.ts";
+import { gradesWouldChange } from "#shared/final-refusal.ts";
 import { createKindFiller } from "../contributions/declared-kinds.ts";
+import { gradeChangesInput, gradeChangesOutput } from "../declare/grade-changes.ts";
 import type { Operation } from "../declare/operation.ts";
 import { systemOnly } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
@@ -26,6 +28,8 @@ export interface RegisteredOperation extends Operation {
   readonly toolName: string;
   /** The limits that transports check before they parse. */
   readonly inputLimits: InputLimits;
+  /** The output as its slice declares it, without `gradeChanges`. */
+  readonly ownOutput: z.ZodType;
   /** The output without secret fields, as idempotency records keep it. */
   readonly storedOutput: z.ZodType;
 }
@@ -75,7 +79,8 @@ function registryOf(slices: readonly Slice[]): Registry {
   return { slices, operations, byName: (name) => byName.get(name) };
 }
 
-function register(slice: Slice, operation: Operation): RegisteredOperation {
+function register(slice: Slice, declared: Operation): RegisteredOperation {
+  const operation = withGradeChanges(declared);
   const [first, verbNoun, ...rest] = operation.name.split(".");
   assert(
     first === slice.name &&
@@ -100,7 +105,21 @@ function register(slice: Slice, operation: Operation): RegisteredOperation {
     cliCommand: [slice.name, words],
     toolName: `${slice.name}_${words}`.replaceAll("-", "_"),
     inputLimits: inputLimitsOf(operation.input),
+    ownOutput: declared.output,
     storedOutput: withoutSecrets(operation),
+  };
+}
+
+/** All commands that can change released grades ask and report in the same way. */
+function withGradeChanges(operation: Operation): Operation {
+  const { name, input, output, refusals, changesGrades } = operation;
+  if (changesGrades === null) return operation;
+  assert(output instanceof z.ZodObject, `${name} changes grades, so its output is an object`);
+  return {
+    ...operation,
+    input: input.safeExtend(gradeChangesInput),
+    output: output.safeExtend(gradeChangesOutput),
+    refusals: { ...refusals, [gradesWouldChange]: "conflict" },
   };
 }
 

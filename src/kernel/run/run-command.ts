@@ -34,6 +34,7 @@ import type { Kernel } from "../kernel.ts";
 import type { Call, CallAnswer, CallDependencies } from "./call.ts";
 import { authorize, identify } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
+import { ownInput, watchGrades } from "./watch-grades.ts";
 
 /** Runs a command. `upload` is what another node found out about its file. */
 export async function runCommand(
@@ -70,7 +71,7 @@ export async function runCommand(
       await mayMintAgain(dependencies, tx, one, actor);
       return { outcome: earlier, replayed: true };
     }
-    const { outcome, events, who, isAudited } = await runHandler(
+    const { outcome, events, ownEvents, who, isAudited } = await runHandler(
       dependencies,
       kernel,
       tx,
@@ -90,8 +91,7 @@ export async function runCommand(
           subject: {
             ...seenAs(actor),
             ...(who === null ? {} : { personId: who.personId }),
-            // The events of a refused post would tell admins about a crisis.
-            ...subjectOf(one.input, "refusal" in outcome ? [] : events),
+            ...subjectOf(one.input, ownEvents),
           },
           outcome: "refusal" in outcome ? outcome.refusal.code : "done",
           requestId: request.requestId,
@@ -195,6 +195,18 @@ export function isWritten(refusal: Refusal): boolean {
   return refusal.kind !== "unauthenticated" && refusal.kind !== "rate_limited";
 }
 
+interface Handled {
+  readonly outcome: Outcome;
+  readonly events: readonly NewEvent[];
+  /**
+   * The handler's, for the audit trail. Those of a refused post would tell admins about a crisis, and those of changed grades
+   * who was late.
+   */
+  readonly ownEvents: readonly NewEvent[];
+  readonly who: Identified | null;
+  readonly isAudited: boolean;
+}
+
 async function runHandler(
   dependencies: CallDependencies,
   kernel: Kernel,
@@ -202,7 +214,7 @@ async function runHandler(
   one: Call,
   actor: Actor,
   prepared: Prepared & { readonly countPost: (key: string) => void },
-): Promise<{ outcome: Outcome; events: readonly NewEvent[]; who: Identified | null; isAudited: boolean }> {
+): Promise<Handled> {
   const { operation, input, now, request } = one;
   const events: NewEvent[] = [];
   let who: Identified | null = null;
@@ -216,7 +228,7 @@ async function runHandler(
     causedBy: actor.kind === "person" ? actor.personId : undefined,
   };
   const context: Omit<CommandContext<never, JsonObject, unknown>, "found"> = {
-    input,
+    input: ownInput(operation, input),
     actor,
     origin: request.origin,
     facts: prepared.facts,
@@ -231,7 +243,7 @@ async function runHandler(
     ...stepIn<never>(database, stepDependencies),
   };
   try {
-    const output = await tx.attempt(async () => {
+    const { output, ownEvents } = await tx.attempt(async () => {
       if (prepared.refusal !== null) throw prepared.refusal;
       const question = { actor, input, database, now, origin: one.origin, slices: dependencies.slices };
       const permission = await authorize(operation, question);
@@ -239,18 +251,29 @@ async function runHandler(
       const checks = await gather(changeGuards.of(dependencies.slices), (guard) =>
         guard(permission, question, operation),
       );
-      const handled = await operation.handle({ ...context, found: permission.found } as never);
+      const { found } = permission;
+      const compareGrades = await watchGrades(operation, { ...question, found, events, emit: context.emit });
+      const handled = await operation.handle({ ...context, found } as never);
       for (const check of checks) await check();
-      return storedOutput(operation, handled);
+      const ownEvents = [...events];
+      const gradeChanges = await compareGrades();
+      const whole = gradeChanges === null ? handled : Object.assign({}, handled, { gradeChanges });
+      return { output: storedOutput(operation, whole), ownEvents };
     });
-    return { outcome: { output }, events, who, isAudited };
+    return { outcome: { output }, events, ownEvents, who, isAudited };
   } catch (error) {
     if (!(error instanceof Refusal) || !isWritten(error)) throw error;
     events.length = 0;
     if (error instanceof Muted && error.post !== null)
       for (const take of mutedPosts.of(dependencies.slices))
         await take(stepIn<never>(tx.database, stepDependencies), error.post);
-    return { outcome: { refusal: asDeclared(operation, error) }, events, who: null, isAudited: true };
+    return {
+      outcome: { refusal: asDeclared(operation, error) },
+      events,
+      ownEvents: [],
+      who: null,
+      isAudited: true,
+    };
   }
 }
 

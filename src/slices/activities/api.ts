@@ -39,7 +39,7 @@ export {
   withParents,
 } from "./activity/visibility.ts";
 export { activityPartFor, copiedIds } from "./copies/activity-part.ts";
-export { activityDeleted, activityRemoved } from "./events.ts";
+export { activityDeleted, activityGradeChanged, activityRemoved } from "./events.ts";
 export {
   dropExtension,
   extensionRowsFor,
@@ -54,6 +54,18 @@ export {
   studentsOfOwner,
   timeFactorMax,
 } from "./extensions/extensions.ts";
+export { affectedWork, idsWithReleasedGrades } from "./grade-changes/affected-work.ts";
+export { announceGradeChanges } from "./grade-changes/announce.ts";
+export {
+  gradesIn,
+  gradesOfActivity,
+  gradesOfExtension,
+  gradesOfFoundExtension,
+  gradesOfRemoval,
+  gradesOfSettings,
+  gradesSharingLateDays,
+  hasLateDays,
+} from "./grade-changes/scopes.ts";
 export { instructorSettings } from "./guards/assistant-limits.ts";
 export { otherStudentsHave } from "./guards/other-sections.ts";
 export {

@@ -7,3 +7,11 @@ type ActivityFacts = { activityId: string; courseId: string };
 export const activityDeleted = eventType<ActivityFacts>("activity.deleted");
 /** It's gone for good. */
 export const activityRemoved = eventType<ActivityFacts>("activity.removed");
+
+/**
+ * A grade that a student sees has changed, and its kind has no event of its own for that. `studentId` is left out if it would
+ * reveal something about anonymous work, so only that one may leave the school.
+ */
+export const activityGradeChanged = eventType<ActivityFacts & { recipientId: string; studentId?: string }>(
+  "activity.grade-changed",
+);

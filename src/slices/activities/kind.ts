@@ -12,6 +12,8 @@ import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import type { EventRule } from "#kernel/declare/event.ts";
+import type { WatchedCommand } from "#kernel/declare/grade-changes.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { AssignTo, InCourse } from "#slices/courses/api.ts";
@@ -91,6 +93,13 @@ export interface LateWork {
 /** Returns null for an activity that deducts nothing. It must not reveal a grade that the standing doesn't have. */
 export type LateWorkOf = (activityId: string, studentId: string, standing: Standing) => LateWork | null;
 
+/** Says whose grade an event is about. */
+export interface StudentsGrade {
+  readonly courseId: string;
+  readonly activityId: string;
+  readonly studentId: string;
+}
+
 export interface ActivityKind {
   /** From `activitySubject`. */
   readonly about: Subject;
@@ -131,6 +140,16 @@ export interface ActivityKind {
     activity: ActivityRow,
     what: "copied" | "deleted" | "restored",
   ): Promise<void> | void;
+  /** If it has an event of its own for a released grade that has changed. That then replaces `activity.grade-changed`. */
+  readonly changedGrades?: {
+    readonly when: EventRule<StudentsGrade>;
+    /** Emits it for grades that a rule has changed. Returns the students for whom it could. */
+    announce(
+      command: WatchedCommand,
+      activity: ActivityRow,
+      studentIds: ReadonlySet<string>,
+    ): Promise<Iterable<string>>;
+  };
   /** For extensions that give more than a later deadline, or have rules of their own. */
   readonly extensions?: ExtensionRules;
   /** Lets students spend late days on it. It's only asked in courses that have them. */

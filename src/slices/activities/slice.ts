@@ -11,6 +11,7 @@ import { copyActivity, duplicateActivity } from "./copies/duplicate-activity.ts"
 import { studentsOfOwner } from "./extensions/extensions.ts";
 import { getStudentDates } from "./extensions/get-student-dates.ts";
 import { listExtensions, removeExtension, setExtension } from "./extensions/operations.ts";
+import { gradeChangedNotification } from "./grade-changes/announce.ts";
 import { assistantGuard } from "./guards/assistant-limits.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
 import { otherSectionsGuard } from "./guards/other-sections.ts";
@@ -76,5 +77,6 @@ export const activitiesSlice = {
     activityParts,
     activitiesOfGroupSet,
     activityDueSoon,
+    gradeChangedNotification,
   ],
 } as const satisfies Slice;

@@ -15,6 +15,7 @@ import { revoke } from "./deadlines/revoke-extension.ts";
 import { assignmentCreated, assignmentDeleted, assignmentRestored } from "./events.ts";
 import { gradableAssignment } from "./grading/gradable.ts";
 import { openRegradeRequests } from "./regrade-requests/regrade-request.ts";
+import { changedGrades } from "./release/changed-grades.ts";
 import { assignmentSubject } from "./subjects.ts";
 import { assignmentFacts } from "./submissions/facts.ts";
 import { mayFollowGrade } from "./submissions/submitting.ts";
@@ -36,6 +37,7 @@ export const assignmentKind = activityKind({
   gradingPath: (address) => `${assignmentSubject.path(address)}/submissions`,
   gradableTask: gradableAssignment,
   openRegradeRequests,
+  changedGrades,
   corrections: teamCorrections,
   loadText: async (database, activity) => (await rowOf(database, activity)).instructions,
 

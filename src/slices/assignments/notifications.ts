@@ -9,7 +9,6 @@ import {
   assignmentAssigned,
   assignmentPublished,
   extensionGranted,
-  gradeChanged,
   gradeReleased,
   regradeRequestAnswered,
   regradeRequestOpened,
@@ -80,19 +79,6 @@ export const assignmentsNotifications = [
     line: (title) => `You have an extension: ${title}`,
     because: "you or your group got an extension",
     dueFor,
-  }),
-  notification({
-    kind: "grade_changed",
-    about: assignmentSubject,
-    when: on([gradeChanged], ({ courseId, assignmentId: id, studentId }, position) => ({
-      courseId,
-      id,
-      to: { personId: studentId },
-      oncePer: position,
-    })),
-    mail: "at_once",
-    line: (title) => `Your grade was changed: ${title}`,
-    because: "you submitted this work",
   }),
   notification({
     kind: "regrade_request_opened",

@@ -6,6 +6,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import type { GivenGrade, GradableTask } from "#contributions/gradable.ts";
+import { gradesIn } from "#slices/activities/api.ts";
 import {
   assignmentIdField,
   fromHundredths,
@@ -155,6 +156,7 @@ export const applyScores = operation({
   }),
   output: z.object({ applied: z.int() }),
   policy: isStaffOfAssignment,
+  changesGrades: ({ found }) => ({ ...gradesIn(found.row), isGiven: (id) => id === found.row.id }),
   async handle(context) {
     const { tx, input, found, actor } = context;
     const seen = new Map(

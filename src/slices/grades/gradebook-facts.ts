@@ -6,6 +6,7 @@ import type { ColumnQuestion, GradeStanding, TotalsQuestion, WorkRecord } from "
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { activityGradeChanged } from "#slices/activities/api.ts";
 import { cellChanged, columnUpdated } from "./events.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { categoryIn, loadScheme } from "./scheme.ts";
@@ -113,5 +114,5 @@ export const factsOfGradebook = gradebookFacts({
   loadCategoryOf: async (database, courseId) => categoryIn(await loadScheme(database, courseId)),
   totals: totalsOfStudents,
   shownGrades,
-  gradeEvents: [cellChanged, columnUpdated],
+  gradeEvents: [cellChanged, columnUpdated, activityGradeChanged],
 });

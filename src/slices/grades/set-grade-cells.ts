@@ -5,6 +5,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { translatable } from "#shared/languages.ts";
 import { changedBy, courseIdField, loadCourseAccess, manages } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { gradesOfCells } from "./changes/scopes.ts";
 import { type Book, loadBook, loadLines, requireColumn } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
@@ -49,6 +50,7 @@ export const setGradeCells = operation({
   }),
   policy: keepsGradebook,
   refusals: { stale_version: "conflict" },
+  changesGrades: gradesOfCells,
   async handle({ input, actor, tx, now, newId, emit, slices }) {
     const { courseId, cells, reason } = input;
     const book = await loadBook(tx, courseId, slices);

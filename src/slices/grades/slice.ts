@@ -4,6 +4,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { actsOn } from "#kernel/declare/things.ts";
 import { activityThing } from "#slices/activities/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
+import { gradeWatcher } from "./changes/watch-grades.ts";
 import { acceptCorrections, listCorrections } from "./corrections.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
@@ -89,7 +90,8 @@ export const gradesSlice = {
   person: gradesPerson,
   contributes: [
     gradebookWeights,
-    gradesWebhooks,
+    ...gradesWebhooks,
+    gradeWatcher,
     ownColumns,
     portableCategories,
     factsOfGradebook,

@@ -42,6 +42,11 @@ export const updateGradeColumn = operation({
   output: GradeColumn,
   policy: keepsGradebook,
   refusals: { points_below_grade: "failed_precondition" },
+  changesGrades: ({ input: { courseId, columnId, categoryId, counts } }) => ({
+    courseId,
+    activityIds: [columnId],
+    withTotals: categoryId !== undefined || counts !== undefined,
+  }),
   async handle(context) {
     const { input, tx, emit, slices } = context;
     const { courseId, columnId } = input;

@@ -10,6 +10,7 @@ import {
   requireVersion,
   versionField,
 } from "#slices/courses/api.ts";
+import { gradesOfScheme } from "./changes/scopes.ts";
 import { schemeUpdated } from "./events.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
@@ -68,6 +69,7 @@ export const updateGradingScheme = operation({
   output: GradingScheme,
   policy: keepsGradebook,
   refusals: { stale_version: "conflict" },
+  changesGrades: gradesOfScheme,
   async handle({ input, actor, tx, now, newId, emit }) {
     const { courseId } = input;
     const row = await tx

@@ -66,9 +66,12 @@ export async function describe(
       due: due.get(row.id) ?? null,
       createdAt: row.created_at,
       readAt: row.read_at,
-      subjectKind: about.kind,
+      subjectKind: found?.as?.kind ?? about.kind,
       subjectId: id,
-      path: found === undefined ? null : about.path({ courseId, id, parentId: found.parentId }),
+      path:
+        found === undefined
+          ? null
+          : (found.as?.path ?? about.path({ courseId, id, parentId: found.parentId })),
     };
   });
 }

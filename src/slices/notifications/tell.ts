@@ -124,7 +124,14 @@ export const notifyPeople = job({
 
 /** The kinds that events trigger. */
 function rulesOf(slices: Contributors) {
-  return notification.of(slices).flatMap(({ kind, when }) => ("events" in when ? [{ kind, when }] : []));
+  return notification
+    .of(slices)
+    .flatMap(({ kind, when, alsoWhen }) =>
+      [...("events" in when ? [when] : []), ...(alsoWhen?.(slices) ?? [])].map((rule) => ({
+        kind,
+        when: rule,
+      })),
+    );
 }
 
 /** Follows events in courses. */

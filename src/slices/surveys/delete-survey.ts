@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
+import { gradesOfRemoval } from "#slices/activities/api.ts";
 import { requireInstructor } from "#slices/courses/api.ts";
 import { runsSurvey, surveyRows } from "./policy.ts";
 import { countResponses, dropSomeResponses } from "./responses.ts";
@@ -14,6 +15,7 @@ export const deleteSurvey = operation({
   input: z.strictObject({ surveyId: surveyIdField }),
   output: z.object({}),
   policy: runsSurvey,
+  changesGrades: gradesOfRemoval,
   async handle(context) {
     const {
       found: { row },

@@ -4,7 +4,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
-import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
+import { categoryIdField, gradesOfSettings, saveCategory } from "#slices/activities/api.ts";
 import { AssignTo, requireInstructor, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { surveyPublished } from "./events.ts";
 import { runsSurvey, surveyRows } from "./policy.ts";
@@ -51,6 +51,7 @@ export const updateSurvey = operation({
     survey_answered: "failed_precondition",
     survey_final: "failed_precondition",
   },
+  changesGrades: gradesOfSettings,
   async handle(context) {
     const {
       input,

@@ -9,6 +9,7 @@ import type {
   CommandInput,
   CommandName,
   CommandOutput,
+  GradeChanges,
   ReadInput,
   ReadName,
   ReadOutput,
@@ -30,6 +31,7 @@ export class CallError extends Error {
   readonly problems: readonly FieldProblem[];
   readonly requestId: string | null;
   readonly retryAfterMs: number | null;
+  readonly gradeChanges: GradeChanges | undefined;
 
   constructor(facts: {
     status: number;
@@ -38,6 +40,7 @@ export class CallError extends Error {
     problems?: readonly FieldProblem[];
     requestId?: string | null;
     retryAfterMs?: number | null;
+    gradeChanges?: GradeChanges | undefined;
   }) {
     super(facts.message);
     this.status = facts.status;
@@ -45,6 +48,7 @@ export class CallError extends Error {
     this.problems = facts.problems ?? [];
     this.requestId = facts.requestId ?? null;
     this.retryAfterMs = facts.retryAfterMs ?? null;
+    this.gradeChanges = facts.gradeChanges;
   }
 
   /** Whether the same call may succeed later: no network, no leader or too much load. */
@@ -196,7 +200,14 @@ const unanswered = new Map<string, { readonly request: string; readonly key: str
  * Runs a command. If the school can't be reached, it's sent again with the same key, so it only happens once. So is the same
  * call after an unknown outcome. To repeat it after a reload, pass `key`. `signal` stops waiting, but it may still have run.
  */
-export async function command<Name extends CommandName>(
+export let command = sendCommand;
+
+/** Lets the app ask people before a command takes effect. The sign-in page doesn't load that code. */
+export function wrapCommands(wrap: (send: typeof sendCommand) => typeof sendCommand): void {
+  command = wrap(sendCommand);
+}
+
+async function sendCommand<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
   key?: string,
@@ -277,6 +288,7 @@ export function problemIn(body: unknown, response: Pick<Response, "status" | "st
     problems: Array.isArray(said.problems) ? (said.problems as FieldProblem[]) : [],
     requestId: text(said.requestId),
     retryAfterMs: typeof said.retryAfterMs === "number" ? said.retryAfterMs : null,
+    gradeChanges: said.gradeChanges as GradeChanges | undefined,
   });
 }
 

@@ -5,6 +5,7 @@ import type {
   StreamName as AnyStreamName,
   FieldRule,
   FileLink,
+  GradeChanges,
   InputOf,
   LiveMessage,
   LiveRequest,
@@ -15,7 +16,7 @@ import type {
   Rooms,
 } from "../../../src/app/client-types.ts";
 
-export type { FieldRule, LiveMessage, LiveRequest, RoomMessage, RoomRequest, Rooms };
+export type { FieldRule, GradeChanges, LiveMessage, LiveRequest, RoomMessage, RoomRequest, Rooms };
 export type RoomName = keyof Rooms;
 export type ReadName = AnyReadName;
 export type CommandName = AnyCommandName;
@@ -58,7 +59,6 @@ export type Outline = OutputOf<"courses.getOutline">;
 export type Assignment = OutputOf<"assignments.getAssignment">;
 export type SubmissionReceipt = OutputOf<"assignments.submitAssignment">;
 export type Deduction = ItemOf<"assignments.listDeductions">;
-export type DatesPreview = OutputOf<"assignments.previewDates">;
 export type Activity = OutputOf<"activities.getActivity">;
 export type WorkState = NonNullable<Activity["mine"]>["state"];
 export type Extension = ItemOf<"activities.listExtensions">;

@@ -23,6 +23,10 @@ export const problemSchema: JsonObject = {
     },
     requestId: { type: "string", description: "The id of the request in the log." },
     retryAfterMs: { type: "integer", description: "When to retry, in milliseconds from now." },
+    gradeChanges: {
+      type: "object",
+      description: "With `grades_would_change`: what would have changed, as in the command's response.",
+    },
   },
   required: ["type", "title", "status", "detail", "code", "problems", "requestId"],
 };

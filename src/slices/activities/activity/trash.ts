@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { manages } from "#slices/courses/api.ts";
+import { gradesOfRemoval } from "../grade-changes/scopes.ts";
 import { hasWork } from "../guards/assistant-limits.ts";
 import { kindOf } from "../kind.ts";
 import { isStaffOfAnyActivity } from "../policy.ts";
@@ -18,6 +19,7 @@ export const deleteActivity = operation({
   input: z.strictObject({ activityId: activityIdField }),
   output: z.object({ activityId: z.string() }),
   policy: isStaffOfAnyActivity,
+  changesGrades: gradesOfRemoval,
   async handle(context) {
     const { tx, now, slices } = context;
     const { row, access } = context.found;
@@ -41,6 +43,7 @@ export const restoreActivity = operation({
   input: z.strictObject({ activityId: activityIdField }),
   output: CourseActivity,
   policy: isStaffOfAnyActivity,
+  changesGrades: gradesOfRemoval,
   async handle(context) {
     const { tx, slices } = context;
     const { row } = context.found;

@@ -14,6 +14,7 @@ import {
   saveAssignTo,
   versionField,
 } from "#slices/courses/api.ts";
+import { gradesOfSettings } from "../grade-changes/scopes.ts";
 import type { ActivityChanges, ActivityCommand } from "../kind.ts";
 import { canBeDraft, isPlaceable, kindOf } from "../kind.ts";
 import { anyActivityRows, isStaffOfActivity } from "../policy.ts";
@@ -120,6 +121,7 @@ export const updateActivity = operation({
   output: CourseActivity,
   policy: isStaffOfActivity,
   refusals,
+  changesGrades: gradesOfSettings,
   async handle(context) {
     const { row } = context.found;
     const { activityId, version = row.version, categoryId, countsInTotal, ...changes } = context.input;
@@ -149,6 +151,10 @@ export const changeDates = operation({
   output: z.object({}),
   policy: isCourseStaff,
   refusals,
+  changesGrades: ({ input: { courseId, changes } }) => ({
+    courseId,
+    activityIds: changes.map(({ activityId }) => activityId),
+  }),
   async handle(context) {
     const { input, tx } = context;
     for (const [at, { activityId, version, ...dates }] of input.changes.entries()) {

@@ -19,6 +19,7 @@ import {
 import { namesForStaff } from "#slices/identity/api.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { extensionParts } from "../activity/shown-activities.ts";
+import { gradesOfExtension, gradesOfFoundExtension } from "../grade-changes/scopes.ts";
 import { activityKind, kindOf } from "../kind.ts";
 import { activityIdField, ExtensionPart } from "../schema.ts";
 import { assignedDates, minutesMax } from "../standing/dates.ts";
@@ -174,6 +175,7 @@ export const setExtension = operation({
     warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
   }),
   policy: isCourseStaff,
+  changesGrades: ({ input, ...school }) => gradesOfExtension(school, { ...input, ownerId: input.studentId }),
   async handle(context) {
     const { input, tx, slices } = context;
     const { courseId, activityId } = input;
@@ -207,6 +209,7 @@ export const removeExtension = operation({
   input: z.strictObject({ extensionId: idField("the extension") }),
   output: z.object({}),
   policy: extensionRowsFor("extension", "extensionId").teaches(),
+  changesGrades: gradesOfFoundExtension,
   async handle(context) {
     const { row } = context.found;
     const [activity] = await activitiesByIds(context.tx, [row.scope_id]);

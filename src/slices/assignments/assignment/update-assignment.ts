@@ -3,7 +3,7 @@ import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
-import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
+import { categoryIdField, gradesOfSettings, saveCategory } from "#slices/activities/api.ts";
 import { AssignTo, changedBy, courseTimeZone, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import {
   assignmentAssigned,
@@ -56,6 +56,7 @@ export const updateAssignment = operation({
     rubric_sum: "failed_precondition",
     names_hidden: "failed_precondition",
   },
+  changesGrades: gradesOfSettings,
   async handle(context) {
     const { found, tx, now } = context;
     const { assignmentId: _, version, rubric, categoryId, ...changes } = context.input;

@@ -4,7 +4,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
-import { requireOwner, saveExtension } from "#slices/activities/api.ts";
+import { gradesOfExtension, requireOwner, saveExtension } from "#slices/activities/api.ts";
 import { idField } from "#slices/courses/api.ts";
 import { dueAtField, untilAtField } from "../assignment/settings-schema.ts";
 import { extensionGranted } from "../events.ts";
@@ -44,6 +44,8 @@ export const grantExtension = operation({
   output: Extension,
   policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict" },
+  changesGrades: ({ input, found: { courseId }, ...school }) =>
+    gradesOfExtension(school, { courseId, activityId: input.assignmentId, ownerId: input.studentId }),
   async handle(context) {
     const {
       input,

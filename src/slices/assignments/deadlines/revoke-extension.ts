@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
-import { dropExtension } from "#slices/activities/api.ts";
+import { dropExtension, gradesOfFoundExtension } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { extensionRevoked } from "../events.ts";
 import { extensionRows, isStaffOfExtension } from "../policy.ts";
@@ -16,6 +16,7 @@ export const revokeExtension = operation({
   output: z.object({ extensionId: z.string() }).meta({ id: "RevokedExtension" }),
   policy: isStaffOfExtension,
   refusals: { stale_version: "conflict" },
+  changesGrades: gradesOfFoundExtension,
   async handle(context) {
     const { extensionId, version } = context.input;
     await extensionRows.requireVersion(context.tx, context.found.row, version);

@@ -3,6 +3,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { latePercentAt, requireSeen } from "../deadlines/late-now.ts";
 import { submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
@@ -53,6 +54,8 @@ export const submitDraft = operation({
     unsupported_type: "unsupported_type",
     upload_expired: "failed_precondition",
   },
+  announcesGrades: ({ found, actor, ...school }) =>
+    gradesSharingLateDays(school, found.row, personOf(actor).personId),
   prepare: async ({ services }) => ({ sign: signerOf(services) }),
   async handle({ input, found, actor, tx, now, newId, random, emit, blobs, facts, slices }) {
     const { personId } = personOf(actor);

@@ -1,4 +1,5 @@
 import { Refusal } from "#kernel/declare/errors.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy, manages } from "#slices/courses/api.ts";
 import { gradesSubmission } from "../policy.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
@@ -23,6 +24,8 @@ export const agreeGrade = operation({
   output: SubmittedWork,
   policy: gradesSubmission,
   refusals: { ...gradeRefusals, grades_missing: "failed_precondition", single_grader: "failed_precondition" },
+  announcesGrades: ({ found: { row }, ...school }) =>
+    gradesSharingLateDays(school, { ...row, id: row.assignment_id }, row.student_id),
   async handle({ input, found: { row, access }, actor, tx, now, newId, emit }) {
     const toGrade = await workToGrade(tx, row, input);
     const { work, assignment } = toGrade;

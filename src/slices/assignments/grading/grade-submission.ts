@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { submissionProvisionallyGraded } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
@@ -37,6 +38,8 @@ export const gradeSubmission = operation({
     already_agreed: "failed_precondition",
     first_grade_missing: "failed_precondition",
   },
+  announcesGrades: ({ found: { row }, ...school }) =>
+    gradesSharingLateDays(school, { ...row, id: row.assignment_id }, row.student_id),
   async handle({ input, found: { row }, actor, tx, now, newId, emit }) {
     const toGrade = await workToGrade(tx, row, input);
     const { work, assignment, workflow } = toGrade;

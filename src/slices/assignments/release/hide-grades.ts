@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
 import { reasonField, undoMs } from "../grading/grading-schema.ts";
 import { managesAssignment } from "../policy.ts";
@@ -38,6 +39,7 @@ export const hideGrades = operation({
     .meta({ id: "HiddenGrades" }),
   policy: managesAssignment,
   refusals: { reason_required: "failed_precondition", release_running: "conflict" },
+  announcesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId, releaseId, submissionIds, reason } = input;
     if ((releaseId === undefined) === (submissionIds === undefined))

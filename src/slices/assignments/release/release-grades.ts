@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -42,6 +43,7 @@ export const releaseGrades = operation({
     .meta({ id: "ReleasedGrades" }),
   policy: managesAssignment,
   refusals: { not_graded: "failed_precondition" },
+  announcesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId } = input;
     const chosen = input.submissionIds === undefined ? null : [...new Set(input.submissionIds)];

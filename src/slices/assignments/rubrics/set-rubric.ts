@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { gradesOfActivity } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { CriterionInput, criteriaMax, Rubric } from "../grading/grading-schema.ts";
@@ -45,6 +46,7 @@ export const setRubric = operation({
     rubric_sum: "failed_precondition",
     points_below_grade: "failed_precondition",
   },
+  changesGrades: gradesOfActivity,
   async handle(context) {
     return rubricOf(context.tx, await saveRubric(context, context.found.row, context.input));
   },

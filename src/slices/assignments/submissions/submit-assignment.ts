@@ -4,6 +4,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { requireAccepted } from "../drafts/accepted-files.ts";
 import { audienceOfWork, submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
@@ -27,6 +28,8 @@ export const submitAssignment = operation({
   policy: submitsAssignment,
   audience: ({ found }) => audienceOfWork(found.row),
   refusals: { ...fileRefusals, ...submitRefusals, no_files: "failed_precondition" },
+  announcesGrades: ({ found, actor, ...school }) =>
+    gradesSharingLateDays(school, found.row, personOf(actor).personId),
   async prepare({ found, blob, services }) {
     const file = uploadOf({ blob });
     requireAccepted(file, found.row);

@@ -6,6 +6,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { assignedStudents, changedBy, manages } from "#slices/courses/api.ts";
 import { requireAccepted } from "../drafts/accepted-files.ts";
 import { reasonField } from "../grading/grading-schema.ts";
@@ -50,6 +51,7 @@ export const submitForStudent = operation({
     no_files: "failed_precondition",
     names_hidden: "failed_precondition",
   },
+  announcesGrades: ({ found, input, ...school }) => gradesSharingLateDays(school, found.row, input.studentId),
   async prepare({ found, blob, services }) {
     const file = uploadOf({ blob });
     requireTaken(found.row);

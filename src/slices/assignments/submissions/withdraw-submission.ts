@@ -4,6 +4,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import { columnsOfFile } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { draftFiles, draftOf, draftRow, filesInDraft, touchDraft } from "../drafts/drafts.ts";
 import { submissionWithdrawn } from "../events.ts";
 import { submitsAssignment } from "../policy.ts";
@@ -40,6 +41,8 @@ export const withdrawSubmission = operation({
     withdrawal_closed: "failed_precondition",
     upload_expired: "failed_precondition",
   },
+  announcesGrades: ({ found, actor, ...school }) =>
+    gradesSharingLateDays(school, found.row, personOf(actor).personId),
   async handle({ input, found, actor, tx, now, newId, emit, blobs }) {
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);

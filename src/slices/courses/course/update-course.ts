@@ -20,6 +20,7 @@ import { changedBy, nextVersion, requireVersion } from "../versions.ts";
 import { findCourse } from "./courses.ts";
 import { codeTaken } from "./create-course.ts";
 import { foldKey } from "./keys.ts";
+import { courseTimeZone } from "./look-ups.ts";
 
 /** Changes the given fields. Refuses if someone else has changed the course in the meantime. */
 export const updateCourse = operation({
@@ -39,6 +40,8 @@ export const updateCourse = operation({
   output: Course,
   policy: managesCourse,
   refusals: { stale_version: "conflict", course_code_taken: "conflict" },
+  changesGrades: async ({ input: { courseId, timeZone }, database }) =>
+    timeZone === undefined || timeZone === (await courseTimeZone(database, courseId)) ? null : { courseId },
   async handle(context) {
     const { input, actor, tx } = context;
     const { courseId } = input;

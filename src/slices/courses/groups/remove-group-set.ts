@@ -18,6 +18,7 @@ export const removeGroupSet = operation({
   output: GroupSet,
   policy: isStaffOfAnySet,
   refusals: { group_set_name_taken: "conflict", too_many_group_sets: "failed_precondition" },
+  changesGrades: ({ found: { courseId, row } }) => ({ courseId, groupSetId: row.id }),
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     const isRemoved = row.removed_at !== null;
     if (isRemoved !== input.restore) return groupSetOf(tx, row, { actor, now });

@@ -14,6 +14,7 @@ export const removeGroup = operation({
   input: z.strictObject({ groupId: groupIdField }),
   output: GroupSet,
   policy: isStaffOfGroup,
+  changesGrades: ({ found: { courseId, parent } }) => ({ courseId, groupSetId: parent.id }),
   async handle({ found: { row: group, parent: set }, actor, tx, now, newId, emit }) {
     const members = await tx
       .deleteFrom("group_members")

@@ -29,6 +29,11 @@ export const setGroupOfPerson = operation({
   output: GroupSet,
   policy: isStaffOfSet,
   refusals: { not_a_student: "failed_precondition", group_full: "failed_precondition" },
+  changesGrades: ({ input: { groupSetId, personId }, found: { courseId } }) => ({
+    courseId,
+    groupSetId,
+    studentIds: [personId],
+  }),
   async handle(context) {
     const { input, actor, tx, now } = context;
     const { row: set } = context.found;

@@ -18,6 +18,7 @@ export const deleteSection = operation({
   input: z.strictObject({ sectionId: sectionIdField }),
   output: z.object({}),
   policy: managesCourseOfSection,
+  changesGrades: ({ found: { courseId } }) => ({ courseId }),
   async handle(context) {
     const { id, course_id: courseId } = context.found.row;
     if (await deleteSomeOfSection(context, courseId, id))

@@ -22,6 +22,10 @@ export const setSectionsOfPeople = operation({
   input: z.strictObject({ courseId: courseIdField, people: z.array(Placement).min(1).max(peopleMax) }),
   output: z.object({}),
   policy: managesCourse,
+  changesGrades: ({ input: { courseId, people } }) => ({
+    courseId,
+    studentIds: people.map(({ personId }) => personId),
+  }),
   async handle(context) {
     const { courseId, people } = context.input;
     const wanted = new Map(people.map(({ personId, sectionIds }) => [personId, sectionIds]));

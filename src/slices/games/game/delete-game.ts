@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { allowIf } from "#kernel/declare/policy.ts";
-import { removeActivity } from "#slices/activities/api.ts";
+import { gradesOfRemoval, removeActivity } from "#slices/activities/api.ts";
 import { manages, requireInstructor, teaches } from "#slices/courses/api.ts";
 import { gameDeleted } from "../events.ts";
 import { gameRoom } from "../live/room.ts";
@@ -24,6 +24,7 @@ export const deleteGame = operation({
         ? allowIf(manages(access), "Only instructors of the course can delete a graded game.")
         : allowIf(teaches(access), "Only people who teach the course can do this."),
   ),
+  changesGrades: gradesOfRemoval,
   async handle(context) {
     const {
       found: { row },

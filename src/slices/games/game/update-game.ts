@@ -4,6 +4,7 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import type { ActivityChanges, ActivityCommand, ActivityRow } from "#slices/activities/api.ts";
 import {
   categoryIdField,
+  gradesOfSettings,
   recordAllFacts,
   saveCategory,
   saveChanges,
@@ -32,6 +33,7 @@ export const updateGame = operation({
   output: z.object({ version: z.int() }),
   policy: hostsGame,
   refusals: { stale_version: "conflict" },
+  changesGrades: gradesOfSettings,
   async handle(context) {
     const {
       input,

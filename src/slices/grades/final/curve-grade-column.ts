@@ -20,6 +20,7 @@ export const curveGradeColumn = operation({
   }),
   output: z.object({}),
   policy: managesCourse,
+  changesGrades: ({ input: { courseId, columnId } }) => ({ courseId, activityIds: [columnId] }),
   async handle({ input: { courseId, columnId, curve }, tx, slices, emit }) {
     const { points_max_hundredths: hundredths_max } = requireColumn(
       await loadBook(tx, courseId, slices),

@@ -8,7 +8,7 @@ import { dropAssignTo, requireInstructor } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
-import { attendanceIn } from "../roll-call/column.ts";
+import { attendanceIn, gradesOfAttendance } from "../roll-call/column.ts";
 import { classIdField } from "../schema.ts";
 import { job, type LiveClassesTables, operation } from "../tables.ts";
 import { requireNotLive } from "./classes.ts";
@@ -25,6 +25,7 @@ export const deleteClass = operation({
   output: z.object({}),
   policy: hostsClass,
   refusals: { class_is_live: "failed_precondition" },
+  changesGrades: gradesOfAttendance,
   async handle(context) {
     const { tx, emit, enqueue } = context;
     const { row, courseId } = context.found;

@@ -4,6 +4,7 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import { AssignTo, assignedStudents, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { classUpdated } from "../events.ts";
 import { classRows, hostsClass } from "../policy.ts";
+import { gradesOfAttendance } from "../roll-call/column.ts";
 import { dropAbsences } from "../roll-call/record-absences.ts";
 import {
   classIdField,
@@ -35,6 +36,7 @@ export const updateClass = operation({
   output: LiveClass,
   policy: hostsClass,
   refusals: { stale_version: "conflict" },
+  changesGrades: gradesOfAttendance,
   async handle(context) {
     const { input, tx, now, emit } = context;
     const { row } = context.found;

@@ -3,7 +3,13 @@
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { ActivityRow, FactSource } from "#slices/activities/api.ts";
-import { activityKind, activitySubject, allActivitiesIn, recordFacts } from "#slices/activities/api.ts";
+import {
+  activityKind,
+  activitySubject,
+  allActivitiesIn,
+  gradesIn,
+  recordFacts,
+} from "#slices/activities/api.ts";
 import { classesByIds, selectClasses } from "../class/classes.ts";
 import type { LiveClassesTables } from "../tables.ts";
 import { hasAttended, loadRecords } from "./records.ts";
@@ -17,6 +23,18 @@ export const attendanceSubject = activitySubject(
 /** A course has at most one, which may be in the trash. */
 export async function attendanceIn(database: Database, courseId: string): Promise<ActivityRow | undefined> {
   return (await allActivitiesIn(database, [courseId])).find(({ kind }) => kind === attendanceSubject.kind);
+}
+
+/** For commands that change which classes count, or how. */
+export async function gradesOfAttendance({
+  database,
+  found,
+}: {
+  readonly database: Database;
+  readonly found: { readonly courseId: string };
+}) {
+  const column = await attendanceIn(database, found.courseId);
+  return column === undefined ? null : gradesIn(column);
 }
 
 /** How many absences of each student count as if they had attended. */

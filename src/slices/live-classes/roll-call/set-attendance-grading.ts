@@ -10,7 +10,7 @@ import {
 } from "#slices/activities/api.ts";
 import { courseIdField, managesCourse } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
-import { attendanceIn, attendanceSubject } from "./column.ts";
+import { attendanceIn, attendanceSubject, gradesOfAttendance } from "./column.ts";
 
 /** The column keeps its id, and so its category and overrides, if it's turned off and on again. */
 export const setAttendanceGrading = operation({
@@ -32,6 +32,10 @@ export const setAttendanceGrading = operation({
   }),
   output: z.object({}),
   policy: managesCourse,
+  changesGrades: async (question) => {
+    const scope = await gradesOfAttendance(question);
+    return scope && { ...scope, withTotals: question.input.categoryId !== undefined };
+  },
   async handle(context) {
     const {
       input: { courseId, title, points, categoryId, freeAbsences: free_absences },

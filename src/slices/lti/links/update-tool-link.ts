@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { moveToTrash, setDeleted, withActivities } from "#slices/activities/api.ts";
+import { gradesOfActivity, moveToTrash, setDeleted, withActivities } from "#slices/activities/api.ts";
 import { courseRow, idField, onlyStaff, versionField } from "#slices/courses/api.ts";
 import { titleLengthMax } from "../schema.ts";
 import type { LtiTables } from "../tables.ts";
@@ -26,6 +26,7 @@ export const updateToolLink = operation({
     onlyStaff,
   ),
   refusals: { stale_version: "conflict", tool_removed: "failed_precondition" },
+  changesGrades: gradesOfActivity,
   async handle(context) {
     const { input, tx } = context;
     const row = present(

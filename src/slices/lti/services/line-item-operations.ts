@@ -74,6 +74,8 @@ export const saveLineItem = operation({
   output: LineItem,
   policy: systemOnly,
   refusals: { ...changeRefusals, ...courseFullRefusals },
+  announcesGrades: ({ input: { courseId, lineItemId } }) =>
+    lineItemId === null ? null : { courseId, activityIds: [lineItemId] },
   async handle(context) {
     const { input, tx, now } = context;
     const { courseId, toolId, lineItemId, item } = input;

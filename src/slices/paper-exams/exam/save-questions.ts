@@ -10,6 +10,7 @@ import { lanes } from "#kernel/declare/job.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
+import { gradesOfActivity } from "#slices/activities/api.ts";
 import {
   fromHundredths,
   hasTwoDecimals,
@@ -205,6 +206,7 @@ export const saveQuestions = operation({
   output: z.object({ version: z.int() }),
   policy: isStaffOfExam,
   refusals: { stale_version: "conflict" },
+  changesGrades: gradesOfActivity,
   async handle(context) {
     const {
       input,

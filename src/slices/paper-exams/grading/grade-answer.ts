@@ -2,9 +2,11 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { denyForbidden, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { gradesIn } from "#slices/activities/api.ts";
 import {
   acceptsField,
   answeredRequest,
@@ -76,6 +78,12 @@ export const gradeAnswer = operation({
     paper_not_ready: "failed_precondition",
     grade_unchanged: "failed_precondition",
     regrade_request_answered: "conflict",
+  },
+  announcesGrades: async ({ database, found: { row, parent } }) => {
+    const paper = await paperById(tablesOf(database), row.paper_id);
+    return paper?.student_id && paper.returned_at !== null
+      ? { ...gradesIn(parent), studentIds: [paper.student_id] }
+      : null;
   },
   async handle(context) {
     const {

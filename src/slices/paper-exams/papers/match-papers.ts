@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { loadClass } from "#slices/activities/api.ts";
+import { gradesIn, loadClass } from "#slices/activities/api.ts";
 import { idField, loadAssigned } from "#slices/courses/api.ts";
 import { nameForStaff, peopleByIds } from "#slices/identity/api.ts";
 import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
@@ -214,6 +214,7 @@ export const unmatchPaper = operation({
   output: z.object({}),
   policy: isStaffOfPaper,
   refusals: notReadyRefusals,
+  changesGrades: ({ found }) => gradesIn(found.parent),
   async handle(context) {
     const { row: paper, parent: exam } = context.found;
     requireBlank(exam);

@@ -12,6 +12,7 @@ export const hideReview = operation({
   input: z.strictObject({ reviewId: reviewIdField, hidden: z.boolean().default(true) }),
   output: z.object({}),
   policy: moderatesReview,
+  changesGrades: ({ found: { courseId, row } }) => ({ courseId, activityIds: [row.round_id] }),
   async handle({ input, found: { row }, tx, now }) {
     await setHidden({ tx, now }, row, input.hidden);
     return {};

@@ -4,6 +4,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import {
   categoryIdField,
+  gradesIn,
   newActivity,
   recordAllFacts,
   saveCategory,
@@ -55,6 +56,10 @@ export const setReviewRound = operation({
   output: Round,
   policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict" },
+  changesGrades: ({ input, found }) => ({
+    ...gradesIn(found.row),
+    withTotals: input.categoryId !== undefined,
+  }),
   async handle(context) {
     const {
       input,

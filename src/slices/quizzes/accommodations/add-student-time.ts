@@ -1,7 +1,13 @@
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { extensionsOf, minutesMax, noExtras, saveExtension } from "#slices/activities/api.ts";
+import {
+  extensionsOf,
+  gradesOfExtension,
+  minutesMax,
+  noExtras,
+  saveExtension,
+} from "#slices/activities/api.ts";
 import { roleOf } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isRunning } from "../attempts/holder.ts";
@@ -28,6 +34,8 @@ export const addStudentTime = operation({
   }),
   output: z.object({}),
   policy: isStaffOfQuiz,
+  changesGrades: ({ input, found: { courseId }, ...school }) =>
+    gradesOfExtension(school, { courseId, activityId: input.quizId, ownerId: input.studentId }),
   async handle(context) {
     const {
       input: { quizId, studentId, minutes },

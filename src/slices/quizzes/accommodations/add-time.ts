@@ -4,7 +4,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { minutesMax, postponeExtensions } from "#slices/activities/api.ts";
+import { gradesOfActivity, minutesMax, postponeExtensions } from "#slices/activities/api.ts";
 import { loadAssigned, postponeClosing } from "#slices/courses/api.ts";
 import { recordAttempts } from "../attempts/facts.ts";
 import { isRunning } from "../attempts/holder.ts";
@@ -34,6 +34,7 @@ export const addTime = operation({
   }),
   output: z.object({ reopened: z.int().meta({ description: "How many attempts will reopen in a moment." }) }),
   policy: isStaffOfQuiz,
+  changesGrades: gradesOfActivity,
   async handle({ input: { quizId, minutes }, found, actor, tx, now, emit, enqueue }) {
     const { row, courseId } = found;
     const assigned = (await loadAssigned(tx, [courseId], [])).all(quizId);

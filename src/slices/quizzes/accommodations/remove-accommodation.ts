@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import type { ActivityCommand, ExtensionRow } from "#slices/activities/api.ts";
-import { dropExtension, extensionRowsFor } from "#slices/activities/api.ts";
+import { dropExtension, extensionRowsFor, gradesOfFoundExtension } from "#slices/activities/api.ts";
 import { idField } from "#slices/courses/api.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { quizSubject } from "../subjects.ts";
@@ -17,6 +17,7 @@ export const removeAccommodation = operation({
   policy: extensionRowsFor("accommodation", "accommodationId").teaches(
     (activity) => activity === undefined || activity.kind === quizSubject.kind,
   ),
+  changesGrades: gradesOfFoundExtension,
   async handle(context) {
     await dropAccommodation(context, context.found.row);
     return {};

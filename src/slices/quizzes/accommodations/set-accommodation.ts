@@ -4,7 +4,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
-import { saveExtension, selectExtensions } from "#slices/activities/api.ts";
+import { gradesOfExtension, saveExtension, selectExtensions } from "#slices/activities/api.ts";
 import { toHundredths } from "#slices/assignments/api.ts";
 import { courseIdField, isCourseStaff, roleOf } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
@@ -30,6 +30,8 @@ export const setAccommodation = operation({
     warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
   }),
   policy: isCourseStaff,
+  changesGrades: ({ input, found: { courseId }, ...school }) =>
+    gradesOfExtension(school, { courseId, activityId: input.quizId, ownerId: input.studentId }),
   handle: (context) => accommodate(context, context.input),
 });
 

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { Step } from "#kernel/declare/step.ts";
 import { translatable } from "#shared/languages.ts";
+import { gradesOfRemoval } from "#slices/activities/api.ts";
 import { quizDeleted } from "../events.ts";
 import { isStaffOfQuiz, quizRows } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
@@ -16,6 +17,7 @@ export const deleteQuiz = operation({
   output: z.object({}),
   policy: isStaffOfQuiz,
   refusals: { quiz_has_attempts: "failed_precondition" },
+  changesGrades: gradesOfRemoval,
   async handle(context) {
     const quiz = { quizId: context.input.quizId, courseId: context.found.courseId };
     await removeQuiz(

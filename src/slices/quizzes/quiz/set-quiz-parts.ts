@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { translatable } from "#shared/languages.ts";
+import { gradesOfActivity } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { isStaffOfQuiz, quizRows } from "../policy.ts";
 import { quizIdField, SavedQuiz } from "../schema.ts";
@@ -23,6 +24,7 @@ export const setQuizParts = operation({
     quiz_not_ready: "failed_precondition",
     quiz_has_attempts: "failed_precondition",
   },
+  changesGrades: gradesOfActivity,
   async handle({ input: { quizId, version, parts }, found: { row, courseId }, actor, tx, now, slices }) {
     await quizRows.requireVersion(tx, row, version);
     const saved = await quizRows.update({ tx, actor, now }, row, await columnsOfParts(tx, courseId, parts));

@@ -3,7 +3,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { translatable } from "#shared/languages.ts";
 import type { ActivityChanges, ActivityCommand } from "#slices/activities/api.ts";
-import { categoryIdField, recordAllFacts, saveCategory } from "#slices/activities/api.ts";
+import { categoryIdField, gradesOfSettings, recordAllFacts, saveCategory } from "#slices/activities/api.ts";
 import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { datesOfQuiz } from "../accommodations/rules.ts";
 import { quizAssigned, quizPublished, quizUnpublished, quizUpdated } from "../events.ts";
@@ -41,6 +41,7 @@ export const updateQuiz = operation({
     quiz_not_ready: "failed_precondition",
     quiz_has_attempts: "failed_precondition",
   },
+  changesGrades: gradesOfSettings,
   async handle(context) {
     const { quizId: _, version, categoryId, ...changes } = context.input;
     const { row } = context.found;

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { gradesOfRemoval } from "#slices/activities/api.ts";
 import { isStaffOfPackage } from "../policy.ts";
 import { packageIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -13,6 +14,7 @@ export const deleteScormPackage = operation({
   output: z.object({}),
   policy: isStaffOfPackage,
   refusals: { package_has_attempts: "failed_precondition" },
+  changesGrades: gradesOfRemoval,
   async handle(context) {
     await dropPackage(context, context.found.row);
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { categoryIdField, saveCategory } from "#slices/activities/api.ts";
+import { categoryIdField, gradesOfSettings, saveCategory } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { isStaffOfPackage, packageRows } from "../policy.ts";
 import { descriptionLengthMax, packageIdField, pointsMaxField } from "../schema.ts";
@@ -27,6 +27,7 @@ export const updateScormPackage = operation({
   }),
   output: z.object({ version: z.int() }),
   policy: isStaffOfPackage,
+  changesGrades: gradesOfSettings,
   async handle(context) {
     const { input, tx } = context;
     const { row } = context.found;

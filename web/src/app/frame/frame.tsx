@@ -25,6 +25,7 @@ import { type MessageKey, text } from "../../ui/text.ts";
 import { Toasts } from "../../ui/toast.tsx";
 import { ClosedBanner, ClosedSchool } from "./closed-school.tsx";
 import { DemoBanner } from "./demo-banner.tsx";
+import { GradeQuestion } from "./grade-question.tsx";
 import { useKeptFocus } from "./kept-focus.ts";
 import { Loaded } from "./loaded.tsx";
 import { LockedBanner } from "./locked-banner.tsx";
@@ -125,6 +126,7 @@ function FrameOf({ me }: { readonly me: Me }) {
       <BottomMenu />
       <Palette />
       <Toasts />
+      <GradeQuestion />
       <SignInAgain />
     </div>
   );

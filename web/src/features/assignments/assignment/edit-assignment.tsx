@@ -4,7 +4,7 @@ import { useParams, useRouter } from "@tanstack/react-router";
 import { useRef, useState } from "react";
 import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import type { Assignment, Course, DatesPreview } from "../../../client/contract.ts";
+import type { Assignment, Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
 import { AssignToField } from "../../../shared/assign/assign-to.tsx";
@@ -27,7 +27,7 @@ import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { MoreOptions } from "../../../ui/forms/more-options.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { locale, text } from "../../../ui/text.ts";
+import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { NewAttachments, useNewAttachments } from "../attachments/new-attachments.tsx";
@@ -105,7 +105,7 @@ function AssignmentForm({
   const router = useRouter();
   // What the fields began with. New data from the server never changes it.
   const [assignment] = useState(current);
-  const { save, conflict, keepMine, hiding, preview } = useSaveAssignment(courseId, assignment, rubric);
+  const { save, conflict, keepMine, hiding } = useSaveAssignment(courseId, assignment, rubric);
   const draft = `assignment:${assignment?.assignmentId ?? `new:${courseId}`}`;
   const [criteria, setCriteria] = useKeptState<readonly CriterionDraft[]>({
     name: draft,
@@ -265,11 +265,10 @@ function AssignmentForm({
             {hiding !== null && (
               <Notice tone="warm">{text("assignments.hidesDrafts", { count: hiding.count })}</Notice>
             )}
-            {preview !== null && <Moved moved={preview} />}
             {/* Enter presses the first button, so that one never publishes or unpublishes. */}
             <div className="row">
               {wasPublished
-                ? submitButton(text(preview === null ? "save" : "assignments.previewGo"), true, isPending)
+                ? submitButton(text("save"), true, isPending)
                 : submitButton(text("assignments.saveDraft"), false, isPending)}
               {!wasPublished && submitButton(text("assignments.publish"), true, isPending)}
               {wasPublished &&
@@ -283,28 +282,6 @@ function AssignmentForm({
         </>
       )}
     </Form>
-  );
-}
-
-/** Students whose work becomes late or on time with the new dates. */
-function Moved({ moved }: { readonly moved: DatesPreview }) {
-  const lineOf = (
-    key: "assignments.previewLate" | "assignments.previewOnTime",
-    part: DatesPreview["becomeLate"],
-  ) =>
-    part.count > 0 && (
-      <p>
-        {text(key, {
-          count: part.count,
-          names: new Intl.ListFormat(locale).format(part.people.map(({ name }) => name)),
-        })}
-      </p>
-    );
-  return (
-    <Notice tone="warm" title={text("assignments.previewTitle")}>
-      {lineOf("assignments.previewLate", moved.becomeLate)}
-      {lineOf("assignments.previewOnTime", moved.becomeOnTime)}
-    </Notice>
   );
 }
 

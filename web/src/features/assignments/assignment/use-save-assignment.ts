@@ -4,7 +4,7 @@
  */
 import { useRef, useState } from "react";
 import { CallError, read } from "../../../client/client.ts";
-import type { Assignment, DatesPreview, ReadOutput } from "../../../client/contract.ts";
+import type { Assignment, ReadOutput } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { type CriterionDraft, draftsOf, inputOf } from "../../../shared/grading/rubric-draft.ts";
 import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
@@ -45,28 +45,13 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
   const savedRubric = useRef({ version: rubric?.version ?? 0, criteria: inputOf(startingCriteria(rubric)) });
   const [conflict, setConflict] = useState<Conflict | null>(null);
   const [hiding, setHiding] = useState<{ groupSetId: string | null; count: number } | null>(null);
-  const [preview, setPreview] = useState<(Pick<Settings, "dueAt" | "untilAt"> & DatesPreview) | null>(null);
 
-  /** Shows what the change would do to students. Saving the same a second time confirms it. */
-  async function warns(
-    before: Assignment,
-    { dueAt = null, untilAt = null, groupSetId = null }: Settings,
-  ): Promise<boolean> {
-    const { assignmentId } = before;
-    if (groupSetId !== before.groupSetId && groupSetId !== hiding?.groupSetId) {
-      const count = await countDraftsOf(assignmentId);
-      if (count > 0) {
-        setHiding({ groupSetId, count });
-        return true;
-      }
-    }
-    const isKnown = [before, preview].some((each) => each?.dueAt === dueAt && each.untilAt === untilAt);
-    if (isKnown) return false;
-    const dates = { ...(dueAt === null ? {} : { dueAt }), ...(untilAt === null ? {} : { untilAt }) };
-    const moved = await read("assignments.previewDates", { assignmentId, ...dates });
-    const isAnyoneAffected = moved.becomeLate.count + moved.becomeOnTime.count > 0;
-    if (isAnyoneAffected) setPreview({ ...moved, dueAt, untilAt });
-    return isAnyoneAffected;
+  /** Warns if the change would hide students' drafts. Saving the same a second time confirms it. */
+  async function warns(before: Assignment, { groupSetId = null }: Settings): Promise<boolean> {
+    if (groupSetId === before.groupSetId || groupSetId === hiding?.groupSetId) return false;
+    const count = await countDraftsOf(before.assignmentId);
+    if (count > 0) setHiding({ groupSetId, count });
+    return count > 0;
   }
 
   function changedRubric(drafts: readonly CriterionDraft[]) {
@@ -131,5 +116,5 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
     setConflict(null);
   }
 
-  return { save, conflict, keepMine, hiding, preview };
+  return { save, conflict, keepMine, hiding };
 }

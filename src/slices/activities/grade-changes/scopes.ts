@@ -1,0 +1,107 @@
+/** The usual answers to `changesGrades` and `announcesGrades`: which grades a command can change. */
+
+import { gradebookFacts } from "#contributions/gradebook.ts";
+import type { School } from "#contributions/subject.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import type { GradeScope } from "#kernel/declare/grade-changes.ts";
+import { groupsOfPersonAnywhere, membersOfGroup } from "#slices/courses/api.ts";
+import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
+import { kindOf } from "../kind.ts";
+import type { ActivityRow, ExtensionRow } from "../tables.ts";
+
+type Address = Pick<ActivityRow, "id" | "course_id">;
+
+/** A command whose policy has found this row. */
+interface Finding<Row> {
+  readonly found: { readonly row: Row };
+}
+
+/** Everyone's grades in one activity. */
+export const gradesIn = ({ id, course_id }: Address): GradeScope => ({
+  courseId: course_id,
+  activityIds: [id],
+});
+
+/** For a command whose policy finds the activity. */
+export const gradesOfActivity = ({ found }: Finding<Address>) => gradesIn(found.row);
+
+/** For deleting or restoring it. That also changes the totals of students who have missed it. */
+export function gradesOfRemoval({ found: { row } }: Finding<ActivityRow>): GradeScope {
+  return { ...gradesIn(row), withTotals: row.graded && row.published };
+}
+
+const withoutEffect = new Set(["version", "title", "description", "instructions"]);
+
+interface Settings {
+  readonly categoryId?: string | null | undefined;
+  readonly countsInTotal?: boolean | undefined;
+  readonly isGraded?: boolean | undefined;
+  readonly [other: string]: unknown;
+}
+
+/** For saving its settings. A change of its texts alone compares nothing. */
+export function gradesOfSettings({
+  input,
+  found: { row },
+}: Finding<ActivityRow> & { readonly input: Settings }): GradeScope | null {
+  const isHarmless = ([field, value]: [string, unknown]) => withoutEffect.has(field) || value === row.id;
+  if (Object.entries(input).every(isHarmless)) return null;
+  const { categoryId = row.category_id, countsInTotal = row.in_total, isGraded = row.graded } = input;
+  const withTotals =
+    categoryId !== row.category_id || countsInTotal !== row.in_total || isGraded !== row.graded;
+  return { ...gradesIn(row), withTotals };
+}
+
+/** For giving a student or a group an extension. Without an activity, it's for all timed work. */
+export async function gradesOfExtension(
+  { database, slices }: School,
+  {
+    courseId,
+    activityId,
+    ownerId,
+  }: { courseId: string; activityId: string | null; ownerId: string | undefined },
+): Promise<GradeScope> {
+  const work = (await activitiesIn(database, [courseId])).filter((row) =>
+    activityId === null ? kindOf(slices, row).isTimed : row.id === activityId,
+  );
+  // A group's work also counts for its former members, and some results wait until the last student is done.
+  const concernsOthers = work.some((row) => row.group_set_id !== null || row.grade_release === "after_close");
+  const studentIds = concernsOthers || ownerId === undefined ? undefined : [ownerId];
+  return { courseId, activityIds: work.map(({ id }) => id), studentIds };
+}
+
+/** For removing the extension that the policy has found. */
+export function gradesOfFoundExtension(question: School & Finding<ExtensionRow>): Promise<GradeScope> {
+  const { course_id: courseId, scope_id, owner_id: ownerId } = question.found.row;
+  return gradesOfExtension(question, {
+    courseId,
+    activityId: scope_id === courseId ? null : scope_id,
+    ownerId,
+  });
+}
+
+/** Whether the students of a course have late days. */
+export async function hasLateDays({ database, slices }: School, courseId: string): Promise<boolean> {
+  const rules = await gather(gradebookFacts.of(slices), ({ lateDayRules }) =>
+    lateDayRules(database, [courseId]),
+  );
+  return rules.length > 0;
+}
+
+/**
+ * For submitting, waiving and releasing: the other work that can lose or gain late days. It's that of the student and their group,
+ * or of everyone for null. In a course without late days, it takes one lookup.
+ */
+export async function gradesSharingLateDays(
+  school: School,
+  activity: Address,
+  studentId: string | null,
+): Promise<GradeScope | null> {
+  if (!(await hasLateDays(school, activity.course_id))) return null;
+  const scope = { ...gradesIn(activity), onlyOtherWork: true } as const;
+  if (studentId === null) return scope;
+  const { database } = school;
+  const setId = (await activitiesByIds(database, [activity.id]))[0]?.group_set_id;
+  const groupId = setId && (await groupsOfPersonAnywhere(database, studentId)).get(setId);
+  return { ...scope, studentIds: groupId ? await membersOfGroup(database, groupId) : [studentId] };
+}

@@ -1,0 +1,33 @@
+/** Which grades the gradebook's own commands can change. */
+
+import type { School } from "#contributions/subject.ts";
+import type { GradeScope } from "#kernel/declare/grade-changes.ts";
+import { hasLateDays } from "#slices/activities/api.ts";
+
+interface Asking<Input> extends School {
+  readonly input: Input & { readonly courseId: string };
+}
+
+/** The scheme only changes single grades through late days. */
+export async function gradesOfScheme(
+  question: Asking<{ readonly lateDays?: number | undefined }>,
+): Promise<GradeScope> {
+  const { courseId, lateDays = 0 } = question.input;
+  const changesWork = lateDays > 0 || (await hasLateDays(question, courseId));
+  return { courseId, activityIds: changesWork ? undefined : [], withTotals: true };
+}
+
+/** An excuse or an entered grade gives the work's late days to other work. */
+export function gradesOfCells({
+  input: { courseId, cells },
+}: Asking<{
+  readonly cells: readonly { readonly columnId: string; readonly studentId: string }[];
+}>): GradeScope {
+  return {
+    courseId,
+    activityIds: cells.map(({ columnId }) => columnId),
+    studentIds: cells.map(({ studentId }) => studentId),
+    isGiven: (activityId, studentId) =>
+      cells.some((cell) => cell.columnId === activityId && cell.studentId === studentId),
+  };
+}

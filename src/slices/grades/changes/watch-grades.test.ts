@@ -1,0 +1,155 @@
+/** What staff and students learn when a command changes released grades. */
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
+import type { GradeChanges } from "#kernel/declare/grade-changes.ts";
+import { buildGrade, buildSubmission } from "../../assignments/fixtures.ts";
+import type { Assignment } from "../../assignments/schema.ts";
+import { assignmentsSlice } from "../../assignments/slice.ts";
+import { setting } from "../../assignments/testing.ts";
+import { eachCourse } from "../../courses/testing.ts";
+import { materialsSlice } from "../../materials/slice.ts";
+import { notificationsSlice } from "../../notifications/slice.ts";
+import { observersSlice } from "../../observers/slice.ts";
+import { gradesSlice } from "../slice.ts";
+
+const slices = [observersSlice, materialsSlice, assignmentsSlice, gradesSlice, notificationsSlice];
+
+const linesOf = (changes: GradeChanges | undefined) =>
+  changes?.grades.map(({ title, pointsBefore, pointsAfter }) => `${title}: ${pointsBefore} → ${pointsAfter}`);
+
+eachCourse("changes of released grades", slices, (built) => {
+  const now = () => built().test.clock.now();
+  const inCourse = (input: JsonObject) => ({ courseId: built().course.courseId, ...input });
+  const teach = <Output = { gradeChanges?: GradeChanges }>(name: string, input: JsonObject) =>
+    built().test.must<Output>(built().people.instructor.token, name, input);
+
+  /** What the instructor is asked about, if anything. Otherwise the command has gone ahead. */
+  async function asked(name: string, input: JsonObject, seenGradeChanges = "none") {
+    const answer = await built().test.call(built().people.instructor.token, name, { ...input, seenGradeChanges });
+    if (!("failure" in answer)) return undefined;
+    assert.equal(answer.failure.code, "grades_would_change");
+    return answer.failure.gradeChanges;
+  }
+
+  async function notifications(token = built().people.student.token) {
+    await built().test.kernel.settle();
+    const { items } = await built().test.must<{ items: { kind: string; title: string }[] }>(
+      token,
+      "notifications.listNotifications",
+      { limit: 100 },
+    );
+    return items.flatMap(({ kind, title }) => (kind === "grade_changed" ? title : []));
+  }
+
+  /** The titles in the student's notifications about grades that `change` has changed. */
+  async function toldOf(change: () => Promise<unknown>) {
+    const earlier = await notifications();
+    built().test.clock.advance(1_000);
+    await change();
+    const all = await notifications();
+    return all.slice(0, all.length - earlier.length).sort();
+  }
+
+  async function setScheme(changes: JsonObject) {
+    const { scheme } = await teach<{ scheme: JsonObject }>("grades.getGradebook", inCourse({}));
+    return inCourse({ ...scheme, ...changes });
+  }
+
+  async function release(assignment: Assignment) {
+    await buildGrade(built(), await buildSubmission(built(), assignment), { points: 10 });
+    await teach("assignments.releaseGrades", { assignmentId: assignment.assignmentId });
+  }
+
+  /** Two assignments that are a day overdue, in a course with one late day. */
+  async function overdue(t: TestContext, firstSettings = {}) {
+    await teach("grades.updateGradingScheme", await setScheme({ lateDays: 1 }));
+    const late = { latePolicy: "per_day", latePercent: 10 } as const;
+    const first = await setting(built(), { ...late, title: "First", dueAt: now() + hourMs, ...firstSettings });
+    const second = await setting(built(), { ...late, title: "Second", dueAt: now() + 2 * hourMs });
+    t.after(async () => {
+      for (const { assignmentId: activityId } of [first, second]) await teach("activities.deleteActivity", { activityId });
+    });
+    built().test.clock.advance(3 * hourMs);
+    return [first, second] as const;
+  }
+
+  const extension = ({ assignmentId: activityId }: Assignment, studentId = built().people.student.id) =>
+    inCourse({ activityId, studentId, dueAt: now() + dayMs });
+
+  test("a command is undone until its caller has seen exactly its changes", async (t) => {
+    const [first, second] = await overdue(t);
+    for (const each of [first, second]) await release(each);
+    const input = extension(first);
+    const changes = (await asked("activities.setExtension", input)) ?? assert.fail();
+    assert.deepEqual(linesOf(changes), ["Second: 9 → 10"]);
+    assert.equal(changes.grades[0]?.studentName, built().people.student.name);
+    assert.deepEqual(await toldOf(() => asked("activities.setExtension", input, "another")), []);
+    assert.deepEqual(await toldOf(() => asked("activities.setExtension", input, changes.digest)), ["Second"]);
+    assert.equal(await asked("activities.setExtension", input), undefined, "nothing changes a second time");
+  });
+
+  test("without that field it goes ahead and reports them, and unreleased grades aren't among them", async (t) => {
+    const [first, second] = await overdue(t);
+    await release(first);
+    await buildGrade(built(), await buildSubmission(built(), second), { points: 10 });
+    const { gradeChanges } = await teach("grades.updateGradingScheme", await setScheme({ lateDays: 0 }));
+    assert.deepEqual(linesOf(gradeChanges), ["First: 10 → 9"]);
+  });
+
+  test("a student is told when their late submission takes the late day of other work", async (t) => {
+    const [first, second] = await overdue(t);
+    await release(second);
+    assert.deepEqual(await toldOf(() => buildSubmission(built(), first)), ["Second"]);
+  });
+
+  test("a grade that is entered asks only about other work, and is announced once", async (t) => {
+    const [first, second] = await overdue(t);
+    for (const each of [first, second]) await release(each);
+    const cell = ({ assignmentId: columnId }: Assignment, points: number | null) =>
+      inCourse({ cells: [{ columnId, studentId: built().people.student.id, version: 1, points, excused: points === null }] });
+    assert.deepEqual(linesOf(await asked("grades.setGradeCells", cell(first, null))), [
+      "First: 10 → null",
+      "Second: 9 → 10",
+    ]);
+    assert.deepEqual(await toldOf(() => asked("grades.setGradeCells", cell(second, 5))), ["Second"]);
+    const scale = { assignmentId: first.assignmentId, version: first.version, pointsMax: 40, scalesGrades: true };
+    assert.deepEqual(await toldOf(() => teach("assignments.updateAssignment", scale)), ["First"]);
+  });
+
+  test("rules for totals show the totals that students see, and notify no one", async (t) => {
+    const [first] = await overdue(t);
+    await release(first);
+    const input = await setScheme({ missing: "zero" });
+    const changes = await asked("grades.updateGradingScheme", input);
+    assert.partialDeepStrictEqual(changes, { gradeCount: 0, totals: [{ studentId: built().people.student.id }] });
+    assert.deepEqual(await toldOf(() => teach("grades.updateGradingScheme", input)), []);
+    const hidden = await setScheme({ missing: "ignored", showsTotal: false });
+    assert.equal(await asked("grades.updateGradingScheme", hidden), undefined);
+  });
+
+  test("while names are hidden, the answer is the same for a student who was late and one who wasn't", async (t) => {
+    const [first, second] = await overdue(t, { isAnonymous: true });
+    for (const each of [first, second]) await release(each);
+    const changes = await asked("activities.setExtension", extension(first));
+    assert.partialDeepStrictEqual(changes, { gradeCount: 0, anonymousWork: [{ title: "First" }] });
+    assert.deepEqual(await asked("activities.setExtension", extension(first, built().people.classmate.id)), changes);
+    assert.deepEqual(await toldOf(() => teach("activities.setExtension", extension(first))), ["Second"]);
+    const { token } = await teach<{ token: string }>(
+      "courses.viewAsStudent",
+      inCourse({ personId: built().people.student.id }),
+    );
+    assert.deepEqual(await notifications(token), []);
+  });
+
+  test("an access token that can't read grades only learns how many change", async (t) => {
+    const [first] = await overdue(t);
+    await release(first);
+    const { secret } = await teach<{ secret: string }>("identity.createAccessToken", { name: "Dates", areas: ["activities"] });
+    const { gradeChanges } = await built().test.must<{ gradeChanges: GradeChanges }>(secret, "activities.deleteActivity", {
+      activityId: first.assignmentId,
+    });
+    assert.deepEqual([gradeChanges.gradeCount, gradeChanges.grades], [1, []]);
+  });
+});

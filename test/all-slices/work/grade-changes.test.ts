@@ -1,0 +1,100 @@
+/** No released grade changes unseen, whatever the kind of work and whichever command changes it. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { z } from "zod";
+import type { GradeChanges, OutputOf } from "#app/client-types.ts";
+import { addEveryKind } from "#app/releases/term/add-work.ts";
+import { addCourse } from "#app/releases/term/course.ts";
+import { doEveryKind, doing } from "#app/releases/term/do-work.ts";
+import { day } from "#app/releases/term/term.ts";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { unwrapped } from "#kernel/declare/instant-field.ts";
+import { createRegistry } from "#kernel/run/registry.ts";
+import { ask, termFor } from "./pages.ts";
+
+/** Input fields that grades are calculated from. */
+const rule = /^(dueAt|closesAt|untilAt|points.*|late[A-Z].*|weight|curve|isGraded|assignTo|categoryId|excused|scalesGrades)$/;
+
+/** Commands that have such a field and declare nothing, with the reason why that's right. */
+const excuses: Readonly<Record<string, readonly string[]>> = {
+  
+};
+
+function fieldsOf(schema: z.ZodType): string[] {
+  const bare = unwrapped(schema);
+  if (bare instanceof z.ZodArray) return fieldsOf(bare.element as z.ZodType);
+  if (!(bare instanceof z.ZodObject)) return [];
+  return Object.entries(bare.shape).flatMap(([name, field]) => [name, ...fieldsOf(field)]);
+}
+
+test("a command that takes dates, points or rules declares which grades it can change", () => {
+  const undeclared = createRegistry(slices).operations.filter(
+    ({ name, kind, input, changesGrades, announcesGrades }) =>
+      kind === "command" &&
+      !/\.(create|add)/.test(name) &&
+      (changesGrades ?? announcesGrades) === null &&
+      fieldsOf(input).some((field) => rule.test(field)),
+  );
+  assert.deepEqual(
+    undeclared.map(({ name }) => name).sort(),
+    Object.values(excuses).flat().sort(),
+    "declare `changesGrades`, or say here why it can't change a released grade",
+  );
+});
+
+test("for every kind, a command reports exactly what changes on the student's page, and they're notified", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada"]] });
+  const { courseId, idOf } = course;
+  await addEveryKind(course, 1, { classAt: day(0, 8), dueAt: day(3) });
+  await doEveryKind(course, 1, "ada", 80);
+  await doing(course).grade("Essay 1", { ada: 80 });
+  await doing(course).release("Essay 1");
+
+  async function seen() {
+    const { columns, cells } = await ask(course, "ada", "grades.getStudentGrades");
+    return columns.flatMap(({ columnId, title, pointsMax }) => {
+      const cell = cells.find((each) => each.columnId === columnId);
+      return cell?.points == null ? [] : { columnId, title, grade: `${cell.curvedPoints ?? cell.points}/${pointsMax}` };
+    });
+  }
+  async function notified() {
+    await term.school().finishWork();
+    const { items } = await term.act<OutputOf<"notifications.listNotifications">>("ada", "notifications.listNotifications", { limit: 100 });
+    return items.filter(({ kind }) => kind === "grade_changed");
+  }
+  async function requireReported(name: string, input: JsonObject) {
+    const [before, earlier] = [await seen(), await notified()];
+    const { gradeChanges } = await term.teach<{ gradeChanges?: GradeChanges }>(name, input);
+    const after = new Map((await seen()).map(({ columnId, grade }) => [columnId, grade]));
+    const changed = before.filter(({ columnId, grade }) => after.get(columnId) !== grade);
+    assert.notEqual(changed.length, 0, `${name} changes a grade`);
+    assert.deepEqual(
+      gradeChanges?.grades.map((row) => [row.title, row.pointsAfter === null ? undefined : `${row.pointsAfter}/${row.pointsMaxAfter}`]),
+      changed.map(({ columnId, title }) => [title, after.get(columnId)]),
+      name,
+    );
+    const news = (await notified()).filter((one) => !earlier.some((old) => old.notificationId === one.notificationId));
+    assert.deepEqual(
+      news.map(({ title }) => title),
+      changed.flatMap(({ columnId, title }) => (after.has(columnId) ? title : [])),
+      name,
+    );
+  }
+  async function versionOf(title: string) {
+    return (await term.teach<{ version: number }>("activities.getActivity", { activityId: idOf(title) })).version;
+  }
+
+  const graded = await seen();
+  assert.equal(graded.length, 8);
+  for (const { columnId } of graded)
+    await requireReported("grades.curveGradeColumn", { courseId, columnId, curve: { method: "multiply", amount: 1.5, isCapped: false } });
+  await requireReported("assignments.updateAssignment", { assignmentId: idOf("Essay 1"), version: await versionOf("Essay 1"), pointsMax: 90 });
+  await requireReported("surveys.updateSurvey", { surveyId: idOf("Survey 1"), version: await versionOf("Survey 1"), points: 4 });
+  await requireReported("scorm.updateScormPackage", { packageId: idOf("Lesson 1"), version: await versionOf("Lesson 1"), pointsMax: 7 });
+  await requireReported("games.updateGame", { gameId: idOf("Game 1"), version: await versionOf("Game 1"), isGraded: false });
+  await requireReported("grades.updateGradeColumn", { courseId, columnId: idOf("Oral 1"), pointsMax: 60 });
+  await requireReported("live-classes.setAttendanceGrading", { courseId, title: "Attendance", points: 20 });
+  for (const { columnId: activityId } of await seen()) await requireReported("activities.deleteActivity", { activityId });
+});
