@@ -54,7 +54,7 @@ export {
   studentsOfOwner,
   timeFactorMax,
 } from "./extensions/extensions.ts";
-export { affectedWork, idsWithReleasedGrades } from "./grade-changes/affected-work.ts";
+export { affectedWork, idsWithReleasedGrades, idsWithWork } from "./grade-changes/affected-work.ts";
 export { announceGradeChanges } from "./grade-changes/announce.ts";
 export {
   gradesIn,

@@ -7,13 +7,12 @@ import { present } from "#base/assert.ts";
 import type { Time } from "#base/time.ts";
 import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
 import type { ItemUse } from "#contributions/grades.ts";
-import type { Asking, Subject, SubjectAddress, Viewing } from "#contributions/subject.ts";
+import type { Asking, School, Subject, SubjectAddress, Viewing } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { EventRule } from "#kernel/declare/event.ts";
-import type { WatchedCommand } from "#kernel/declare/grade-changes.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { AssignTo, InCourse } from "#slices/courses/api.ts";
@@ -93,6 +92,9 @@ export interface LateWork {
 /** Returns null for an activity that deducts nothing. It must not reveal a grade that the standing doesn't have. */
 export type LateWorkOf = (activityId: string, studentId: string, standing: Standing) => LateWork | null;
 
+/** A transaction of a command or a job that emits events about grades. */
+export type Announcing = School & Pick<Step<never>, "emit">;
+
 /** Says whose grade an event is about. */
 export interface StudentsGrade {
   readonly courseId: string;
@@ -145,7 +147,7 @@ export interface ActivityKind {
     readonly when: EventRule<StudentsGrade>;
     /** Emits it for grades that a rule has changed. Returns the students for whom it could. */
     announce(
-      command: WatchedCommand,
+      step: Announcing,
       activity: ActivityRow,
       studentIds: ReadonlySet<string>,
     ): Promise<Iterable<string>>;

@@ -11,7 +11,8 @@ import { copyActivity, duplicateActivity } from "./copies/duplicate-activity.ts"
 import { studentsOfOwner } from "./extensions/extensions.ts";
 import { getStudentDates } from "./extensions/get-student-dates.ts";
 import { listExtensions, removeExtension, setExtension } from "./extensions/operations.ts";
-import { gradeChangedNotification } from "./grade-changes/announce.ts";
+import { announceGradesJob } from "./grade-changes/announce.ts";
+import { gradeChangedNotification } from "./grade-changes/notification.ts";
 import { assistantGuard } from "./guards/assistant-limits.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
 import { otherSectionsGuard } from "./guards/other-sections.ts";
@@ -67,7 +68,7 @@ export const activitiesSlice = {
   tables: activitiesTables,
   person: activitiesPerson,
   schedules: [recordFactsAgain],
-  jobs: [dropFactsJob],
+  jobs: [dropFactsJob, announceGradesJob],
   contributes: [
     hiddenActivityGuard,
     assistantGuard,

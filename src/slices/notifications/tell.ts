@@ -124,14 +124,12 @@ export const notifyPeople = job({
 
 /** The kinds that events trigger. */
 function rulesOf(slices: Contributors) {
-  return notification
-    .of(slices)
-    .flatMap(({ kind, when, alsoWhen }) =>
-      [...("events" in when ? [when] : []), ...(alsoWhen?.(slices) ?? [])].map((rule) => ({
-        kind,
-        when: rule,
-      })),
-    );
+  return notification.of(slices).flatMap(({ kind, when, alsoWhen }) =>
+    [...("events" in when ? [when] : []), ...(alsoWhen?.(slices) ?? [])].map((rule) => ({
+      kind,
+      when: rule,
+    })),
+  );
 }
 
 /** Follows events in courses. */

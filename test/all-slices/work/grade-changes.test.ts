@@ -14,11 +14,30 @@ import { createRegistry } from "#kernel/run/registry.ts";
 import { ask, termFor } from "./pages.ts";
 
 /** Input fields that grades are calculated from. */
-const rule = /^(dueAt|closesAt|untilAt|points.*|late[A-Z].*|weight|curve|isGraded|assignTo|categoryId|excused|scalesGrades)$/;
+const rule =
+  /^(dueAt|closesAt|untilAt|points.*|late[A-Z].*|weight|curve|isGraded|assignTo|categoryId|excused|scalesGrades)$/;
 
 /** Commands that have such a field and declare nothing, with the reason why that's right. */
 const excuses: Readonly<Record<string, readonly string[]>> = {
-  
+  "It creates something.": ["courses.postAnnouncement", "forum.startDiscussion", "slides.draftDeck"],
+  "The field isn't about graded work.": [
+    "courses.updateAnnouncement",
+    "forum.editThread",
+    "forum.organizeThread",
+    "forum.updateForumSettings",
+    "slides.updateSlide",
+  ],
+  "It's grading, and the kind's own event tells the student.": [
+    "ai-grading.decideGrade",
+    "quizzes.gradeAnswer",
+  ],
+  "A peer's points are advice.": ["reviews.submitReview"],
+  "A job applies it, after a preview of its own.": ["assignments.applyRubric", "assignments.updateDeduction"],
+  "Grades only follow once scores are applied, or a question is regraded.": [
+    "autograders.setTests",
+    "question-bank.reviewDraft",
+    "question-bank.updateItem",
+  ],
 };
 
 function fieldsOf(schema: z.ZodType): string[] {
@@ -56,12 +75,18 @@ test("for every kind, a command reports exactly what changes on the student's pa
     const { columns, cells } = await ask(course, "ada", "grades.getStudentGrades");
     return columns.flatMap(({ columnId, title, pointsMax }) => {
       const cell = cells.find((each) => each.columnId === columnId);
-      return cell?.points == null ? [] : { columnId, title, grade: `${cell.curvedPoints ?? cell.points}/${pointsMax}` };
+      return cell?.points == null
+        ? []
+        : { columnId, title, grade: `${cell.curvedPoints ?? cell.points}/${pointsMax}` };
     });
   }
   async function notified() {
     await term.school().finishWork();
-    const { items } = await term.act<OutputOf<"notifications.listNotifications">>("ada", "notifications.listNotifications", { limit: 100 });
+    const { items } = await term.act<OutputOf<"notifications.listNotifications">>(
+      "ada",
+      "notifications.listNotifications",
+      { limit: 100 },
+    );
     return items.filter(({ kind }) => kind === "grade_changed");
   }
   async function requireReported(name: string, input: JsonObject) {
@@ -71,11 +96,16 @@ test("for every kind, a command reports exactly what changes on the student's pa
     const changed = before.filter(({ columnId, grade }) => after.get(columnId) !== grade);
     assert.notEqual(changed.length, 0, `${name} changes a grade`);
     assert.deepEqual(
-      gradeChanges?.grades.map((row) => [row.title, row.pointsAfter === null ? undefined : `${row.pointsAfter}/${row.pointsMaxAfter}`]),
+      gradeChanges?.grades.map((row) => [
+        row.title,
+        row.pointsAfter === null ? undefined : `${row.pointsAfter}/${row.pointsMaxAfter}`,
+      ]),
       changed.map(({ columnId, title }) => [title, after.get(columnId)]),
       name,
     );
-    const news = (await notified()).filter((one) => !earlier.some((old) => old.notificationId === one.notificationId));
+    const news = (await notified()).filter(
+      (one) => !earlier.some((old) => old.notificationId === one.notificationId),
+    );
     assert.deepEqual(
       news.map(({ title }) => title),
       changed.flatMap(({ columnId, title }) => (after.has(columnId) ? title : [])),
@@ -83,18 +113,49 @@ test("for every kind, a command reports exactly what changes on the student's pa
     );
   }
   async function versionOf(title: string) {
-    return (await term.teach<{ version: number }>("activities.getActivity", { activityId: idOf(title) })).version;
+    return (await term.teach<{ version: number }>("activities.getActivity", { activityId: idOf(title) }))
+      .version;
   }
 
   const graded = await seen();
   assert.equal(graded.length, 8);
   for (const { columnId } of graded)
-    await requireReported("grades.curveGradeColumn", { courseId, columnId, curve: { method: "multiply", amount: 1.5, isCapped: false } });
-  await requireReported("assignments.updateAssignment", { assignmentId: idOf("Essay 1"), version: await versionOf("Essay 1"), pointsMax: 90 });
-  await requireReported("surveys.updateSurvey", { surveyId: idOf("Survey 1"), version: await versionOf("Survey 1"), points: 4 });
-  await requireReported("scorm.updateScormPackage", { packageId: idOf("Lesson 1"), version: await versionOf("Lesson 1"), pointsMax: 7 });
-  await requireReported("games.updateGame", { gameId: idOf("Game 1"), version: await versionOf("Game 1"), isGraded: false });
+    await requireReported("grades.curveGradeColumn", {
+      courseId,
+      columnId,
+      curve: { method: "multiply", amount: 1.5, isCapped: false },
+    });
+  await requireReported("assignments.updateAssignment", {
+    assignmentId: idOf("Essay 1"),
+    version: await versionOf("Essay 1"),
+    pointsMax: 90,
+  });
+  await requireReported("surveys.updateSurvey", {
+    surveyId: idOf("Survey 1"),
+    version: await versionOf("Survey 1"),
+    points: 4,
+  });
+  await requireReported("scorm.updateScormPackage", {
+    packageId: idOf("Lesson 1"),
+    version: await versionOf("Lesson 1"),
+    pointsMax: 7,
+  });
+  await requireReported("games.updateGame", {
+    gameId: idOf("Game 1"),
+    version: await versionOf("Game 1"),
+    isGraded: false,
+  });
   await requireReported("grades.updateGradeColumn", { courseId, columnId: idOf("Oral 1"), pointsMax: 60 });
   await requireReported("live-classes.setAttendanceGrading", { courseId, title: "Attendance", points: 20 });
-  for (const { columnId: activityId } of await seen()) await requireReported("activities.deleteActivity", { activityId });
+
+  const limits = { name: "Dates", areas: ["activities"] };
+  const { secret } = await term.teach<{ secret: string }>("identity.createAccessToken", limits);
+  const { gradeChanges } = await term
+    .school()
+    .call<{ gradeChanges: GradeChanges }>(secret, "activities.deleteActivity", {
+      activityId: idOf("Quiz 1"),
+    });
+  assert.deepEqual([gradeChanges.gradeCount, gradeChanges.grades], [1, []], "this token can't read grades");
+  for (const { columnId: activityId } of await seen())
+    await requireReported("activities.deleteActivity", { activityId });
 });

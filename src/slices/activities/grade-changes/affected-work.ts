@@ -6,11 +6,12 @@ import { tablesOf } from "#engines/store/port.ts";
 import type { GradeScope } from "#kernel/declare/grade-changes.ts";
 import { allActivitiesIn } from "../activity/rows.ts";
 import { kindsOf } from "../kind.ts";
+import { factsOfAll } from "../standing/facts.ts";
 import type { ActivitiesTables, ActivityRow } from "../tables.ts";
 import { hasLateDays } from "./scopes.ts";
 
-/** The work in a scope, and all that shares late days with it. */
-export async function affectedWork(school: School, scope: GradeScope): Promise<ActivityRow[]> {
+/** The work that a scope names, and `all` that it can affect, which includes what shares late days with that. */
+export async function affectedWork(school: School, scope: GradeScope) {
   const { courseId, activityIds, groupSetId, onlyOtherWork } = scope;
   const kinds = kindsOf(school.slices);
   const takesLateDays = (row: ActivityRow) => kinds.get(row.kind)?.lateWork !== undefined;
@@ -18,8 +19,17 @@ export async function affectedWork(school: School, scope: GradeScope): Promise<A
     (groupSetId ?? row.group_set_id) === row.group_set_id &&
     (activityIds?.some((id) => id === row.id || id === row.parent_id) ?? true);
   const all = await allActivitiesIn(school.database, [courseId]);
-  const isShared = all.filter(isNamed).some(takesLateDays) && (await hasLateDays(school, courseId));
-  return all.filter((row) => (isNamed(row) ? !onlyOtherWork : isShared && takesLateDays(row)));
+  const named = all.filter(isNamed);
+  const isShared = named.some(takesLateDays) && (await hasLateDays(school, courseId));
+  return {
+    named,
+    all: all.filter((row) => (isNamed(row) ? !onlyOtherWork : isShared && takesLateDays(row))),
+  };
+}
+
+/** The students and groups who have done anything in these activities. */
+export async function idsWithWork(school: School, activities: readonly ActivityRow[]): Promise<string[]> {
+  return (await factsOfAll(school, activities)).map((row) => row.owner_id);
 }
 
 /** Those of these activities in which any student's grade is released, or will be when their time is up. */

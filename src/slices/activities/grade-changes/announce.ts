@@ -1,29 +1,33 @@
-/** Tells students, webhooks and other LMSs that grades have changed, once for each grade and for every kind of work. */
+/** Emits one event for each changed grade. Notifications, webhooks and the scores in other LMSs follow those. */
 
+import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
 import { gradeKey } from "#contributions/grades.ts";
-import { notification, type Occasion } from "#contributions/notifications.ts";
-import type { SeenSubject, Subject } from "#contributions/subject.ts";
-import { gather } from "#kernel/contributions/point.ts";
-import { type EventRule, on } from "#kernel/declare/event.ts";
 import type { WatchedCommand } from "#kernel/declare/grade-changes.ts";
+import { jobFor } from "#kernel/declare/job.ts";
 import { activitiesByIds } from "../activity/rows.ts";
 import { activityGradeChanged } from "../events.ts";
-import { activityKind, kindOf, pathsOf, type StudentsGrade } from "../kind.ts";
+import { type Announcing, activityKind, kindOf } from "../kind.ts";
+import type { ActivitiesTables } from "../tables.ts";
+
+const eventsPerCommand = 100;
+const eventsPerJob = 400;
 
 /** A grade that its student saw before, and that is now another. */
-export interface ChangeToAnnounce {
-  readonly activityId: string;
-  readonly studentId: string;
+const Change = z.object({
+  activityId: z.string(),
+  studentId: z.string(),
   /** Whether it would reveal something about anonymous work. Then only the student is told. */
-  readonly isConcealed: boolean;
-}
+  isConcealed: z.boolean(),
+});
+type Change = z.output<typeof Change>;
 
-/** Emits an event for each change, unless the command has done so itself. */
+/** Announces the changes that the command hasn't announced itself. */
 export async function announceGradeChanges(
   command: WatchedCommand,
-  changes: readonly ChangeToAnnounce[],
+  changes: readonly Change[],
 ): Promise<void> {
-  const { database, slices, emit, events, now } = command;
+  const { slices, events, now } = command;
   const announced = new Set(
     activityKind
       .of(slices)
@@ -33,72 +37,32 @@ export async function announceGradeChanges(
       .map(({ activityId, studentId }) => gradeKey(activityId, studentId)),
   );
   const open = changes.filter(({ activityId, studentId }) => !announced.has(gradeKey(activityId, studentId)));
-  const byActivity = Map.groupBy(open, ({ activityId }) => activityId);
+  if (open.length <= eventsPerCommand) return emitChanges(command, open);
+  for (const some of batchesOf(open, eventsPerJob))
+    await command.enqueue(announceGradesJob, { changes: [...some] });
+}
+
+/** A class has too many events for one command. */
+export const announceGradesJob = jobFor<ActivitiesTables>()({
+  name: "activities.announceGrades",
+  title: "Tell students that their grades have changed",
+  inputSchema: z.object({ changes: z.array(Change) }),
+  async run({ input, write, services: { slices } }) {
+    await write(({ tx, emit }) => emitChanges({ database: tx, slices, emit }, input.changes));
+    return {};
+  },
+});
+
+async function emitChanges(step: Announcing, changes: readonly Change[]): Promise<void> {
+  const { database, slices, emit } = step;
+  const byActivity = Map.groupBy(changes, ({ activityId }) => activityId);
   for (const activity of await activitiesByIds(database, [...byActivity.keys()])) {
     const own = byActivity.get(activity.id) ?? [];
-    const named = own.flatMap(({ studentId, isConcealed }) => (isConcealed ? [] : studentId));
-    const done = new Set(
-      await kindOf(slices, activity).changedGrades?.announce(command, activity, new Set(named)),
-    );
+    const named = new Set(own.flatMap(({ studentId, isConcealed }) => (isConcealed ? [] : studentId)));
+    const done = new Set(await kindOf(slices, activity).changedGrades?.announce(step, activity, named));
     const facts = { activityId: activity.id, courseId: activity.course_id };
     for (const { studentId, isConcealed } of own)
       if (!done.has(studentId))
         emit(activityGradeChanged, { ...facts, recipientId: studentId, ...(!isConcealed && { studentId }) });
   }
 }
-
-/** Work of any kind. Each kind decides who sees it, and where. */
-const anyActivity: Subject = {
-  kind: "activity",
-  keepsTitle: true,
-  path: ({ courseId }) => `/courses/${courseId}/grades`,
-  async seenBy(viewing, ids) {
-    const rows = await activitiesByIds(viewing.database, ids);
-    const entries = await gather(activityKind.of(viewing.slices ?? []), async (kind) => {
-      const own = rows.filter((row) => row.kind === kind.about.kind);
-      const seen =
-        own.length === 0
-          ? null
-          : await kind.about.seenBy(
-              viewing,
-              own.map(({ id }) => id),
-            );
-      return own
-        .filter((row) => seen?.has(row.id) && (row.posted || !kind.isOnlyColumn))
-        .map((row): [string, SeenSubject] => [
-          row.id,
-          { title: row.title, as: { kind: row.kind, path: pathsOf(kind, row).path } },
-        ]);
-    });
-    return new Map(entries);
-  },
-};
-
-/** Makes a notification of each event. */
-function toStudent({ events, read }: EventRule<StudentsGrade>): EventRule<Occasion> {
-  return {
-    events,
-    read(event) {
-      const grade = read(event);
-      if (grade === null) return null;
-      const { courseId, activityId: id, studentId: personId } = grade;
-      return { courseId, id, to: { personId }, oncePer: event.position };
-    },
-  };
-}
-
-export const gradeChangedNotification = notification({
-  kind: "grade_changed",
-  about: anyActivity,
-  when: toStudent(on([activityGradeChanged], (facts) => ({ ...facts, studentId: facts.recipientId }))),
-  alsoWhen: (slices) =>
-    activityKind
-      .of(slices)
-      .flatMap(({ changedGrades }) => (changedGrades ? toStudent(changedGrades.when) : [])),
-  mail: "at_once",
-  // Otherwise a grader could move a date, and view the course as each student to see whose anonymous work was late.
-  isPrivate: true,
-  showsWhileLocked: true,
-  line: (title) => `Your grade was changed: ${title}`,
-  because: "you're a student in the course",
-});

@@ -1,12 +1,13 @@
 /** The usual answers to `changesGrades` and `announcesGrades`: which grades a command can change. */
 
 import { gradebookFacts } from "#contributions/gradebook.ts";
-import type { School } from "#contributions/subject.ts";
+import type { Looking, School } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { GradeScope } from "#kernel/declare/grade-changes.ts";
-import { groupsOfPersonAnywhere, membersOfGroup } from "#slices/courses/api.ts";
+import { groupsOfPersonAnywhere, membersOfGroup, studentIdsOf } from "#slices/courses/api.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { kindOf } from "../kind.ts";
+import { loadStandings } from "../standing/load-standings.ts";
 import type { ActivityRow, ExtensionRow } from "../tables.ts";
 
 type Address = Pick<ActivityRow, "id" | "course_id">;
@@ -89,19 +90,31 @@ export async function hasLateDays({ database, slices }: School, courseId: string
 }
 
 /**
- * For submitting, waiving and releasing: the other work that can lose or gain late days. It's that of the student and their group,
- * or of everyone for null. In a course without late days, it takes one lookup.
+ * For submitting, waiving and releasing: the other work that can lose or gain late days. It's that of the student and their group
+ * or, for null, of everyone who was late. In a course without late days, it takes one lookup.
  */
 export async function gradesSharingLateDays(
-  school: School,
-  activity: Address,
+  looking: Looking,
+  { id, course_id }: Address,
   studentId: string | null,
 ): Promise<GradeScope | null> {
-  if (!(await hasLateDays(school, activity.course_id))) return null;
-  const scope = { ...gradesIn(activity), onlyOtherWork: true } as const;
-  if (studentId === null) return scope;
-  const { database } = school;
-  const setId = (await activitiesByIds(database, [activity.id]))[0]?.group_set_id;
+  const [activity] = (await hasLateDays(looking, course_id))
+    ? await activitiesByIds(looking.database, [id])
+    : [];
+  if (activity === undefined) return null;
+  const studentIds = await (studentId === null
+    ? lateStudents(looking, activity)
+    : withGroup(looking, activity, studentId));
+  return { ...gradesIn(activity), studentIds, onlyOtherWork: true };
+}
+
+async function lateStudents(looking: Looking, activity: ActivityRow): Promise<readonly string[]> {
+  const studentIds = [...(await studentIdsOf(looking.database, activity.course_id))];
+  const standings = await loadStandings(looking, [activity], { studentIds, reader: "counter" });
+  return studentIds.filter((id) => standings(activity, id).isLate);
+}
+
+async function withGroup({ database }: School, { group_set_id: setId }: ActivityRow, studentId: string) {
   const groupId = setId && (await groupsOfPersonAnywhere(database, studentId)).get(setId);
-  return { ...scope, studentIds: groupId ? await membersOfGroup(database, groupId) : [studentId] };
+  return groupId ? membersOfGroup(database, groupId) : [studentId];
 }

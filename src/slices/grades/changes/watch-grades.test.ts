@@ -27,7 +27,10 @@ eachCourse("changes of released grades", slices, (built) => {
 
   /** What the instructor is asked about, if anything. Otherwise the command has gone ahead. */
   async function asked(name: string, input: JsonObject, seenGradeChanges = "none") {
-    const answer = await built().test.call(built().people.instructor.token, name, { ...input, seenGradeChanges });
+    const answer = await built().test.call(built().people.instructor.token, name, {
+      ...input,
+      seenGradeChanges,
+    });
     if (!("failure" in answer)) return undefined;
     assert.equal(answer.failure.code, "grades_would_change");
     return answer.failure.gradeChanges;
@@ -66,10 +69,16 @@ eachCourse("changes of released grades", slices, (built) => {
   async function overdue(t: TestContext, firstSettings = {}) {
     await teach("grades.updateGradingScheme", await setScheme({ lateDays: 1 }));
     const late = { latePolicy: "per_day", latePercent: 10 } as const;
-    const first = await setting(built(), { ...late, title: "First", dueAt: now() + hourMs, ...firstSettings });
+    const first = await setting(built(), {
+      ...late,
+      title: "First",
+      dueAt: now() + hourMs,
+      ...firstSettings,
+    });
     const second = await setting(built(), { ...late, title: "Second", dueAt: now() + 2 * hourMs });
     t.after(async () => {
-      for (const { assignmentId: activityId } of [first, second]) await teach("activities.deleteActivity", { activityId });
+      for (const { assignmentId: activityId } of [first, second])
+        await teach("activities.deleteActivity", { activityId });
     });
     built().test.clock.advance(3 * hourMs);
     return [first, second] as const;
@@ -108,13 +117,22 @@ eachCourse("changes of released grades", slices, (built) => {
     const [first, second] = await overdue(t);
     for (const each of [first, second]) await release(each);
     const cell = ({ assignmentId: columnId }: Assignment, points: number | null) =>
-      inCourse({ cells: [{ columnId, studentId: built().people.student.id, version: 1, points, excused: points === null }] });
+      inCourse({
+        cells: [
+          { columnId, studentId: built().people.student.id, version: 1, points, excused: points === null },
+        ],
+      });
     assert.deepEqual(linesOf(await asked("grades.setGradeCells", cell(first, null))), [
       "First: 10 → null",
       "Second: 9 → 10",
     ]);
     assert.deepEqual(await toldOf(() => asked("grades.setGradeCells", cell(second, 5))), ["Second"]);
-    const scale = { assignmentId: first.assignmentId, version: first.version, pointsMax: 40, scalesGrades: true };
+    const scale = {
+      assignmentId: first.assignmentId,
+      version: first.version,
+      pointsMax: 40,
+      scalesGrades: true,
+    };
     assert.deepEqual(await toldOf(() => teach("assignments.updateAssignment", scale)), ["First"]);
   });
 
@@ -123,33 +141,57 @@ eachCourse("changes of released grades", slices, (built) => {
     await release(first);
     const input = await setScheme({ missing: "zero" });
     const changes = await asked("grades.updateGradingScheme", input);
-    assert.partialDeepStrictEqual(changes, { gradeCount: 0, totals: [{ studentId: built().people.student.id }] });
+    assert.partialDeepStrictEqual(changes, {
+      gradeCount: 0,
+      totals: [{ studentId: built().people.student.id }],
+    });
     assert.deepEqual(await toldOf(() => teach("grades.updateGradingScheme", input)), []);
     const hidden = await setScheme({ missing: "ignored", showsTotal: false });
     assert.equal(await asked("grades.updateGradingScheme", hidden), undefined);
   });
 
-  test("while names are hidden, the answer is the same for a student who was late and one who wasn't", async (t) => {
+  test("a job announces the changes that are too many for one command", async () => {
+    const { student, classmate } = built().people;
+    const columnIds: string[] = [];
+    for (let number = 0; number < 51; number++) {
+      const input = inCourse({ title: `Lab ${number}`, pointsMax: 10 });
+      columnIds.push((await teach<{ columnId: string }>("grades.addGradeColumn", input)).columnId);
+    }
+    const enter = (version: number, points: number) =>
+      teach(
+        "grades.setGradeCells",
+        inCourse({
+          cells: columnIds.flatMap((columnId) =>
+            [student, classmate].map(({ id }) => ({
+              columnId,
+              studentId: id,
+              version,
+              points,
+              excused: false,
+            })),
+          ),
+        }),
+      );
+    assert.deepEqual(await toldOf(() => enter(1, 5)), [], "a first grade is no change");
+    assert.equal((await toldOf(() => enter(2, 6))).length, 51);
+  });
+
+  test("while names are hidden, the answer is the same whether or not the student's grade changes", async (t) => {
     const [first, second] = await overdue(t, { isAnonymous: true });
+    // Names stay hidden while someone's work waits for a grade.
+    await buildSubmission(built(), first, { as: "classmate" });
     for (const each of [first, second]) await release(each);
     const changes = await asked("activities.setExtension", extension(first));
     assert.partialDeepStrictEqual(changes, { gradeCount: 0, anonymousWork: [{ title: "First" }] });
-    assert.deepEqual(await asked("activities.setExtension", extension(first, built().people.classmate.id)), changes);
+    assert.deepEqual(
+      await asked("activities.setExtension", extension(first, built().people.classmate.id)),
+      changes,
+    );
     assert.deepEqual(await toldOf(() => teach("activities.setExtension", extension(first))), ["Second"]);
     const { token } = await teach<{ token: string }>(
       "courses.viewAsStudent",
       inCourse({ personId: built().people.student.id }),
     );
     assert.deepEqual(await notifications(token), []);
-  });
-
-  test("an access token that can't read grades only learns how many change", async (t) => {
-    const [first] = await overdue(t);
-    await release(first);
-    const { secret } = await teach<{ secret: string }>("identity.createAccessToken", { name: "Dates", areas: ["activities"] });
-    const { gradeChanges } = await built().test.must<{ gradeChanges: GradeChanges }>(secret, "activities.deleteActivity", {
-      activityId: first.assignmentId,
-    });
-    assert.deepEqual([gradeChanges.gradeCount, gradeChanges.grades], [1, []]);
   });
 });

@@ -5,10 +5,12 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { type GradeScope, gradeWatchers, type WatchedCommand } from "#kernel/declare/grade-changes.ts";
 import {
+  type ActivityRow,
   activitiesIn,
   affectedWork,
   announceGradeChanges,
   idsWithReleasedGrades,
+  idsWithWork,
 } from "#slices/activities/api.ts";
 import { rolesIn, studentIdsOf } from "#slices/courses/api.ts";
 import type { GradesTables } from "../tables.ts";
@@ -17,9 +19,12 @@ import { changedGrades, changedTotals, loadSeen } from "./seen-grades.ts";
 
 export const gradeWatcher = gradeWatchers(async (command, scope) => {
   const { courseId } = scope;
-  const { columnIds, withTotals, anonymousWork } = await whatToCompare(command, scope);
+  const { named, all } = await affectedWork(command, scope);
+  const { columnIds, withTotals, anonymousWork } = await whatToCompare(command, scope, all);
   if (columnIds.size === 0 && !withTotals) return async () => null;
-  const question = { courseId, columnIds, withTotals, studentIds: await studentsIn(command.database, scope) };
+  const studentIds = await studentsIn(command, scope, named);
+  if (studentIds === null) return async () => null;
+  const question = { courseId, columnIds, withTotals, studentIds };
   const before = await loadSeen(command, question);
 
   return async () => {
@@ -40,21 +45,17 @@ export const gradeWatcher = gradeWatchers(async (command, scope) => {
 });
 
 /** Only work in which students can have seen a grade is calculated, so before a release, nothing is. */
-async function whatToCompare(command: WatchedCommand, scope: GradeScope) {
+async function whatToCompare(command: WatchedCommand, scope: GradeScope, work: readonly ActivityRow[]) {
   const { database } = command;
-  const affected = (await affectedWork(command, scope)).filter(
-    (row) => row.graded && row.deleted_at === null,
-  );
+  const affected = work.filter((row) => row.graded && row.deleted_at === null);
   const candidates = scope.withTotals ? await activitiesIn(database, [scope.courseId]) : affected;
   const ids = candidates.map(({ id }) => id);
   const released = new Set(await idsWithReleasedGrades(database, ids));
+  const unreleased = ids.filter((id) => !released.has(id));
+  const entered = await enteredGrades(database, scope, unreleased).select("column_id").execute();
   const graded = new Set([
     ...released,
-    ...(await idsWithEnteredGrades(
-      database,
-      scope,
-      ids.filter((id) => !released.has(id)),
-    )),
+    ...entered.map((row) => row.column_id),
     // Their stored facts may be out of date.
     ...candidates.flatMap((row) => (row.facts_cursor === null ? [] : row.id)),
   ]);
@@ -69,22 +70,38 @@ async function whatToCompare(command: WatchedCommand, scope: GradeScope) {
   };
 }
 
-async function idsWithEnteredGrades(database: Database, { courseId }: GradeScope, ids: readonly string[]) {
-  if (ids.length === 0) return [];
-  const rows = await tablesOf<GradesTables>(database)
+function enteredGrades(database: Database, { courseId }: GradeScope, columnIds: readonly string[]) {
+  return tablesOf<GradesTables>(database)
     .selectFrom("grade_cells")
-    .select("column_id")
     .distinct()
     .where("course_id", "=", courseId)
-    .where("column_id", "in", ids)
-    .where("hundredths", "is not", null)
-    .execute();
-  return rows.map((row) => row.column_id);
+    .where("column_id", "in", ["", ...columnIds])
+    .where("hundredths", "is not", null);
 }
 
-/** Students who have left see no grades. */
-async function studentsIn(database: Database, { courseId, studentIds }: GradeScope): Promise<string[]> {
-  if (studentIds === undefined) return [...(await studentIdsOf(database, courseId))].sort();
-  const roles = await rolesIn(database, courseId, studentIds);
-  return [...new Set(studentIds)].filter((id) => roles.get(id) === "student").sort();
+/**
+ * Students who have left see no grades, and a change to some work can't affect those who have nothing in it. Null if no one has.
+ */
+async function studentsIn(
+  command: WatchedCommand,
+  scope: GradeScope,
+  named: readonly ActivityRow[],
+): Promise<string[] | null> {
+  const { database } = command;
+  const { courseId, studentIds, activityIds, withTotals } = scope;
+  if (studentIds !== undefined) {
+    const roles = await rolesIn(database, courseId, studentIds);
+    return [...new Set(studentIds)].filter((id) => roles.get(id) === "student").sort();
+  }
+  const enrolled = [...(await studentIdsOf(database, courseId))].sort();
+  if (activityIds === undefined || withTotals) return enrolled;
+  const entered = await enteredGrades(
+    database,
+    scope,
+    named.map(({ id }) => id),
+  )
+    .select("student_id")
+    .execute();
+  const involved = new Set([...(await idsWithWork(command, named)), ...entered.map((row) => row.student_id)]);
+  return involved.size === 0 ? null : enrolled.filter((id) => involved.has(id));
 }

@@ -27,7 +27,7 @@ import type { ValuesOf } from "../../../ui/forms/form-for.ts";
 import { MoreOptions } from "../../../ui/forms/more-options.tsx";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
-import { text } from "../../../ui/text.ts";
+import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { NewAttachments, useNewAttachments } from "../attachments/new-attachments.tsx";
