@@ -8,7 +8,7 @@ import type { Room } from "#kernel/declare/room.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { slices } from "./slices.ts";
 
-export type { GradeChanges } from "#kernel/declare/grade-changes.ts";
+export type { GradeChanges } from "#kernel/contributions/grade-changes.ts";
 export type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 export type { RoomMessage, RoomRequest } from "#kernel/rooms/protocol.ts";
 

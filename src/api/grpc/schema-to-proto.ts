@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import { assert, present } from "#base/assert.ts";
-import { gradeChangesOutput } from "#kernel/declare/grade-changes.ts";
+import { gradeChangesOutput } from "#kernel/contributions/grade-changes.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation, Registry } from "#kernel/run/registry.ts";
 import {

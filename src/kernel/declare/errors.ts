@@ -5,7 +5,7 @@
 import { BlobError } from "#engines/blobs/port.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
 import { Unavailable } from "#engines/errors.ts";
-import type { GradeChanges } from "./grade-changes.ts";
+import type { GradeChanges } from "../contributions/grade-changes.ts";
 
 export { Unavailable } from "#engines/errors.ts";
 

@@ -1,8 +1,8 @@
 /** Schemas for the kernel's own JSON. */
 import { z } from "zod";
 import type { JsonValue } from "#base/json.ts";
+import { GradeChanges } from "../contributions/grade-changes.ts";
 import { type Failure, failureTable } from "./errors.ts";
-import { GradeChanges } from "./grade-changes.ts";
 
 /** For a value whose form another schema decides, such as a job's input. */
 export const anyJson = z.custom<JsonValue>();

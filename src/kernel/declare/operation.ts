@@ -12,11 +12,11 @@ import type { ModelFiles } from "#engines/model-files/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import type { Audience, AudienceOf } from "../access/posting.ts";
 import type { UnderView } from "../access/view.ts";
+import type { GradeScopeOf } from "../contributions/grade-changes.ts";
 import type { UploadedBlob } from "../files/held-blobs.ts";
 import type { Actor } from "./actor.ts";
 import type { ClusterStatus } from "./cluster-status.ts";
 import type { RefusalKind } from "./errors.ts";
-import type { GradeScopeOf } from "./grade-changes.ts";
 import type { Policy } from "./policy.ts";
 import type { Services } from "./services.ts";
 import type { Slice } from "./slice.ts";
@@ -230,7 +230,7 @@ export interface CommandSpec<
   readonly leavesWorkAlone?: true;
   /**
    * For a change of dates, points, rules or tests: the released grades that it can alter. Students are notified, the output
-   * reports them, and the caller can ask to see them first. See `grade-changes.ts`.
+   * reports them, and the caller can ask to see them first. See `contributions/grade-changes.ts`.
    */
   readonly changesGrades?: GradeScopeOf<NoInfer<z.output<Input>>, NoInfer<Found>>;
   /** The same for submitting and grading: students are notified, but the caller isn't asked or told. */

@@ -7,7 +7,7 @@ import { z } from "zod";
 import { assert } from "#base/assert.ts";
 import { gradesWouldChange } from "#shared/final-refusal.ts";
 import { createKindFiller } from "../contributions/declared-kinds.ts";
-import { gradeChangesInput, gradeChangesOutput } from "../declare/grade-changes.ts";
+import { gradeChangesInput, gradeChangesOutput } from "../contributions/grade-changes.ts";
 import type { Operation } from "../declare/operation.ts";
 import { systemOnly } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";

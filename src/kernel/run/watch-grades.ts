@@ -1,9 +1,9 @@
-/** Compares the grades that students see before and after a command. See `declare/grade-changes.ts`. */
+/** Compares the grades that students see before and after a command. See `contributions/grade-changes.ts`. */
 
 import type { JsonObject } from "#base/json.ts";
 import { gradesWouldChange } from "#shared/final-refusal.ts";
+import { type GradeChanges, gradeWatchers, type WatchedCommand } from "../contributions/grade-changes.ts";
 import { Refusal } from "../declare/errors.ts";
-import { type GradeChanges, gradeWatchers, type WatchedCommand } from "../declare/grade-changes.ts";
 import type { Operation } from "../declare/operation.ts";
 
 /** The input without what the registry has added. Handlers often save all fields that they don't name. */

@@ -3,7 +3,7 @@
 import type { School } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { GradeScope } from "#kernel/declare/grade-changes.ts";
+import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { allActivitiesIn } from "../activity/rows.ts";
 import { kindsOf } from "../kind.ts";
 import { factsOfAll } from "../standing/facts.ts";

@@ -3,14 +3,14 @@
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import { gradeKey } from "#contributions/grades.ts";
-import type { WatchedCommand } from "#kernel/declare/grade-changes.ts";
+import type { WatchedCommand } from "#kernel/contributions/grade-changes.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { activitiesByIds } from "../activity/rows.ts";
 import { activityGradeChanged } from "../events.ts";
 import { type Announcing, activityKind, kindOf } from "../kind.ts";
 import type { ActivitiesTables } from "../tables.ts";
 
-const eventsPerCommand = 100;
+const eventsPerCommand = 50;
 const eventsPerJob = 400;
 
 /** A grade that its student saw before, and that is now another. */

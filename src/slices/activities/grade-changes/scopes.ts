@@ -2,8 +2,8 @@
 
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { Looking, School } from "#contributions/subject.ts";
+import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import type { GradeScope } from "#kernel/declare/grade-changes.ts";
 import { groupsOfPersonAnywhere, membersOfGroup, studentIdsOf } from "#slices/courses/api.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { kindOf } from "../kind.ts";

@@ -7,8 +7,8 @@ import type {
   GradeComparison,
   GradeScope,
   WatchedCommand,
-} from "#kernel/declare/grade-changes.ts";
-import { changesListedMax } from "#kernel/declare/grade-changes.ts";
+} from "#kernel/contributions/grade-changes.ts";
+import { changesListedMax } from "#kernel/contributions/grade-changes.ts";
 import { loadCourseAccess, visibleStudents } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { getGradebook } from "../get-gradebook.ts";

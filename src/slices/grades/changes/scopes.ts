@@ -1,7 +1,7 @@
 /** Which grades the gradebook's own commands can change. */
 
 import type { School } from "#contributions/subject.ts";
-import type { GradeScope } from "#kernel/declare/grade-changes.ts";
+import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { hasLateDays } from "#slices/activities/api.ts";
 
 interface Asking<Input> extends School {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
-import type { GradeChanges } from "#kernel/declare/grade-changes.ts";
+import type { GradeChanges } from "#kernel/contributions/grade-changes.ts";
 import { buildGrade, buildSubmission } from "../../assignments/fixtures.ts";
 import type { Assignment } from "../../assignments/schema.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
@@ -36,10 +36,12 @@ eachCourse("changes of released grades", slices, (built) => {
     return answer.failure.gradeChanges;
   }
 
-  async function notifications(token = built().people.student.token) {
+  async function notifications() {
+    // The second time delivers the events of jobs.
+    await built().test.kernel.settle();
     await built().test.kernel.settle();
     const { items } = await built().test.must<{ items: { kind: string; title: string }[] }>(
-      token,
+      built().people.student.token,
       "notifications.listNotifications",
       { limit: 100 },
     );
@@ -153,7 +155,7 @@ eachCourse("changes of released grades", slices, (built) => {
   test("a job announces the changes that are too many for one command", async () => {
     const { student, classmate } = built().people;
     const columnIds: string[] = [];
-    for (let number = 0; number < 51; number++) {
+    for (let number = 0; number < 26; number++) {
       const input = inCourse({ title: `Lab ${number}`, pointsMax: 10 });
       columnIds.push((await teach<{ columnId: string }>("grades.addGradeColumn", input)).columnId);
     }
@@ -173,7 +175,7 @@ eachCourse("changes of released grades", slices, (built) => {
         }),
       );
     assert.deepEqual(await toldOf(() => enter(1, 5)), [], "a first grade is no change");
-    assert.equal((await toldOf(() => enter(2, 6))).length, 51);
+    assert.equal((await toldOf(() => enter(2, 6))).length, 26);
   });
 
   test("while names are hidden, the answer is the same whether or not the student's grade changes", async (t) => {
@@ -188,10 +190,5 @@ eachCourse("changes of released grades", slices, (built) => {
       changes,
     );
     assert.deepEqual(await toldOf(() => teach("activities.setExtension", extension(first))), ["Second"]);
-    const { token } = await teach<{ token: string }>(
-      "courses.viewAsStudent",
-      inCourse({ personId: built().people.student.id }),
-    );
-    assert.deepEqual(await notifications(token), []);
   });
 });

@@ -3,7 +3,7 @@
 import { gradeKey } from "#contributions/grades.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { type GradeScope, gradeWatchers, type WatchedCommand } from "#kernel/declare/grade-changes.ts";
+import { type GradeScope, gradeWatchers, type WatchedCommand } from "#kernel/contributions/grade-changes.ts";
 import {
   type ActivityRow,
   activitiesIn,

@@ -5,9 +5,9 @@
 
 import { z } from "zod";
 import type { GuardedQuestion } from "../access/guards.ts";
-import { contributionPoint } from "../contributions/point.ts";
+import type { Step } from "../declare/step.ts";
 import type { NewEvent } from "../events/event-log.ts";
-import type { Step } from "./step.ts";
+import { contributionPoint } from "./point.ts";
 
 /** The grades that a command can change. Work that shares late days with them is always compared too. */
 export interface GradeScope {
