@@ -282,7 +282,7 @@ test("an instructor sees what is open, curves, overrides and finalizes, and a la
   await question.getByRole("button", { name: say("cancel") }).click();
   await dialog.getByText("Nothing was saved").waitFor();
   await save();
-  await question.getByRole("row").filter({ hasText: "Jonas Weber" }).waitFor();
+  await question.getByRole("row").filter({ hasText: "Mira Osei" }).waitFor();
   await question.getByRole("button", { name: say("gradeChanges.accept") }).click();
   await page
     .getByRole("region", { name: say("final.differences") })

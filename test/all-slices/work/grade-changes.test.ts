@@ -148,17 +148,6 @@ test("for every kind, a command reports exactly what changes on the student's pa
   await requireReported("grades.updateGradeColumn", { courseId, columnId: idOf("Oral 1"), pointsMax: 60 });
   await requireReported("live-classes.setAttendanceGrading", { courseId, title: "Attendance", points: 20 });
 
-  const view = await term.teach<{ token: string }>("courses.viewAsStudent", {
-    courseId,
-    personId: term.person("ada").id,
-  });
-  const viewed = await term.school().call(view.token, "notifications.listNotifications", { limit: 100 });
-  assert.doesNotMatch(
-    JSON.stringify(viewed),
-    /grade_changed/,
-    "a view as the student would tell who was late",
-  );
-
   const limits = { name: "Dates", areas: ["activities"] };
   const { secret } = await term.teach<{ secret: string }>("identity.createAccessToken", limits);
   const { gradeChanges } = await term
@@ -169,4 +158,9 @@ test("for every kind, a command reports exactly what changes on the student's pa
   assert.deepEqual([gradeChanges.gradeCount, gradeChanges.grades], [1, []], "this token can't read grades");
   for (const { columnId: activityId } of await seen())
     await requireReported("activities.deleteActivity", { activityId });
+
+  await term.teach("courses.viewAsStudent", { courseId, personId: term.person("ada").id });
+  const viewed = JSON.stringify(await term.teach("notifications.listNotifications", { limit: 100 }));
+  assert.match(viewed, /grade_released/);
+  assert.doesNotMatch(viewed, /grade_changed/, "a view as the student would tell who was late");
 });

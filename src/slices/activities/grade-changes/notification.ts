@@ -1,37 +1,30 @@
 /** The one notification about a changed grade, for every kind of work. */
 
 import { notification, type Occasion } from "#contributions/notifications.ts";
-import type { SeenSubject, Subject } from "#contributions/subject.ts";
-import { gather } from "#kernel/contributions/point.ts";
+import type { Subject } from "#contributions/subject.ts";
 import { type EventRule, on } from "#kernel/declare/event.ts";
 import { activitiesByIds } from "../activity/rows.ts";
+import { knownTo } from "../activity/visibility.ts";
 import { activityGradeChanged } from "../events.ts";
-import { activityKind, pathsOf, type StudentsGrade } from "../kind.ts";
+import { activityKind, kindOf, pathsOf, type StudentsGrade } from "../kind.ts";
 
-/** Work of any kind. Each kind decides who sees it, and where. */
+/** Work of any kind whose grades students see. */
 const anyActivity: Subject = {
   kind: "activity",
   keepsTitle: true,
   path: ({ courseId }) => `/courses/${courseId}/grades`,
   async seenBy(viewing, ids) {
-    const rows = await activitiesByIds(viewing.database, ids);
-    const entries = await gather(activityKind.of(viewing.slices ?? []), async (kind) => {
-      const own = rows.filter((row) => row.kind === kind.about.kind);
-      const seen =
-        own.length === 0
-          ? null
-          : await kind.about.seenBy(
-              viewing,
-              own.map(({ id }) => id),
-            );
-      return own
-        .filter((row) => seen?.has(row.id) && (row.posted || !kind.isOnlyColumn))
-        .map((row): [string, SeenSubject] => [
-          row.id,
-          { title: row.title, as: { kind: row.kind, path: pathsOf(kind, row).path } },
-        ]);
-    });
-    return new Map(entries);
+    const { database, slices } = viewing;
+    const posted = (await activitiesByIds(database, ids)).filter((row) => row.posted);
+    return new Map(
+      (await knownTo(viewing, posted)).map((row) => [
+        row.id,
+        {
+          title: row.title,
+          ...(slices && { as: { kind: row.kind, path: pathsOf(kindOf(slices, row), row).path } }),
+        },
+      ]),
+    );
   },
 };
 
