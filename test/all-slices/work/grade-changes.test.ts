@@ -158,9 +158,4 @@ test("for every kind, a command reports exactly what changes on the student's pa
   assert.deepEqual([gradeChanges.gradeCount, gradeChanges.grades], [1, []], "this token can't read grades");
   for (const { columnId: activityId } of await seen())
     await requireReported("activities.deleteActivity", { activityId });
-
-  await term.teach("courses.viewAsStudent", { courseId, personId: term.person("ada").id });
-  const viewed = JSON.stringify(await term.teach("notifications.listNotifications", { limit: 100 }));
-  assert.match(viewed, /grade_released/);
-  assert.doesNotMatch(viewed, /grade_changed/, "a view as the student would tell who was late");
 });

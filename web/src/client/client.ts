@@ -26,12 +26,13 @@ export interface FieldProblem {
 /** A failed call, with the server's answer. */
 export class CallError extends Error {
   override readonly name = "CallError";
-  readonly status: number;
-  readonly code: string;
-  readonly problems: readonly FieldProblem[];
-  readonly requestId: string | null;
-  readonly retryAfterMs: number | null;
-  readonly gradeChanges: GradeChanges | undefined;
+  // Only declared, because the sign-in page has no bytes to spare.
+  declare readonly status: number;
+  declare readonly code: string;
+  declare readonly problems: readonly FieldProblem[];
+  declare readonly requestId: string | null;
+  declare readonly retryAfterMs: number | null;
+  declare readonly gradeChanges: GradeChanges | undefined;
 
   constructor(facts: {
     status: number;

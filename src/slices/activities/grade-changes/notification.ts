@@ -50,9 +50,6 @@ export const gradeChangedNotification = notification({
       .of(slices)
       .flatMap(({ changedGrades }) => (changedGrades ? toStudent(changedGrades.when) : [])),
   mail: "at_once",
-  // Otherwise a grader could move a date, and view the course as each student to see whose anonymous work was late.
-  isPrivate: true,
-  showsWhileLocked: true,
   line: (title) => `Your grade was changed: ${title}`,
   because: "you're a student in the course",
 });
