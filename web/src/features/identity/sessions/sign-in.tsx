@@ -1,7 +1,8 @@
 /** The sign-in form. In a demo school, people can choose an account to fill it in. */
 import { useEffect, useRef, useState } from "react";
-import { command, nextAddress, read } from "../../../client/client.ts";
+import { command, read } from "../../../client/client.ts";
 import type { School } from "../../../client/contract.ts";
+import { nextAddress } from "../../../client/next-address.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Button } from "../../../ui/button.tsx";

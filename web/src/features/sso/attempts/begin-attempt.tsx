@@ -1,7 +1,8 @@
 /** Sends people to their provider, or asks for their directory password. `?link` links an account instead. */
 import { useCallback, useEffect, useState } from "react";
-import { CallError, command, nextAddress, read } from "../../../client/client.ts";
+import { CallError, command, read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
+import { nextAddress } from "../../../client/next-address.ts";
 import { Gate } from "../../../shared/gate/gate.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PageTitle } from "../../../ui/elements.tsx";
