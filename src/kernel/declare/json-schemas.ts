@@ -1,6 +1,7 @@
 /** Schemas for the kernel's own JSON. */
 import { z } from "zod";
 import type { JsonValue } from "#base/json.ts";
+import { GradeChanges } from "../contributions/grade-changes.ts";
 import { type Failure, failureTable } from "./errors.ts";
 
 /** For a value whose form another schema decides, such as a job's input. */
@@ -16,4 +17,5 @@ export const FailureShape = z.object({
   message: z.string(),
   problems: z.array(Problem).readonly(),
   retryAfterMs: z.number().nullable(),
+  gradeChanges: GradeChanges.exactOptional(),
 });

@@ -7,11 +7,12 @@ import { present } from "#base/assert.ts";
 import type { Time } from "#base/time.ts";
 import type { GradableTask, TaskAddress } from "#contributions/gradable.ts";
 import type { ItemUse } from "#contributions/grades.ts";
-import type { Asking, Subject, SubjectAddress, Viewing } from "#contributions/subject.ts";
+import type { Asking, School, Subject, SubjectAddress, Viewing } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import type { EventRule } from "#kernel/declare/event.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { AssignTo, InCourse } from "#slices/courses/api.ts";
@@ -77,6 +78,16 @@ export interface CorrectedFacts {
   readonly facts: Partial<Facts>;
 }
 
+/** A transaction of a command or a job that emits events about grades. */
+export type Announcing = School & Pick<Step<never>, "emit">;
+
+/** Says whose grade an event is about. */
+export interface StudentsGrade {
+  readonly courseId: string;
+  readonly activityId: string;
+  readonly studentId: string;
+}
+
 export interface ActivityKind {
   /** From `activitySubject`. */
   readonly about: Subject;
@@ -117,6 +128,16 @@ export interface ActivityKind {
     activity: ActivityRow,
     what: "copied" | "deleted" | "restored",
   ): Promise<void> | void;
+  /** If it has an event of its own for a released grade that has changed. That then replaces `activity.grade-changed`. */
+  readonly changedGrades?: {
+    readonly when: EventRule<StudentsGrade>;
+    /** Emits it for grades that a rule has changed. Returns the students for whom it could. */
+    announce(
+      step: Announcing,
+      activity: ActivityRow,
+      studentIds: ReadonlySet<string>,
+    ): Promise<Iterable<string>>;
+  };
   /** For extensions that give more than a later deadline, or have rules of their own. */
   readonly extensions?: ExtensionRules;
   /** The task, so that the tutor recognizes it. */

@@ -6,6 +6,7 @@
 import { z } from "zod";
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { gradesIn } from "#slices/activities/api.ts";
 import {
   applyTestScores,
   assignmentIdField,
@@ -137,6 +138,7 @@ export const applyScores = operation({
   }),
   output: z.object({ applied: z.int() }),
   policy: isStaffOfAssignment,
+  changesGrades: ({ found }) => ({ ...gradesIn(found.row), isGiven: (id) => id === found.row.id }),
   async handle(context) {
     const { tx, input, found, slices, now } = context;
     const seen = new Map(

@@ -16,6 +16,7 @@ import {
   saveAssignTo,
   versionField,
 } from "#slices/courses/api.ts";
+import { gradesOfSettings } from "../grade-changes/scopes.ts";
 import type { ActivityChanges, ActivityCommand } from "../kind.ts";
 import { acceptsLateWork, canBeDraft, isPlaceable, kindOf } from "../kind.ts";
 import { anyActivityRows, isStaffOfActivity } from "../policy.ts";
@@ -146,6 +147,7 @@ export const updateActivity = operation({
   output: CourseActivity,
   policy: isStaffOfActivity,
   refusals,
+  changesGrades: gradesOfSettings,
   async handle(context) {
     const { row } = context.found;
     const {
@@ -185,6 +187,10 @@ export const changeDates = operation({
   output: z.object({}),
   policy: isCourseStaff,
   refusals,
+  changesGrades: ({ input: { courseId, changes } }) => ({
+    courseId,
+    activityIds: changes.map(({ activityId }) => activityId),
+  }),
   async handle(context) {
     const { input, tx } = context;
     for (const [at, { activityId, version, ...dates }] of input.changes.entries()) {

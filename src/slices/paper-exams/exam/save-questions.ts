@@ -8,6 +8,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { gradesOfActivity } from "#slices/activities/api.ts";
 import { regradeRequestDaysMax } from "#slices/assignments/api.ts";
 import { changedBy, manages, versionField } from "#slices/courses/api.ts";
 import { hasTwoDecimals, toHundredths } from "#slices/grading/api.ts";
@@ -149,6 +150,7 @@ export const saveQuestions = operation({
   output: z.object({ version: z.int() }),
   policy: isStaffOfExam,
   refusals: { stale_version: "conflict", points_below_grade: "failed_precondition" },
+  changesGrades: gradesOfActivity,
   async handle(context) {
     const {
       input,

@@ -1,0 +1,107 @@
+/** Runs the calculation before and after a command that declares `changesGrades` or `announcesGrades`. */
+
+import { gradeKey } from "#contributions/grades.ts";
+import type { Database } from "#engines/store/port.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { type GradeScope, gradeWatchers, type WatchedCommand } from "#kernel/contributions/grade-changes.ts";
+import {
+  type ActivityRow,
+  activitiesIn,
+  affectedWork,
+  announceGradeChanges,
+  idsWithReleasedGrades,
+  idsWithWork,
+} from "#slices/activities/api.ts";
+import { rolesIn, studentIdsOf } from "#slices/courses/api.ts";
+import type { GradesTables } from "../tables.ts";
+import { reportOf } from "./report.ts";
+import { changedGrades, changedTotals, loadSeen } from "./seen-grades.ts";
+
+export const gradeWatcher = gradeWatchers(async (command, scope) => {
+  const { courseId } = scope;
+  const { named, all } = await affectedWork(command, scope);
+  const { columnIds, withTotals, anonymousWork } = await whatToCompare(command, scope, all);
+  if (columnIds.size === 0 && !withTotals) return async () => null;
+  const studentIds = await studentsIn(command, scope, named);
+  if (studentIds === null) return async () => null;
+  const question = { courseId, columnIds, withTotals, studentIds };
+  const before = await loadSeen(command, question);
+
+  return async () => {
+    const after = await loadSeen(command, question);
+    const grades = changedGrades(before.byStaff, after.byStaff).filter(({ hidesNames }) => !hidesNames);
+    const known = new Set(grades.map(({ activityId, studentId }) => gradeKey(activityId, studentId)));
+    await announceGradeChanges(
+      command,
+      changedGrades(before.byStudents, after.byStudents).flatMap(({ activityId, studentId, pointsAfter }) =>
+        pointsAfter === null
+          ? []
+          : { activityId, studentId, isConcealed: !known.has(gradeKey(activityId, studentId)) },
+      ),
+    );
+    const totals = changedTotals(before.byStaff, after.byStaff);
+    return command.isReported ? reportOf(command, scope, { grades, totals, anonymousWork }) : null;
+  };
+});
+
+/** Only work in which students can have seen a grade is calculated, so before a release, nothing is. */
+async function whatToCompare(command: WatchedCommand, scope: GradeScope, work: readonly ActivityRow[]) {
+  const { database } = command;
+  const affected = work.filter((row) => row.graded && row.deleted_at === null);
+  const candidates = scope.withTotals ? await activitiesIn(database, [scope.courseId]) : affected;
+  const ids = candidates.map(({ id }) => id);
+  const released = new Set(await idsWithReleasedGrades(database, ids));
+  const unreleased = ids.filter((id) => !released.has(id));
+  const entered = await enteredGrades(database, scope, unreleased).select("column_id").execute();
+  const graded = new Set([
+    ...released,
+    ...entered.map((row) => row.column_id),
+    // Their stored facts may be out of date.
+    ...candidates.flatMap((row) => (row.facts_cursor === null ? [] : row.id)),
+  ]);
+  const isGiven = (id: string) => scope.isGiven !== undefined && scope.activityIds?.includes(id);
+  return {
+    columnIds: graded.intersection(new Set(affected.map(({ id }) => id))),
+    withTotals: scope.withTotals === true && graded.size > 0,
+    // It must not depend on any one student's work. Even a count would tell, after an extension, whether they were late.
+    anonymousWork: affected
+      .filter((row) => row.hides_names && row.posted && released.has(row.id) && !isGiven(row.id))
+      .map(({ id, title }) => ({ activityId: id, title })),
+  };
+}
+
+function enteredGrades(database: Database, { courseId }: GradeScope, columnIds: readonly string[]) {
+  return tablesOf<GradesTables>(database)
+    .selectFrom("grade_cells")
+    .distinct()
+    .where("course_id", "=", courseId)
+    .where("column_id", "in", ["", ...columnIds])
+    .where("hundredths", "is not", null);
+}
+
+/**
+ * Students who have left see no grades, and a change to some work can't affect those who have nothing in it. Null if no one has.
+ */
+async function studentsIn(
+  command: WatchedCommand,
+  scope: GradeScope,
+  named: readonly ActivityRow[],
+): Promise<string[] | null> {
+  const { database } = command;
+  const { courseId, studentIds, activityIds, withTotals } = scope;
+  if (studentIds !== undefined) {
+    const roles = await rolesIn(database, courseId, studentIds);
+    return [...new Set(studentIds)].filter((id) => roles.get(id) === "student").sort();
+  }
+  const enrolled = [...(await studentIdsOf(database, courseId))].sort();
+  if (activityIds === undefined || withTotals) return enrolled;
+  const entered = await enteredGrades(
+    database,
+    scope,
+    named.map(({ id }) => id),
+  )
+    .select("student_id")
+    .execute();
+  const involved = new Set([...(await idsWithWork(command, named)), ...entered.map((row) => row.student_id)]);
+  return involved.size === 0 ? null : enrolled.filter((id) => involved.has(id));
+}
