@@ -19,7 +19,8 @@ export function chanceOf(seed: number): Chance {
   return {
     below,
     between: (least, most) => least + below(most - least + 1),
-    pick: (list) => present(list[below(list.length)], "a list to pick from is not empty"),
+    // The wrapper lets a list have null among its choices.
+    pick: (list) => present(list.map((item) => ({ item }))[below(list.length)], "a list to pick from is not empty").item,
     oneIn: (times) => below(times) === 0,
     shuffled(list) {
       const rest = [...list];

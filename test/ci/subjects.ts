@@ -97,6 +97,7 @@ export const foldersOfProofs: Readonly<Record<string, readonly string[]>> = {
   "cluster-join": ["src/slices/cluster"],
   erase: ["src/kernel/person"],
   games: ["src/slices/games", "src/kernel/rooms"],
+  grades: ["src/shared/grade-totals", "src/slices/grades", "src/slices/grading"],
   injection: ["src/slices/tutor"],
   "journey-model": ["src/slices/language-models", "src/engines/llama"],
   "live-reads": ["src/kernel/reads", "src/kernel/live"],

@@ -71,7 +71,7 @@ export function grading({ term, courseId, work, note, idOf }: Course) {
       for (const who of students)
         note("final_grade", `Final grade of ${who}`, recordId, { studentId: person(who).id });
     },
-    /** The runner prints what the program has between the brackets. */
+    /** The runner prints what the program has between the brackets. Returns the submission's id. */
     async submitProgram(who: Student, title: string, prints: string) {
       const bytes = Buffer.from(`<<<${prints}>>>`);
       const { blobs } = term.school().kernel.services;
@@ -82,7 +82,8 @@ export function grading({ term, courseId, work, note, idOf }: Course) {
         bytesExpected: bytes.length,
       });
       await blobs.appendToUpload(uploadId, 0, Readable.from([bytes]));
-      await act(who, "assignments.submitAssignment", { assignmentId: idOf(title), uploadId });
+      const input = { assignmentId: idOf(title), uploadId };
+      return (await act<{ submissionId: string }>(who, "assignments.submitAssignment", input)).submissionId;
     },
     /** It has one question for 10 points. Returns that question's id. */
     async addPaperExam(title: string, settings: JsonObject = {}): Promise<string> {

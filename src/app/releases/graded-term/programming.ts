@@ -7,7 +7,7 @@ import { day, type Term } from "../term/term.ts";
 import { firstDay, grading, lastDay } from "./grading.ts";
 
 /** A program that prints its input gets 10 points, and one that always prints 1 gets 4. */
-const program = (second: string) => ({
+export const program = (second: string) => ({
   language: "python",
   tests: [
     { name: "One", input: "1", expected: "1", points: 4 },
@@ -69,7 +69,7 @@ interface Score {
   readonly newGrade: number | null;
 }
 
-async function finishRuns({ term, idOf }: Course, title: string): Promise<readonly Score[]> {
+export async function finishRuns({ term, idOf }: Course, title: string): Promise<readonly Score[]> {
   for (let round = 0; round < 100; round++) {
     await term.school().finishWork();
     const { scores } = await term.teach<{ scores: Score[] }>("autograders.listTestScores", {
@@ -80,9 +80,9 @@ async function finishRuns({ term, idOf }: Course, title: string): Promise<readon
   throw new Error(`The tests of ${title} don't finish.`);
 }
 
-async function applyScores(course: Course, title: string): Promise<void> {
+export async function applyScores(course: Course, title: string): Promise<void> {
   const changes = (await finishRuns(course, title)).flatMap(({ submissionId, newGrade }) =>
     newGrade === null ? [] : { submissionId, newGrade },
   );
-  await course.term.teach("autograders.applyTestScores", { assignmentId: course.idOf(title), changes });
+  if (changes.length > 0) await course.term.teach("autograders.applyTestScores", { assignmentId: course.idOf(title), changes });
 }

@@ -26,9 +26,10 @@ interface Account {
 
 const emailOf = (name: string) => `${name}@lindenhof.example`;
 
-/** Creates a school in `folder`, with an instructor, eleven students and an LTI tool. */
-export async function beginTerm(folder: string): Promise<Term> {
-  const school = await openSchool(folder, day(0, 8));
+/** Creates a school in `folder`, with an instructor, eleven students and an LTI tool. `settings` are added to the school's. */
+export async function beginTerm(folder: string, settings: NodeJS.ProcessEnv = {}): Promise<Term> {
+  const open = (now: number) => openSchool(folder, now, settings);
+  const school = await open(day(0, 8));
   const { admin, instructor, student } = await buildSchool(school);
   const people = new Map([
     ["noor", admin],
@@ -43,7 +44,7 @@ export async function beginTerm(folder: string): Promise<Term> {
   const names = new Map([...people].map(([name, { id }]) => [id, name]));
   const tool = toolAt("https://tool.example");
   const { toolId } = await school.call<{ toolId: string }>(admin.token, "lti.saveTool", tool);
-  return termIn(school, (now) => openSchool(folder, now), { people, names, toolId });
+  return termIn(school, open, { people, names, toolId });
 }
 
 /** Goes on with a kept term, whose school is unpacked in `folder`. `settings` are added to the school's. */
@@ -81,6 +82,7 @@ function termIn(
   },
 ) {
   let school = opened;
+  let callMs = 5_000;
   const tokens = new Map(
     [...people].flatMap(([name, { token }]) => (token === undefined ? [] : [[name, token]])),
   );
@@ -98,7 +100,7 @@ function termIn(
 
   /** Each call takes five seconds. That gives them an order, and keeps students below their limit of posts. */
   async function act<Output = JsonObject>(who: Person, operation: string, input: JsonObject) {
-    school.clock.advance(5_000);
+    school.clock.advance(callMs);
     return school.call<Output>(await tokenOf(who), operation, input).catch((cause: unknown) => {
       throw new Error(`${who} can't call ${operation} with ${JSON.stringify(input)}`, { cause });
     });
@@ -125,6 +127,19 @@ function termIn(
       const id = present((await act<Record<string, string>>("grace", operation, input))[field], field);
       names.set(id, name);
       return id;
+    },
+    /** From now on, calls take no time and no one has to sign in for a year. The caller moves the clock. */
+    async takeOverClock(): Promise<void> {
+      callMs = 0;
+      for (const name of people.keys()) {
+        const input = { name: "The term", expiresInDays: 365 };
+        const made = await school.call<{ secret: string }>(
+          await tokenOf(name),
+          "identity.createAccessToken",
+          input,
+        );
+        tokens.set(name, made.secret);
+      }
     },
     /** Starts the school again at a later time, which is quicker than running all its timers until then. */
     async skipTo(now: number): Promise<void> {

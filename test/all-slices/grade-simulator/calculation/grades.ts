@@ -1,17 +1,32 @@
 import { daysLate, dueDateOf, lateDaysTaken, percentOff } from "./lateness.ts";
-import { pointsOf, rounded, sum } from "./points.ts";
+import { attendancePointsOf, curved, pointsOf, rounded, sum } from "./points.ts";
 import type { Attempt, Category, Reader, Student, Submission, Term, Work } from "./record.ts";
 import { totalOf } from "./total.ts";
 
-export interface Grade {
-  readonly work: Work;
-  /** After the late deduction, and before anything that was done in the gradebook. */
+/** Whose grades, who reads them, and when. */
+export interface View {
+  readonly term: Term;
+  readonly student: Student;
+  readonly reader: Reader;
+  readonly now: number;
+}
+
+/** What the work itself comes to, before anything that was done in the gradebook. */
+interface OwnGrade {
+  /** After the late deduction. */
   readonly ownPoints: number | null;
+  readonly lateDays: number;
+  /** The late deduction of the latest attempt. */
+  readonly latestPercentOff: number;
+}
+
+export interface Grade extends OwnGrade {
+  readonly work: Work;
   /** What the gradebook shows. */
   readonly points: number | null;
+  readonly curvedPoints: number | null;
   readonly isExcused: boolean;
   readonly isMissing: boolean;
-  readonly lateDays: number;
 }
 
 export interface Standing {
@@ -20,96 +35,78 @@ export interface Standing {
   readonly percent: number | null;
 }
 
-/** A student's grades, late days and total, as one reader sees them at one moment. */
-export function standingOf(term: Term, student: Student, reader: Reader, now: number): Standing {
-  const works = term.works.filter((work) => !work.isDeleted);
-  const byDueDate = works.toSorted(
-    (a, b) => (a.dueAt ?? Number.MAX_SAFE_INTEGER) - (b.dueAt ?? Number.MAX_SAFE_INTEGER),
-  );
+/** A student's grades, late days and total. */
+export function standingOf(view: View): Standing {
+  const { term, student, reader } = view;
+  const dueAt = (work: Work) => work.dueAt ?? Number.MAX_SAFE_INTEGER;
+  const byDueDate = term.works.filter((work) => !work.isDeleted).sort((a, b) => dueAt(a) - dueAt(b));
   const grades: Grade[] = [];
   let lateDaysLeft = term.scheme.lateDays;
   for (const work of byDueDate) {
-    const available = canLateDaysMatter(term, work, student)
-      ? Math.min(lateDaysLeft, term.scheme.lateDaysPerWork ?? lateDaysLeft)
-      : 0;
-    const grade = gradeOf(term, work, student, reader, now, available);
+    const canMatter = isInTotal(term, work) && work.maximum > 0 && !work.entered.has(student);
+    const available = Math.min(lateDaysLeft, term.scheme.lateDaysPerWork ?? lateDaysLeft);
+    const grade = gradeOf(view, work, canMatter ? available : 0);
     lateDaysLeft -= grade.lateDays;
     grades.push(grade);
   }
-  const counted = grades.flatMap(({ work, points, isExcused, isMissing }) => {
-    if (isExcused || !isInTotal(term, work) || (reader === "student" && work.isHidden)) return [];
-    const earned = points ?? (isMissing && term.scheme.countsMissingAsZero ? 0 : null);
+  const counted = grades.flatMap(({ work, curvedPoints, isMissing }) => {
+    if (!isInTotal(term, work) || (reader === "student" && work.isHidden)) return [];
+    const earned = curvedPoints ?? (isMissing && term.scheme.countsMissingAsZero ? 0 : null);
     return earned === null ? [] : [{ earned, possible: work.maximum, category: categoryOf(term, work) }];
   });
   return { grades, lateDaysLeft, percent: totalOf(counted, term.scheme.isWeighted) };
 }
 
 function categoryOf({ scheme }: Term, work: Work): Category | null {
-  const own = scheme.categories.find((category) => category.name === work.category);
-  return (
-    own ?? (scheme.isWeighted ? scheme.categories.find((category) => category.weight > 0) : null) ?? null
-  );
+  const name = work.category ?? (scheme.isWeighted ? scheme.defaultCategory : null);
+  return scheme.categories.find((category) => category.name === name) ?? null;
 }
 
 const isInTotal = (term: Term, work: Work) =>
   work.isCounted && (!term.scheme.isWeighted || (categoryOf(term, work)?.weight ?? 0) > 0);
-
-const canLateDaysMatter = (term: Term, work: Work, student: Student) =>
-  isInTotal(term, work) && work.maximum > 0 && !work.entered.has(student);
 
 const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
 /** "A grade stays with the student even if their new group submits the same assignment later." */
 export function submissionOf(work: Work, student: Student): Submission | null {
+  const since = (submission: Submission) => attemptsOf(submission, student)[0]?.number ?? 0;
   const own = work.submissions.filter((submission) => attemptsOf(submission, student).length > 0);
-  const isGraded = (submission: Submission) =>
-    attemptsOf(submission, student).some((one) => pointsOf(work, submission, one) !== null);
-  return own.find(isGraded) ?? own.at(-1) ?? null;
+  return own.sort((a, b) => since(a) - since(b))[0] ?? null;
 }
 
-function gradeOf(
-  term: Term,
-  work: Work,
-  student: Student,
-  reader: Reader,
-  now: number,
-  available: number,
-): Grade {
+function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
+  const { student, now } = view;
   const submission = submissionOf(work, student);
-  const { ownPoints, lateDays } = submission
-    ? ownGradeOf(term, work, submission, student, reader, available)
-    : { ownPoints: null, lateDays: 0 };
-  const entered = work.entered.get(student);
   const owner = work.isForTeams ? student.team : student;
   const dueAt = dueDateOf(work, owner);
-  const isMissing =
-    !submission &&
-    entered === undefined &&
-    owner !== null &&
-    dueAt !== null &&
-    dueAt < now &&
-    dueAt >= student.joinedAt;
+  const isOverdue = owner !== null && dueAt !== null && dueAt < now && dueAt >= student.joinedAt;
+  const unsubmittedPoints = isOverdue && work.reviewers.has(student) ? 0 : attendancePointsOf(work, student);
+  const own = submission
+    ? ownGradeOf(view, work, submission, lateDaysAvailable)
+    : { ownPoints: unsubmittedPoints, lateDays: 0, latestPercentOff: 0 };
+  const entered = work.entered.get(student);
   const isExcused = entered === "excused";
+  const points = isExcused ? null : (entered ?? own.ownPoints);
+  const isMissing = work.canBeMissing && isOverdue && !submission && !isExcused && points === null;
   return {
+    ...own,
     work,
-    ownPoints,
-    points: isExcused ? null : (entered ?? ownPoints),
+    points,
+    curvedPoints: points === null ? null : curved(work, points),
     isExcused,
     isMissing,
-    lateDays,
   };
 }
 
-function ownGradeOf(
-  term: Term,
-  work: Work,
-  submission: Submission,
-  student: Student,
-  reader: Reader,
-  available: number,
-) {
-  const isSeen = reader === "staff" || submission.isReleased;
+function isReleased(work: Work, submission: Submission, now: number): boolean {
+  if (work.showsGrades !== "after_close") return work.showsGrades === "at_once" || submission.isReleased;
+  return work.dueAt !== null && now > Math.max(work.dueAt, ...work.extensions.values());
+}
+
+function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvailable: number): OwnGrade {
+  const { term, student, reader, now } = view;
+  const isSeen = reader === "staff" || isReleased(work, submission, now);
   const attempts = attemptsOf(submission, student);
   const chosen = attempts.find((attempt) => isSeen && attempt === submission.chosen);
   const dueAt = dueDateOf(work, submission.owner);
@@ -118,16 +115,16 @@ function ownGradeOf(
 
   const couldCount = chosen ? [chosen] : work.countedAttempt === "latest" ? attempts.slice(-1) : attempts;
   const lateDays = Math.max(
-    ...couldCount.map((attempt) => lateDaysTaken(work.latePolicy, daysOf(attempt), available)),
+    ...couldCount.map((attempt) => lateDaysTaken(work.latePolicy, daysOf(attempt), lateDaysAvailable)),
   );
+  const percentOf = (attempt: Attempt) => percentOff(work.latePolicy, daysOf(attempt) - lateDays);
 
   const results = (chosen ? [chosen] : attempts).flatMap((attempt) => {
-    const points = pointsOf(work, submission, attempt);
-    if (points === null) return [];
-    const kept = 1 - percentOff(work.latePolicy, daysOf(attempt) - lateDays) / 100;
-    return [rounded((submission.memberPoints.get(student) ?? points) * kept)];
+    const points = pointsOf(work, submission, attempt, student);
+    return points === null ? [] : [rounded(points * (1 - percentOf(attempt) / 100))];
   });
-  return { ownPoints: isSeen ? countedResult(work, results) : null, lateDays };
+  const latestPercentOff = attempts.map(percentOf).at(-1) ?? 0;
+  return { ownPoints: isSeen ? countedResult(work, results) : null, lateDays, latestPercentOff };
 }
 
 function countedResult(work: Work, results: readonly number[]): number | null {

@@ -15,7 +15,7 @@ export type Reader = "staff" | "student";
 
 export interface Student {
   readonly name: string;
-  readonly joinedAt: number;
+  joinedAt: number;
   hasLeft: boolean;
   team: Team | null;
 }
@@ -31,6 +31,8 @@ export interface Scheme {
   readonly isWeighted: boolean;
   readonly countsMissingAsZero: boolean;
   readonly categories: readonly Category[];
+  /** Where work without a category counts, with weights. */
+  readonly defaultCategory: string | null;
   readonly lateDays: number;
   readonly lateDaysPerWork: number | null;
 }
@@ -53,11 +55,19 @@ export type CountedAttempt = "best" | "latest" | "first" | "mean";
 export interface Work {
   readonly title: string;
   readonly isForTeams: boolean;
+/** False if Lyceum can't know that nothing was submitted. */
+readonly canBeMissing: boolean;
   readonly questions: readonly Question[];
   readonly submissions: Submission[];
   readonly extensions: Map<Owner, number>;
   /** What was entered in the gradebook. */
   readonly entered: Map<Student, number | "excused">;
+  readonly attendance: Attendance | null;
+  /** Those who were given reviews to write. They have 0 points once their time is up. */
+  readonly reviewers: Set<Student>;
+  /** When students see their grades. With `on_release`, each submission is released by itself. */
+  showsGrades: "on_release" | "at_once" | "after_close";
+  curve: Curve | null;
   maximum: number;
   dueAt: number | null;
   latePolicy: LatePolicy;
@@ -66,6 +76,19 @@ export interface Work {
   isCounted: boolean;
   isHidden: boolean;
   isDeleted: boolean;
+}
+
+export interface Curve {
+  readonly method: "add" | "multiply";
+  readonly amount: number;
+  readonly isCapped: boolean;
+}
+
+export type Mark = "present" | "late" | "absent" | "excused";
+
+export interface Attendance {
+  readonly classes: readonly Map<Student, Mark>[];
+  freeAbsences: number;
 }
 
 export interface Question {
@@ -78,13 +101,13 @@ export interface Question {
 export interface Submission {
   readonly owner: Owner;
   readonly attempts: Attempt[];
-  /** Members of a team who got other points than the rest. */
-  readonly memberPoints: Map<Student, number>;
   chosen: Attempt | null;
   isReleased: boolean;
 }
 
 export interface Attempt {
+  /** Its place among all attempts at the work, because several can arrive at the same moment. */
+  readonly number: number;
   readonly arrivedAt: number;
   readonly students: readonly Student[];
   /** One for each of the work's questions. */
@@ -102,8 +125,12 @@ export interface Answer {
 }
 
 export interface HandGrade {
-  /** What the grader entered, or the rubric's total. Without any, deductions come off the maximum. */
-  readonly points: number | null;
+  /** What the grader entered, or the rubric's total. Without any, it's the maximum at that time. */
+  readonly points: number;
+  /** Members of a team who got other points than the rest. */
+  readonly memberPoints: ReadonlyMap<Student, number>;
+  /** What the grade has been multiplied by since, because the maximum changed. */
+  scale: number;
   readonly deductions: readonly Deduction[];
   /** The tests' score that the grader saw, if their points are on top of it. */
   readonly scoreSeen: number | null;

@@ -1,0 +1,92 @@
+/** Compares what Lyceum shows with the independent calculation. */
+import type { OutputOf } from "#app/client-types.ts";
+import { readCsvText } from "#kernel/csv/csv-file.ts";
+import type { Reader } from "./calculation/record.ts";
+import type { Piece, Play, Player } from "./play.ts";
+
+type Row = Pick<OutputOf<"grades.getStudentGrades">, "cells" | "total" | "lateDaysLeft">;
+
+function compareRow(play: Play, student: Player, reader: Reader, row: Row): void {
+  const { grades, lateDaysLeft, percent } = play.standing(student, reader);
+  const where = `${student.name}, ${reader === "staff" ? "gradebook" : "own grades"}`;
+  const countBefore = play.disagreements.length;
+  for (const { work, ...grade } of grades) {
+    const cell = row.cells.find(({ columnId }) => columnId === play.idOf(work));
+    const compare = (what: string, lyceum: unknown, guides: unknown) =>
+      play.compare(`${work.title}, ${where}, ${what}`, lyceum, guides);
+    if (reader === "student" && work.isHidden) {
+      compare("points in a hidden column", cell?.points ?? null, null);
+      continue;
+    }
+    // An excused cell keeps the points that it covers.
+if (!grade.isExcused) compare("points", cell?.points, grade.points);
+if (work.curve && !grade.isExcused) compare("curved points", cell?.curvedPoints ?? cell?.points, grade.curvedPoints);
+    compare("excused", cell?.isExcused, grade.isExcused);
+    compare("missing", cell?.isMissing, grade.isMissing);
+    compare("late days", cell?.lateDays ?? 0, grade.lateDays);
+  }
+  // What follows from a cell that differs isn't news.
+  if (play.disagreements.length > countBefore) return;
+  play.compare(`${where}, late days left`, row.lateDaysLeft ?? 0, lateDaysLeft);
+  play.compare(`${where}, total`, row.total?.percent, percent);
+}
+
+/** The gradebook, and each student's own grades. */
+export async function checkGrades(play: Play): Promise<void> {
+  const { courseId } = play.course;
+  const { items } = await play.read("grace", "grades.listGradebookRows", { courseId });
+  for (const student of play.players) {
+    const row = items.find((each) => each.student.personId === play.personId(student));
+    play.compare(`${student.name} is in the gradebook`, row !== undefined, !student.hasLeft);
+    if (!row || student.hasLeft) continue;
+    compareRow(play, student, "staff", row);
+    compareRow(
+      play,
+      student,
+      "student",
+      await play.read(student.name, "grades.getStudentGrades", { courseId }),
+    );
+  }
+}
+
+/** The student's list of work, and the pages of each piece. Those show its own grade, whatever was done in the gradebook. */
+export async function checkPages(play: Play, pieces: readonly Piece[], student: Player): Promise<void> {
+  const { items } = await play.read(student.name, "activities.listActivities", {
+    courseId: play.course.courseId,
+  });
+  for (const { work, pagesOf } of pieces) {
+    const listed = items.find(({ activityId }) => activityId === play.idOf(work));
+    const { points, isExcused } = play.gradeOf(student, "student", work);
+    if (listed && !work.isHidden && !isExcused)
+      play.compare(`${work.title}, ${student.name}, listActivities`, listed.mine?.points ?? null, points);
+    for (const { page, reader, points } of (await pagesOf?.(student)) ?? [])
+      play.compare(
+        `${work.title}, ${student.name}, ${page}`,
+        points ?? null,
+        play.gradeOf(student, reader, work).ownPoints,
+      );
+  }
+}
+
+/** The gradebook's export, and the file for the registrar. */
+export async function checkFiles(play: Play): Promise<void> {
+  const { courseId, term } = play.course;
+  await play.teach("grades.finalizeGrades", { courseId });
+  await play.finishWork();
+  for (const operation of ["grades.exportGradebook", "grades.exportFinalGrades"] as const) {
+    const { text } = await play.read("grace", operation, { courseId });
+    const { titles, rows } = readCsvText(text, { knownTitles: ({ length }) => length });
+    for (const student of play.enrolled()) {
+      const fields = rows.find((row) => row.fields.includes(term.person(student.name).email))?.fields;
+      const field = (title: string) => fields?.[titles.findIndex((each) => each.includes(title))];
+      const { grades, percent } = play.standing(student, "staff");
+      play.compare(`${student.name}, ${operation}, total`, field("Total %"), String(percent ?? ""));
+      for (const { work, points, isExcused } of operation === "grades.exportGradebook" ? grades : [])
+        play.compare(
+          `${work.title}, ${student.name}, ${operation}`,
+          field(play.idOf(work)),
+          isExcused ? "EX" : String(points ?? ""),
+        );
+    }
+  }
+}

@@ -1,0 +1,87 @@
+/** Due dates, extensions and late policies, with the law that leniency never lowers a grade. */
+import { dayMs, hourMs } from "#base/time-units.ts";
+import { dueDateOf, percentOff } from "./calculation/lateness.ts";
+import type { LatePolicy, Work } from "./calculation/record.ts";
+import type { Action, Play } from "./play.ts";
+import { describePolicy, noLatePolicy } from "./recording.ts";
+
+export function somePolicy({ chance }: Play): LatePolicy {
+  if (chance.oneIn(6)) return noLatePolicy;
+  if (chance.oneIn(3)) return { kind: "fixed", percent: chance.pick([15, 50, 100]), floorPercent: 0 };
+  return {
+    kind: "per_day",
+    percent: chance.pick([7, 10, 25, 100]),
+    floorPercent: chance.pick([0, 0, 60, 80]),
+  };
+}
+
+export const policyInput = ({ kind, percent, floorPercent }: LatePolicy) => ({
+  latePolicy: kind,
+  latePercent: percent,
+  lateFloorPercent: floorPercent,
+});
+
+/** Compares Lyceum with itself, so this holds whatever the independent calculation says. */
+async function neverLowering(play: Play, work: Work, change: Action): Promise<void> {
+  async function grades() {
+    const { items } = await play.read("grace", "grades.listGradebookRows", {
+      courseId: play.course.courseId,
+    });
+    return new Map(
+      items.map(({ student, cells }) => [
+        student.name,
+        cells.find(({ columnId }) => columnId === play.idOf(work))?.points ?? -1,
+      ]),
+    );
+  }
+  const before = await grades();
+  await change();
+  for (const [name, points] of await grades())
+    if (points < (before.get(name) ?? -1))
+      play.disagreements.push(
+        `${work.title}, ${name}: an extension or less deduction lowered ${before.get(name)} to ${points}`,
+      );
+}
+
+export async function changePolicy(play: Play, work: Work): Promise<void> {
+  const policy = somePolicy(play);
+  play.tell(`${work.title}: now deducts ${describePolicy(policy)}`);
+  const isMilder = [1, 2, 3, 4, 5, 100].every(
+    (days) => percentOff(policy, days) <= percentOff(work.latePolicy, days),
+  );
+  async function change() {
+    await play.teach("activities.updateActivity", { activityId: play.idOf(work), ...policyInput(policy) });
+    work.latePolicy = policy;
+  }
+  await (isMilder ? neverLowering(play, work, change) : change());
+}
+
+/** Work that accepts nothing late has only a closing date, which is then its due date. */
+export function dateActions(play: Play, work: Work, field: "dueAt" | "closesAt"): Action[] {
+  const { chance, course } = play;
+  const activityId = play.idOf(work);
+  async function move() {
+    const dueAt = play.someDueDate();
+    play.tell(`${work.title}: is now due ${play.dateOf(dueAt)}`);
+    await play.teach("activities.updateActivity", { activityId, [field]: dueAt });
+    work.dueAt = dueAt;
+  }
+  async function extend() {
+    const student = chance.pick(play.enrolled());
+    const team = work.isForTeams ? chance.pick(play.teams) : null;
+    const owner = team ?? student;
+    const dueAt = (dueDateOf(work, owner) ?? play.now()) + chance.pick([5 * hourMs, dayMs, 2 * dayMs]);
+    play.tell(`${work.title}: ${owner.name} gets an extension until ${play.dateOf(dueAt)}`);
+    const whose = team ? { groupId: play.teamId(team) } : { studentId: play.personId(student) };
+    await neverLowering(play, work, async () => {
+      await play.teach("activities.setExtension", {
+        courseId: course.courseId,
+        activityId,
+        ...whose,
+        [field]: dueAt,
+      });
+      work.extensions.set(owner, dueAt);
+    });
+  }
+  return field === "dueAt" ? [move, extend, () => changePolicy(play, work)] : [move, extend];
+}

@@ -1,0 +1,144 @@
+/** What staff do in the gradebook, and with the course's members. */
+import { present } from "#base/assert.ts";
+import { rounded } from "./calculation/points.ts";
+import type { Curve, Scheme, Work } from "./calculation/record.ts";
+import type { Action, Play, Player } from "./play.ts";
+
+const categoryNames = ["Homework", "Exams", "Practice"];
+
+const schemeIn = async (play: Play) =>
+  (await play.read("grace", "grades.getGradebook", { courseId: play.course.courseId })).scheme;
+
+export async function changeScheme(play: Play): Promise<void> {
+  const { chance } = play;
+  const weights = [chance.pick([20, 50]), chance.pick([30, 50]), chance.pick([0, 0, 15])];
+  const defaultCategoryIndex = chance.below(2);
+  const scheme: Scheme = {
+    isWeighted: chance.oneIn(2),
+    countsMissingAsZero: chance.oneIn(2),
+    categories: categoryNames.map((name, at) => ({
+      name,
+      weight: weights[at] ?? 0,
+      drops: chance.pick([0, 0, 1, 2]),
+    })),
+    defaultCategory: categoryNames[defaultCategoryIndex] ?? null,
+    lateDays: chance.pick([0, 1, 2, 3, 5]),
+    lateDaysPerWork: chance.pick([null, null, 1, 2]),
+  };
+  play.tell(`The scheme is ${JSON.stringify(scheme)}`);
+  const { categories } = await schemeIn(play);
+  await play.course.setScheme({
+    method: scheme.isWeighted ? "weighted" : "points",
+    missing: scheme.countsMissingAsZero ? "zero" : "ignored",
+    categories: scheme.categories.map(({ name, weight, drops }, at) => ({
+      ...categories[at],
+      title: name,
+      weight,
+      dropLowest: drops,
+    })),
+    ...(scheme.isWeighted && { defaultCategoryIndex }),
+    lateDays: scheme.lateDays,
+    lateDaysEach: scheme.lateDaysPerWork,
+  });
+  play.record.scheme = scheme;
+}
+
+export async function categorize(play: Play, work: Work): Promise<void> {
+  const category = play.chance.pick([...categoryNames, ...categoryNames.slice(0, 2)]);
+  play.tell(`${work.title}: goes in ${category}`);
+  await play.course.categorize(category, work.title);
+  work.category = category;
+}
+
+export async function enterGrade(play: Play, work: Work, student: Player): Promise<void> {
+  const { chance } = play;
+  const isCleared = work.entered.has(student) && chance.oneIn(2);
+  const grade = isCleared ? null : chance.oneIn(4) ? "excused" : play.somePoints(work.maximum || 5);
+  play.tell(`${work.title}: the gradebook gets ${grade ?? "nothing"} for ${student.name}`);
+  const [{ courseId }, columnId, studentId] = [play.course, play.idOf(work), play.personId(student)];
+  const { cells } = await play.read("grace", "grades.getStudentGrades", { courseId, studentId });
+  const { version } = present(
+    cells.find((cell) => cell.columnId === columnId),
+    `${work.title} has a column`,
+  );
+  const excused = grade === "excused";
+  await play.teach("grades.setGradeCells", {
+    courseId,
+    cells: [{ columnId, studentId, version, points: excused ? null : grade, excused }],
+  });
+  if (grade === null) work.entered.delete(student);
+  else work.entered.set(student, grade);
+}
+
+/** Records a new maximum, and answers the gradebook's question about the grades that were entered there. */
+export async function followMaximum(
+  play: Play,
+  work: Work,
+  maximum: number,
+  scalesGrades: boolean,
+): Promise<void> {
+  const scale = scalesGrades ? maximum / work.maximum : 1;
+  work.maximum = maximum;
+  await play.finishWork();
+  await play.course.updateColumn(work.title, { scalesGrades });
+  for (const [student, grade] of work.entered)
+    if (grade !== "excused") work.entered.set(student, rounded(grade * scale));
+}
+
+export function columnActions(play: Play, work: Work): Action[] {
+  const { chance, course } = play;
+  const enter = () => enterGrade(play, work, chance.pick(play.enrolled()));
+  async function curve() {
+    const isCapped = chance.oneIn(2);
+    const curve = chance.pick<Curve | null>([
+      null,
+      { method: "add", amount: chance.pick([-1, 2.5]), isCapped },
+      { method: "multiply", amount: 1.15, isCapped },
+    ]);
+    play.tell(`${work.title}: gets the curve ${JSON.stringify(curve)}`);
+    await play.teach("grades.curveGradeColumn", {
+      courseId: course.courseId,
+      columnId: play.idOf(work),
+      curve: curve && { ...curve },
+    });
+    work.curve = curve;
+  }
+  async function changeColumn() {
+    const [counts, posted] = [!chance.oneIn(3), !chance.oneIn(3)];
+    play.tell(
+      `${work.title}: ${counts ? "counts" : "doesn't count"}, and its column is ${posted ? "visible" : "hidden"}`,
+    );
+    await course.updateColumn(work.title, { counts, posted });
+    work.isCounted = counts;
+    work.isHidden = !posted;
+  }
+  return [enter, enter, enter, curve, changeColumn, () => categorize(play, work)];
+}
+
+export async function changeTeam(play: Play): Promise<void> {
+  const student = play.chance.pick(play.enrolled());
+  const team = play.chance.pick(play.teams.filter((each) => each !== student.team));
+  play.tell(`${student.name} moves to ${team.name}`);
+  await play.course.putInTeam(student.name, play.teams.indexOf(team));
+  student.team = team;
+}
+
+export async function leave(play: Play, student: Player): Promise<void> {
+  play.tell(`${student.name} leaves`);
+  await play.course.remove(student.name);
+  student.hasLeft = true;
+}
+
+/** "Add back to course" also restores their team. */
+export async function comeBack(play: Play, student: Player): Promise<void> {
+  play.tell(`${student.name} comes back`);
+  await play.course.restore(student.name);
+  student.hasLeft = false;
+}
+
+export async function joinLate(play: Play, student: Player): Promise<void> {
+  play.tell(`${student.name} joins, without a team`);
+  await play.course.enroll(student.name);
+  student.hasLeft = false;
+  student.joinedAt = play.now();
+}

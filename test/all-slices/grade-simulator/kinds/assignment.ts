@@ -1,0 +1,229 @@
+/** Assignments: alone or in teams, and graded with points, a rubric or tests. */
+import { present } from "#base/assert.ts";
+import { submissionOf } from "../calculation/grades.ts";
+import { pointsOf } from "../calculation/points.ts";
+import type { Attempt, Submission, Work } from "../calculation/record.ts";
+import { dateActions, policyInput, somePolicy } from "../dates.ts";
+import { deductionsOf } from "../deductions.ts";
+import { followMaximum } from "../gradebook.ts";
+import type { Action, Piece, Play, Player, Shown } from "../play.ts";
+import { handGrade, recordAttempt, recordWork } from "../recording.ts";
+import { addRubric } from "./rubric.ts";
+import { addTests } from "./tests.ts";
+
+type Grading = "points" | "rubric" | "tests";
+
+export async function addAssignment(play: Play, title: string, gradedBy: Grading): Promise<Piece> {
+  const { chance } = play;
+  const work = await create(play, title, gradedBy);
+  const assignmentId = play.idOf(work);
+  const deductions = deductionsOf(play, work);
+  const rubric = gradedBy === "rubric" ? await addRubric(play, work) : null;
+  const tests = gradedBy === "tests" ? await addTests(play, work) : null;
+  const ids = new Map<Submission["owner"], string>();
+  const idOf = ({ owner }: Submission) => present(ids.get(owner), "it was submitted");
+  const open = (submission: Submission) =>
+    play.read("grace", "assignments.getSubmission", { submissionId: idOf(submission) });
+  const mine = (student: Player) => play.read(student.name, "assignments.getMySubmission", { assignmentId });
+  const standing = (submission: Submission) => submission.attempts.filter(({ isWithdrawn }) => !isWithdrawn);
+  const hasPoints = (submission: Submission, attempt: Attempt) =>
+    attempt.students.some((student) => pointsOf(work, submission, attempt, student) !== null);
+  const isGraded = (submission: Submission) =>
+    standing(submission).some((attempt) => hasPoints(submission, attempt));
+  /** An action on one of the submissions that qualify, if there is any. */
+  const onSome =
+    (
+      qualifies: (submission: Submission) => boolean,
+      act: (submission: Submission) => Promise<void>,
+    ): Action =>
+    async () => {
+      const submissions = work.submissions.filter(qualifies);
+      if (submissions.length > 0) await act(chance.pick(submissions));
+    };
+
+  async function submit(student: Player) {
+    const { terms } = await mine(student);
+    const prints = tests?.someProgram();
+    play.tell(`${title}: ${student.name} submits${prints ? ` a program that prints ${prints}` : ""}`);
+    const submissionId = await (prints
+      ? play.staff.submitProgram(student.name, title, prints)
+      : play.students.submit(student.name, title));
+    const attempt = recordAttempt(play, work, student);
+    ids.set((work.isForTeams && student.team) || student, submissionId);
+    if (prints) tests?.note(attempt, prints);
+    if (submissionOf(work, student)?.attempts.includes(attempt))
+      play.compare(
+        `${title}, the late deduction that ${student.name} was told`,
+        terms.latePercentNow,
+        play.gradeOf(student, "student", work).latestPercentOff,
+      );
+    if (chance.oneIn(8)) await withdraw(student, attempt);
+  }
+
+  async function withdraw(student: Player, attempt: Attempt) {
+    const { attempts } = present(
+      work.submissions.find((each) => each.attempts.includes(attempt)),
+      "it was recorded",
+    );
+    play.tell(`${title}: ${student.name} withdraws attempt ${attempts.length}`);
+    await play.course.term.act(student.name, "assignments.withdrawSubmission", {
+      assignmentId,
+      attempt: attempts.length,
+    });
+    attempt.isWithdrawn = true;
+  }
+
+  async function grade(submission: Submission, attempt: Attempt) {
+    await tests?.finish();
+    const number = submission.attempts.indexOf(attempt) + 1;
+    const { deductionIds, told, ...applied } = await deductions.pick();
+    const levels = rubric?.pick();
+    const isFromMaximum = gradedBy === "points" && deductionIds.length > 0 && chance.oneIn(2);
+    const points = levels?.points ?? (isFromMaximum ? work.maximum : play.somePoints(work.maximum));
+    const waivesLateness = chance.oneIn(6);
+    const members = work.isForTeams && !tests ? attempt.students.filter(() => chance.oneIn(5)) : [];
+    const memberPoints = new Map(members.map((member) => [member, play.somePoints(work.maximum)]));
+    const exceptions = [...memberPoints].map(([member, own]) => `, ${own} for ${member.name}`).join("");
+    play.tell(
+      `${title}: attempt ${number} of ${submission.owner.name} gets ${points}${told}${exceptions}${waivesLateness ? ", lateness waived" : ""}`,
+    );
+    await play.teach("assignments.gradeSubmission", {
+      ...{
+        submissionId: idOf(submission),
+        version: (await open(submission)).work.version,
+        deductionIds,
+        waivesLateness,
+      },
+      ...(number < submission.attempts.length && { attempt: number }),
+      ...(levels ? { levels: levels.chosen } : !isFromMaximum && { points }),
+      adjustments: [...memberPoints].map(([member, own]) => ({
+        studentId: play.personId(member),
+        points: own,
+      })),
+    });
+    tests?.recordScores(submission);
+    attempt.byHand = handGrade(points, { ...applied, memberPoints, scoreSeen: attempt.score });
+    attempt.isWaived = waivesLateness;
+  }
+
+  async function choose(submission: Submission) {
+    const attempt = submission.chosen
+      ? null
+      : chance.pick(standing(submission).filter((each) => hasPoints(submission, each)));
+    const number = attempt && submission.attempts.indexOf(attempt) + 1;
+    play.tell(`${title}: staff choose attempt ${number ?? "none"} of ${submission.owner.name}`);
+    const { version } = (await open(submission)).work;
+    await play.teach("assignments.chooseAttempt", {
+      submissionId: idOf(submission),
+      attempt: number,
+      version,
+    });
+    submission.chosen = attempt;
+  }
+
+  async function release(submissions: readonly Submission[], isReleased: boolean) {
+    if (submissions.length === 0) return;
+    play.tell(
+      `${title}: staff ${isReleased ? "release" : "hide"} the grades of ${submissions.map(({ owner }) => owner.name).join(", ")}`,
+    );
+    const input = { assignmentId, submissionIds: submissions.map(idOf) };
+    await (isReleased
+      ? play.teach("assignments.releaseGrades", input)
+      : play.teach("assignments.hideGrades", { ...input, reason: "Too early" }));
+    for (const submission of submissions) submission.isReleased = isReleased;
+  }
+
+  async function pagesOf(student: Player): Promise<Shown[]> {
+    const { items } = await play.read(student.name, "assignments.getGrades", {
+      courseId: play.course.courseId,
+      assignmentId,
+    });
+    const own: Shown[] = [
+      { page: "getMySubmission", reader: "student", points: (await mine(student)).submission?.grade?.points },
+      { page: "getGrades", reader: "student", points: items[0]?.grade?.points },
+    ];
+    const submission = submissionOf(work, student);
+    // Staff see one number for a whole team, whose members can have different ones.
+    if (!submission || work.isForTeams) return own;
+    const list = await play.read("grace", "assignments.listSubmissions", { assignmentId });
+    return [
+      ...own,
+      { page: "getSubmission", reader: "staff", points: (await open(submission)).work.grade?.points },
+      {
+        page: "listSubmissions",
+        reader: "staff",
+        points: list.items.find((line) => line.submissionId === idOf(submission))?.points,
+      },
+    ];
+  }
+
+  const gradeOne = onSome(
+    (submission) => standing(submission).length > 0,
+    (submission) => grade(submission, chance.pick(standing(submission).slice(chance.oneIn(2) ? -1 : 0))),
+  );
+  const releaseAll = () => release(work.submissions.filter(isGraded), true);
+  return {
+    ...{ work, submit, pagesOf, attemptsMax: 3 },
+    actions: [
+      ...[gradeOne, gradeOne, gradeOne, gradeOne, releaseAll, releaseAll, deductions.change],
+      onSome(isGraded, choose),
+      onSome(isGraded, (submission) => release([submission], !submission.isReleased)),
+      () => changeCountedAttempt(play, work),
+      ...dateActions(play, work, "dueAt"),
+      ...(tests?.actions ?? []),
+      ...(gradedBy === "points" ? [() => changeMaximum(play, work)] : []),
+    ],
+    finishing: () => [
+      ...(tests
+        ? [tests.apply]
+        : work.submissions.flatMap((submission) =>
+            standing(submission)
+              .slice(-1)
+              .filter(({ byHand }) => !byHand)
+              .map((attempt) => () => grade(submission, attempt)),
+          )),
+      releaseAll,
+    ],
+  };
+}
+
+async function create(play: Play, title: string, gradedBy: Grading): Promise<Work> {
+  const { chance } = play;
+  const maximum = chance.pick({ points: [10, 25, 100], rubric: [20], tests: [8, 10, 15] }[gradedBy]);
+  const [dueAt, latePolicy, isForTeams] = [play.someDueDate(), somePolicy(play), chance.oneIn(3)];
+  const countedAttempt = chance.pick(["best", "best", "latest"] as const);
+  await play.add.assignment(title, {
+    ...{ pointsMax: maximum, dueAt, ...policyInput(latePolicy), countedAttempt, withdrawal: "until_graded" },
+    resubmission: chance.oneIn(4) ? "until_graded" : "after_release",
+    ...(isForTeams && { groupSetId: play.course.groupSetId }),
+  });
+  if (isForTeams) play.tell(`${title}: is for teams`);
+  return recordWork(play, {
+    title,
+    maximum,
+    dueAt,
+    latePolicy,
+    isForTeams,
+    countedAttempt,
+    showsGrades: "on_release",
+  });
+}
+
+async function changeCountedAttempt(play: Play, work: Work): Promise<void> {
+  const countedAttempt = work.countedAttempt === "best" ? "latest" : "best";
+  play.tell(`${work.title}: now counts the ${countedAttempt} attempt`);
+  await play.staff.change(work.title, { countedAttempt });
+  work.countedAttempt = countedAttempt;
+}
+
+async function changeMaximum(play: Play, work: Work): Promise<void> {
+  const pointsMax = play.chance.pick([10, 20, 25, 50, 100].filter((points) => points !== work.maximum));
+  const scalesGrades = play.chance.oneIn(2);
+  play.tell(
+    `${work.title}: now has ${pointsMax} points, and grades ${scalesGrades ? "are scaled" : "keep their points"}`,
+  );
+  await play.staff.change(work.title, { pointsMax, scalesGrades });
+  for (const { byHand } of work.submissions.flatMap(({ attempts }) => attempts))
+    if (byHand && scalesGrades) byHand.scale *= pointsMax / work.maximum;
+  await followMaximum(play, work, pointsMax, scalesGrades);
+}

@@ -1,0 +1,89 @@
+/** Work that no one grades: surveys, games, SCORM lessons and external tools. */
+import { rounded } from "../calculation/points.ts";
+import { changePolicy, dateActions } from "../dates.ts";
+import { followMaximum } from "../gradebook.ts";
+import type { Piece, Play } from "../play.ts";
+import { recordAttempt, recordWork } from "../recording.ts";
+
+export async function addSurvey(play: Play, title: string): Promise<Piece> {
+  const dueAt = play.someDueDate();
+  await play.add.survey(title, { closesAt: dueAt, points: 4 });
+  const work = recordWork(play, { title, maximum: 4, dueAt });
+  return {
+    work,
+    actions: dateActions(play, work, "closesAt"),
+    async submit(student) {
+      play.tell(`${title}: ${student.name} answers`);
+      await play.students.answer(student.name, title);
+      recordAttempt(play, work, student, { score: work.maximum });
+    },
+  };
+}
+
+/** Homework with one question. */
+export async function addGame(play: Play, title: string): Promise<Piece> {
+  const dueAt = play.someDueDate();
+  await play.add.game(title, { closesAt: dueAt });
+  const work = recordWork(play, { title, maximum: 1, dueAt });
+  return {
+    work,
+    actions: dateActions(play, work, "closesAt"),
+    async submit(student) {
+      const isRight = !play.chance.oneIn(3);
+      play.tell(`${title}: ${student.name} answers ${isRight ? "right" : "wrong"}`);
+      await play.students.play(student.name, title, isRight ? "7" : "6");
+      recordAttempt(play, work, student, { score: isRight ? 1 : 0 });
+    },
+  };
+}
+
+export async function addLesson(play: Play, title: string): Promise<Piece> {
+  const dueAt = play.someDueDate();
+  await play.add.scorm(title, { pointsMax: 10 });
+  const packageId = play.course.idOf(title);
+  await play.teach("activities.updateActivity", { activityId: packageId, dueAt });
+  const work = recordWork(play, { title, maximum: 10, dueAt });
+  await changePolicy(play, work);
+
+  async function changeMaximum() {
+    const pointsMax = work.maximum === 10 ? 30 : 10;
+    play.tell(`${title}: now has ${pointsMax} points`);
+    const { version } = await play.read("grace", "activities.getActivity", { activityId: packageId });
+    await play.teach("scorm.updateScormPackage", { packageId, version, pointsMax });
+    for (const attempt of work.submissions.flatMap(({ attempts }) => attempts))
+      attempt.score = rounded(((attempt.score ?? 0) * pointsMax) / work.maximum);
+    await followMaximum(play, work, pointsMax, true);
+  }
+
+  return {
+    work,
+    attemptsMax: 2,
+    actions: [changeMaximum, ...dateActions(play, work, "dueAt")],
+    async submit(student) {
+      const percent = play.chance.between(0, 100);
+      play.tell(`${title}: ${student.name} finishes with ${percent}%`);
+      await play.students.study(student.name, title, percent);
+      recordAttempt(play, work, student, { score: rounded((percent * work.maximum) / 100) });
+    },
+  };
+}
+
+/** A column that an LTI tool adds, and sends scores to. */
+export async function addToolGrade(play: Play, title: string): Promise<Piece> {
+  const dueAt = play.someDueDate();
+  await play.add.link(`${title} link`);
+  await play.add.lineItem(title, { link: `${title} link`, dueAt });
+  const work = recordWork(play, { title, maximum: 25, dueAt, countedAttempt: "latest", canBeMissing: false });
+  await changePolicy(play, work);
+  return {
+    work,
+    attemptsMax: 2,
+    actions: dateActions(play, work, "dueAt"),
+    async submit(student) {
+      const score = play.somePoints(work.maximum);
+      play.tell(`${title}: the tool sends ${score} for ${student.name}`);
+      await play.students.score(student.name, title, score);
+      recordAttempt(play, work, student, { score });
+    },
+  };
+}

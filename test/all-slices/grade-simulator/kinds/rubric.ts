@@ -1,0 +1,33 @@
+import { present } from "#base/assert.ts";
+import { sum } from "../calculation/points.ts";
+import type { Work } from "../calculation/record.ts";
+import type { Play } from "../play.ts";
+
+/** Two criteria, which are worth all of the assignment's points. */
+export async function addRubric(play: Play, work: Work) {
+  const assignmentId = play.idOf(work);
+  const levels = Object.entries({ Good: 0.5, Fair: 0.3, Poor: 0 }).map(([title, share]) => ({
+    title,
+    points: share * work.maximum,
+  }));
+  await play.teach("assignments.setRubric", {
+    assignmentId,
+    version: 0,
+    criteria: ["Ideas", "Style"].map((title) => ({ title, levels })),
+  });
+  const { criteria } = present(
+    (await play.read("grace", "assignments.getRubric", { assignmentId })).rubric,
+    "it was set",
+  );
+  return {
+    /** A level for each criterion, or sometimes points between its levels. */
+    pick() {
+      const picked = criteria.map(({ criterionId, levels }) => {
+        const { levelId, points } = play.chance.pick(levels);
+        const between = play.chance.oneIn(5) ? { points: play.somePoints(work.maximum / 2) } : null;
+        return { chosen: { criterionId, levelId, ...between }, points: between?.points ?? points };
+      });
+      return { chosen: picked.map(({ chosen }) => chosen), points: sum(picked.map(({ points }) => points)) };
+    },
+  };
+}
