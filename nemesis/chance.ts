@@ -20,7 +20,8 @@ export function chanceOf(seed: number): Chance {
     below,
     between: (least, most) => least + below(most - least + 1),
     // The wrapper lets a list have null among its choices.
-    pick: (list) => present(list.map((item) => ({ item }))[below(list.length)], "a list to pick from is not empty").item,
+    pick: (list) =>
+      present(list.map((item) => ({ item }))[below(list.length)], "a list to pick from is not empty").item,
     oneIn: (times) => below(times) === 0,
     shuffled(list) {
       const rest = [...list];

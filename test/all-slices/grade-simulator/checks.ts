@@ -19,8 +19,9 @@ function compareRow(play: Play, student: Player, reader: Reader, row: Row): void
       continue;
     }
     // An excused cell keeps the points that it covers.
-if (!grade.isExcused) compare("points", cell?.points, grade.points);
-if (work.curve && !grade.isExcused) compare("curved points", cell?.curvedPoints ?? cell?.points, grade.curvedPoints);
+    if (!grade.isExcused) compare("points", cell?.points, grade.points);
+    if (work.curve && !grade.isExcused)
+      compare("curved points", cell?.curvedPoints ?? cell?.points, grade.curvedPoints);
     compare("excused", cell?.isExcused, grade.isExcused);
     compare("missing", cell?.isMissing, grade.isMissing);
     compare("late days", cell?.lateDays ?? 0, grade.lateDays);

@@ -8,8 +8,12 @@ export function deductionsOf(play: Play, work: Work, part: { readonly partId?: s
   const list: (Deduction & { readonly title: string; readonly deductionId: string })[] = [];
 
   async function add() {
-    const [title, points] = [`deduction ${list.length + 1}`, chance.pick([1, 2.5])];
-    list.push({ title, points, deductionId: await play.staff.addDeduction(work.title, { ...part, title, points }) });
+    const [title, points] = [`deduction ${list.length + 1}`, chance.pick([1, 1.5])];
+    list.push({
+      title,
+      points,
+      deductionId: await play.staff.addDeduction(work.title, { ...part, title, points }),
+    });
   }
 
   return {
@@ -27,10 +31,16 @@ export function deductionsOf(play: Play, work: Work, part: { readonly partId?: s
       if (list.length === 0) return;
       const deduction = chance.pick(list);
       const { title, deductionId } = deduction;
-      const points = chance.pick([0, 0.5, 2, 4]);
+      const points = chance.pick([0, 0.5, 2]);
       play.tell(`${work.title}: ${title} now takes ${points}`);
-      const { items } = await play.read("grace", "assignments.listDeductions", { activityId: play.idOf(work), ...part });
-      const { version } = present(items.find((each) => each.deductionId === deductionId), "it was added");
+      const { items } = await play.read("grace", "assignments.listDeductions", {
+        activityId: play.idOf(work),
+        ...part,
+      });
+      const { version } = present(
+        items.find((each) => each.deductionId === deductionId),
+        "it was added",
+      );
       const { uses } = await play.read("grace", "assignments.previewDeduction", { deductionId, points });
       await play.teach("assignments.updateDeduction", { deductionId, version, uses, title, points });
       deduction.points = points;

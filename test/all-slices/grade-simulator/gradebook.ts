@@ -56,7 +56,8 @@ export async function enterGrade(play: Play, work: Work, student: Player): Promi
   const grade = isCleared ? null : chance.oneIn(4) ? "excused" : play.somePoints(work.maximum || 5);
   play.tell(`${work.title}: the gradebook gets ${grade ?? "nothing"} for ${student.name}`);
   const [{ courseId }, columnId, studentId] = [play.course, play.idOf(work), play.personId(student)];
-  const { cells } = await play.read("grace", "grades.getStudentGrades", { courseId, studentId });
+  const { items } = await play.read("grace", "grades.listGradebookRows", { courseId });
+  const { cells = [] } = items.find((row) => row.student.personId === studentId) ?? {};
   const { version } = present(
     cells.find((cell) => cell.columnId === columnId),
     `${work.title} has a column`,
@@ -127,18 +128,23 @@ export async function leave(play: Play, student: Player): Promise<void> {
   play.tell(`${student.name} leaves`);
   await play.course.remove(student.name);
   student.hasLeft = true;
+  student.timesAway.push({ from: play.now(), until: Number.POSITIVE_INFINITY });
+}
+
+function recordArrival(play: Play, student: Player): void {
+  student.hasLeft = false;
+  present(student.timesAway.at(-1), "they were away").until = play.now();
 }
 
 /** "Add back to course" also restores their team. */
 export async function comeBack(play: Play, student: Player): Promise<void> {
   play.tell(`${student.name} comes back`);
   await play.course.restore(student.name);
-  student.hasLeft = false;
+  recordArrival(play, student);
 }
 
 export async function joinLate(play: Play, student: Player): Promise<void> {
   play.tell(`${student.name} joins, without a team`);
   await play.course.enroll(student.name);
-  student.hasLeft = false;
-  student.joinedAt = play.now();
+  recordArrival(play, student);
 }

@@ -37,6 +37,8 @@ export interface Piece {
   readonly planned?: readonly Step[];
   /** How often a student submits at most. The default is once. */
   readonly attemptsMax?: number;
+  /** Whether it accepts nothing late. */
+  readonly closesWhenDue?: boolean;
   submit?(student: Player): Promise<void>;
   /** What grades and releases everything that still waits. */
   finishing?(): readonly Action[];

@@ -6,7 +6,14 @@ export const noLatePolicy: LatePolicy = { kind: "none", percent: 0, floorPercent
 
 export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & Partial<Work>): Work {
   const work: Work = {
-    ...{ isForTeams: false, canBeMissing: true, questions: [], submissions: [], attendance: null, reviewers: new Set() },
+    ...{
+      isForTeams: false,
+      canBeMissing: true,
+      questions: [],
+      submissions: [],
+      attendance: null,
+      reviewed: null,
+    },
     ...{
       extensions: new Map(),
       entered: new Map(),

@@ -94,7 +94,8 @@ async function beginPlay(school: School, seed: number, chance: Chance): Promise<
   const names = (["ada", "ben", "cleo", "dev", "eli"] as const).slice(0, chance.between(3, 5));
   const players = names.map((name, at): Player => {
     const joinsLate = at > 2 && chance.oneIn(4);
-    return { name, joinedAt: now, hasLeft: joinsLate, team: joinsLate ? null : (teams[at % 2] ?? null) };
+    const timesAway = [{ from: 0, until: joinsLate ? Number.POSITIVE_INFINITY : now }];
+    return { name, timesAway, hasLeft: joinsLate, team: joinsLate ? null : (teams[at % 2] ?? null) };
   });
   const members = teams.map((team) =>
     players.filter((student) => student.team === team).map(({ name }) => name),
@@ -177,7 +178,8 @@ function stepsOf(play: Play, pieces: readonly Piece[]): Step[] {
     ...play.players
       .filter(({ hasLeft }) => hasLeft)
       .map((student) => sometime(() => joinLate(play, student), 1, 5)),
-    ...(chance.oneIn(2)
+    // The guides don't say which reviews are owed, and when, after those of someone who left are reassigned.
+    ...(chance.oneIn(2) || pieces.some(({ work }) => work.reviewed)
       ? []
       : [
           sometime(() => leave(play, leaver), leavesOn, leavesOn + 1),
@@ -190,16 +192,16 @@ function stepsOf(play: Play, pieces: readonly Piece[]): Step[] {
   ].filter(({ at }) => at <= day(10));
 }
 
-function submissionsOf(play: Play, { work, submit, attemptsMax = 1 }: Piece, student: Player): Step[] {
+function submissionsOf(
+  play: Play,
+  { work, submit, attemptsMax = 1, closesWhenDue }: Piece,
+  student: Player,
+): Step[] {
   const { chance } = play;
   if (!submit || chance.oneIn(work.isForTeams ? 2 : 6)) return [];
   const dueAt = work.dueAt ?? play.someDueDate();
-  // The early ones are twice as likely, because some work accepts nothing late.
-  const own = new Set(
-    Array.from({ length: chance.between(1, attemptsMax) }, () =>
-      chance.pick([...delays.slice(0, 3), ...delays]),
-    ),
-  );
+  const likely = closesWhenDue ? delays.slice(0, 5) : delays;
+  const own = new Set(Array.from({ length: chance.between(1, attemptsMax) }, () => chance.pick(likely)));
   return [...own].map((delay) => ({
     at: dueAt + delay,
     action: async () => (student.hasLeft ? undefined : submit(student)),

@@ -84,5 +84,6 @@ export async function applyScores(course: Course, title: string): Promise<void> 
   const changes = (await finishRuns(course, title)).flatMap(({ submissionId, newGrade }) =>
     newGrade === null ? [] : { submissionId, newGrade },
   );
-  if (changes.length > 0) await course.term.teach("autograders.applyTestScores", { assignmentId: course.idOf(title), changes });
+  if (changes.length > 0)
+    await course.term.teach("autograders.applyTestScores", { assignmentId: course.idOf(title), changes });
 }

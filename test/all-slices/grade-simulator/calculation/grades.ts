@@ -80,11 +80,13 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
   const submission = submissionOf(work, student);
   const owner = work.isForTeams ? student.team : student;
   const dueAt = dueDateOf(work, owner);
-  const isOverdue = owner !== null && dueAt !== null && dueAt < now && dueAt >= student.joinedAt;
-  const unsubmittedPoints = isOverdue && work.reviewers.has(student) ? 0 : attendancePointsOf(work, student);
+  const wasAway = (at: number) => student.timesAway.some(({ from, until }) => from <= at && at < until);
+  const isOverdue =
+    owner !== null && dueAt !== null && dueAt < now && !wasAway(work.reviewed?.dueAt ?? dueAt);
+
   const own = submission
     ? ownGradeOf(view, work, submission, lateDaysAvailable)
-    : { ownPoints: unsubmittedPoints, lateDays: 0, latestPercentOff: 0 };
+    : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestPercentOff: 0 };
   const entered = work.entered.get(student);
   const isExcused = entered === "excused";
   const points = isExcused ? null : (entered ?? own.ownPoints);

@@ -15,9 +15,15 @@ export type Reader = "staff" | "student";
 
 export interface Student {
   readonly name: string;
-  joinedAt: number;
+  /** The times when they weren't in the course: before they joined, and after they left. */
+  readonly timesAway: Period[];
   hasLeft: boolean;
   team: Team | null;
+}
+
+export interface Period {
+  readonly from: number;
+  until: number;
 }
 
 export interface Team {
@@ -55,16 +61,17 @@ export type CountedAttempt = "best" | "latest" | "first" | "mean";
 export interface Work {
   readonly title: string;
   readonly isForTeams: boolean;
-/** False if Lyceum can't know that nothing was submitted. */
-readonly canBeMissing: boolean;
+  /** False if Lyceum can't know that nothing was submitted. */
+  readonly canBeMissing: boolean;
   readonly questions: readonly Question[];
   readonly submissions: Submission[];
   readonly extensions: Map<Owner, number>;
   /** What was entered in the gradebook. */
   readonly entered: Map<Student, number | "excused">;
   readonly attendance: Attendance | null;
-  /** Those who were given reviews to write. They have 0 points once their time is up. */
-  readonly reviewers: Set<Student>;
+  /** For a peer review: the assignment that it's about. */
+  readonly reviewed: Work | null;
+
   /** When students see their grades. With `on_release`, each submission is released by itself. */
   showsGrades: "on_release" | "at_once" | "after_close";
   curve: Curve | null;

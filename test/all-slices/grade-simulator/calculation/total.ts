@@ -8,27 +8,26 @@ export interface Counted {
   readonly category: Category | null;
 }
 
-/** The total as a percentage. It tries every choice of dropped grades, which is slow and plainly right. */
+/** The total as a percentage. It tries every choice of dropped grades, also of fewer than are allowed, which is slow and plainly right. */
 export function totalOf(grades: readonly Counted[], isWeighted: boolean): number | null {
   let choices: Counted[][] = [[]];
   for (const [category, own] of Map.groupBy(grades, (grade) => grade.category)) {
     const extraCredit = own.filter((grade) => grade.possible === 0);
     const regular = own.filter((grade) => grade.possible > 0);
     // "The only grade in a category is never dropped."
-    const keptCount = Math.min(regular.length, Math.max(1, regular.length - (category?.drops ?? 0)));
-    choices = choices.flatMap((others) =>
-      subsetsOf(regular, keptCount).map((kept) => [...others, ...kept, ...extraCredit]),
-    );
+    const keptMin = Math.min(regular.length, Math.max(1, regular.length - (category?.drops ?? 0)));
+    const subsets = subsetsOf(regular).filter((kept) => kept.length >= keptMin);
+    choices = choices.flatMap((others) => subsets.map((kept) => [...others, ...kept, ...extraCredit]));
   }
   const shares = choices.map(isWeighted ? weightedShareOf : shareOf).filter((share) => share !== null);
   return shares.length === 0 ? null : rounded(100 * Math.max(...shares));
 }
 
-function subsetsOf<Item>(items: readonly Item[], size: number): Item[][] {
-  if (size === 0) return [[]];
-  return items.flatMap((item, index) =>
-    subsetsOf(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]),
-  );
+function subsetsOf<Item>(items: readonly Item[]): Item[][] {
+  return [
+    [],
+    ...items.flatMap((item, index) => subsetsOf(items.slice(index + 1)).map((rest) => [item, ...rest])),
+  ];
 }
 
 function shareOf(grades: readonly Counted[]): number | null {

@@ -11,6 +11,7 @@ export async function addSurvey(play: Play, title: string): Promise<Piece> {
   const work = recordWork(play, { title, maximum: 4, dueAt });
   return {
     work,
+    closesWhenDue: true,
     actions: dateActions(play, work, "closesAt"),
     async submit(student) {
       play.tell(`${title}: ${student.name} answers`);
@@ -27,6 +28,7 @@ export async function addGame(play: Play, title: string): Promise<Piece> {
   const work = recordWork(play, { title, maximum: 1, dueAt });
   return {
     work,
+    closesWhenDue: true,
     actions: dateActions(play, work, "closesAt"),
     async submit(student) {
       const isRight = !play.chance.oneIn(3);

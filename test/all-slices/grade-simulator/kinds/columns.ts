@@ -45,7 +45,7 @@ export async function addAttendance(play: Play, title: string): Promise<Piece> {
   async function mark() {
     const marks = chance.pick(classes);
     const name = `Class ${classes.indexOf(marks) + 1}`;
-    for (const student of play.enrolled().filter(({ joinedAt }) => joinedAt <= play.startsAt)) {
+    for (const student of play.enrolled().filter(({ timesAway }) => timesAway[0]?.until === play.startsAt)) {
       const status = chance.pick(["present", "present", "late", "absent", "absent", "excused"] as const);
       play.tell(`${title}: ${student.name} is ${status} in ${name}`);
       await play.students.mark(name, status, student.name);

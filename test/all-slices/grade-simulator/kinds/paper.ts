@@ -61,7 +61,8 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     play.read("grace", "paper-exams.getPaper", { paperId: present(paperIds.get(owner), "it was handed in") });
 
   async function grade(submission: Submission, at: number) {
-    const { deductionIds, told, ...applied } = at === 0 ? await deductions.pick() : { deductionIds: [], told: "" };
+    const { deductionIds, told, ...applied } =
+      at === 0 ? await deductions.pick() : { deductionIds: [], told: "" };
     const points = play.somePoints(present(questions[at], "it's a question").points);
     play.tell(`${title}: answer ${at + 1} of ${submission.owner.name} gets ${points}${told}`);
     const answerId = present((await open(submission)).questions[at]?.answerId, "it can be graded");

@@ -1,7 +1,7 @@
 /** A peer review, with the assignment that it's about. Students submit that on time or never, so all reviews are due together. */
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { changePolicy } from "../dates.ts";
-import type { Piece, Play } from "../play.ts";
+import type { Piece, Play, Player } from "../play.ts";
 import { recordAttempt, recordWork } from "../recording.ts";
 
 export async function addPeerReview(play: Play, title: string): Promise<Piece> {
@@ -14,15 +14,17 @@ export async function addPeerReview(play: Play, title: string): Promise<Piece> {
     showsGrades: "on_release",
   });
   await play.add.review(title, paper, { days: 3, points: 5 });
-  const work = recordWork(play, { title, maximum: 5, dueAt: handedInAt + 3 * dayMs });
+  const work = recordWork(play, { title, maximum: 5, reviewed, dueAt: handedInAt + 3 * dayMs });
   await changePolicy(play, work);
+
+  const reviewers = new Set<Player>();
 
   async function handIn() {
     for (const student of play.enrolled().filter((_, at) => at < 3 || play.chance.oneIn(2))) {
       play.tell(`${paper}: ${student.name} submits`);
       await play.students.submit(student.name, paper);
       recordAttempt(play, reviewed, student);
-      work.reviewers.add(student);
+      reviewers.add(student);
     }
   }
 
@@ -34,7 +36,7 @@ export async function addPeerReview(play: Play, title: string): Promise<Piece> {
       { at: handedInAt + minuteMs, action: play.finishWork },
     ],
     async submit(student) {
-      if (!work.reviewers.has(student)) return;
+      if (!reviewers.has(student)) return;
       play.tell(`${title}: ${student.name} writes their review`);
       await play.finishWork();
       await play.students.review(student.name, title);

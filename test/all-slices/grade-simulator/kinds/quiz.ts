@@ -137,7 +137,7 @@ export async function addQuiz(play: Play, title: string): Promise<Piece> {
   const waiting = () =>
     [...attempts.values()].filter(({ answers }) => last.key === null && !answers.at(-1)?.byHand);
   return {
-    ...{ work, submit, pagesOf, attemptsMax: 3 },
+    ...{ work, submit, pagesOf, attemptsMax: 3, closesWhenDue: true },
     actions: [
       () => grade(false),
       () => grade(true),
