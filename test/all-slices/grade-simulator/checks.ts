@@ -1,7 +1,8 @@
 /** Compares what Lyceum shows with the independent calculation. */
 import type { OutputOf } from "#app/client-types.ts";
 import { readCsvText } from "#kernel/csv/csv-file.ts";
-import type { Reader } from "./calculation/record.ts";
+import type { Standing } from "./calculation/grades.ts";
+import type { Reader, Work } from "./calculation/record.ts";
 import type { Piece, Play, Player } from "./play.ts";
 
 type Row = Pick<OutputOf<"grades.getStudentGrades">, "cells" | "total" | "lateDaysLeft">;
@@ -66,6 +67,26 @@ export async function checkPages(play: Play, pieces: readonly Piece[], student: 
         points ?? null,
         play.gradeOf(student, reader, work).ownPoints,
       );
+  }
+}
+
+/** What a student was told before they submitted holds right afterwards, also for their other work. */
+export function checkWhatWasTold(
+  play: Play,
+  work: Work,
+  student: Player,
+  { latePercentNow, lateCost }: OutputOf<"assignments.getMySubmission">["terms"],
+  before: Standing,
+): void {
+  const told = `${work.title}, ${student.name} was told`;
+  const { latestPercentOff, lateDays } = play.gradeOf(student, "student", work);
+  play.compare(`${told} the late deduction`, latePercentNow, latestPercentOff);
+  if (!lateCost) return;
+  play.compare(`${told} the late days`, lateCost.lateDays, lateDays);
+  for (const other of before.grades.filter((grade) => grade.work !== work && !grade.work.isHidden)) {
+    const isNamed = lateCost.otherWork.some(({ activityId }) => activityId === play.idOf(other.work));
+    const losesDays = play.gradeOf(student, "student", other.work).lateDays < other.lateDays;
+    play.compare(`${told} that ${other.work.title} loses late days`, isNamed, losesDays);
   }
 }
 

@@ -78,10 +78,15 @@ export async function followMaximum(
   maximum: number,
   scalesGrades: boolean,
 ): Promise<void> {
-  const scale = scalesGrades ? maximum / work.maximum : 1;
-  work.maximum = maximum;
   await play.finishWork();
   await play.course.updateColumn(work.title, { scalesGrades });
+  recordMaximum(work, maximum, scalesGrades);
+}
+
+export function recordMaximum(work: Work, maximum: number, scalesGrades: boolean): void {
+  const scale = scalesGrades ? maximum / work.maximum : 1;
+  work.maximum = maximum;
+  if (work.curve?.method === "add") work.curve = { ...work.curve, amount: work.curve.amount * scale };
   for (const [student, grade] of work.entered)
     if (grade !== "excused") work.entered.set(student, rounded(grade * scale));
 }

@@ -32,7 +32,10 @@ type Kind = readonly [name: string, add: (play: Play, title: string) => Promise<
 const assignments: readonly Kind[] = [
   ["Essay", (play, title) => addAssignment(play, title, "points")],
   ["Report", (play, title) => addAssignment(play, title, "rubric")],
-  ["Program", (play, title) => addAssignment(play, title, "tests")],
+  [
+    "Program",
+    (play, title) => addAssignment(play, title, play.chance.oneIn(3) ? "tests and rubric" : "tests"),
+  ],
 ];
 
 const kinds: readonly Kind[] = [

@@ -75,9 +75,15 @@ export function submissionOf(work: Work, student: Student): Submission | null {
   return own.sort((a, b) => since(a) - since(b))[0] ?? null;
 }
 
+/** "After withdrawing, nothing is submitted until the student submits again, although a grade for an earlier attempt stays." */
+const isSubmitted = (work: Work, submission: Submission, student: Student) =>
+  !submission.attempts.at(-1)?.isWithdrawn ||
+  attemptsOf(submission, student).some((attempt) => pointsOf(work, submission, attempt, student) !== null);
+
 function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
   const { student, now } = view;
-  const submission = submissionOf(work, student);
+  const found = submissionOf(work, student);
+  const submission = found && isSubmitted(work, found, student) ? found : null;
   const owner = work.isForTeams ? student.team : student;
   const dueAt = dueDateOf(work, owner);
   const wasAway = (at: number) => student.timesAway.some(({ from, until }) => from <= at && at < until);

@@ -17,18 +17,21 @@ export function pointsOf(
 ): number | null {
   if (work.questions.length > 0) return pointsOfAnswers(work, attempt);
   const { score } = attempt;
-  // "Your points also go to the attempts that no one has graded by hand."
-  const grade =
-    attempt.byHand ??
-    (score === null ? null : submission.attempts.findLast((one) => one.byHand && !one.isWithdrawn)?.byHand);
-  if (!grade) return score === null ? null : Math.min(score, work.maximum);
+  const graded = submission.attempts.findLast(({ byHand, isWithdrawn }) => byHand && !isWithdrawn);
+  if (!graded?.byHand) return score === null ? null : Math.min(score, work.maximum);
+  // "Your points stay on top of later attempts too. Earlier attempts then only count if someone has graded them by hand."
+  const isCarriedOver = attempt.number > graded.number && score !== null && !replacesScore(graded.byHand);
+  const grade = attempt.byHand ?? (isCarriedOver ? graded.byHand : null);
+  if (!grade) return null;
   const own = grade.memberPoints.get(student);
   if (own !== undefined) return rounded(own * grade.scale);
-  const { points } = grade;
-  if (score === null || grade.scoreSeen === null || points === 0) return deducted(points, grade);
-  const added = points - grade.scoreSeen;
+  if (score === null || replacesScore(grade)) return deducted(grade.points, grade);
+  const added = grade.points - (grade.scoreSeen ?? 0);
   return deducted(Math.min(work.maximum, Math.max(0, Math.min(score, work.maximum) + added)), grade);
 }
+
+const replacesScore = ({ points, scoreSeen }: HandGrade) =>
+  scoreSeen === null || (points === 0 && scoreSeen > 0);
 
 function pointsOfAnswers(work: Work, attempt: Attempt): number | null {
   let earned = 0;

@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import { submissionOf } from "../calculation/grades.ts";
 import { pointsOf } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
+import { checkWhatWasTold } from "../checks.ts";
 import { dateActions, policyInput, somePolicy } from "../dates.ts";
 import { deductionsOf } from "../deductions.ts";
 import { followMaximum } from "../gradebook.ts";
@@ -11,15 +12,15 @@ import { handGrade, recordAttempt, recordWork } from "../recording.ts";
 import { addRubric } from "./rubric.ts";
 import { addTests } from "./tests.ts";
 
-type Grading = "points" | "rubric" | "tests";
+type Grading = "points" | "rubric" | "tests" | "tests and rubric";
 
 export async function addAssignment(play: Play, title: string, gradedBy: Grading): Promise<Piece> {
   const { chance } = play;
   const work = await create(play, title, gradedBy);
   const assignmentId = play.idOf(work);
   const deductions = deductionsOf(play, work);
-  const rubric = gradedBy === "rubric" ? await addRubric(play, work) : null;
-  const tests = gradedBy === "tests" ? await addTests(play, work) : null;
+  const tests = gradedBy.includes("tests") ? await addTests(play, work) : null;
+  const rubric = gradedBy.includes("rubric") ? await addRubric(play, work, tests?.points ?? 0) : null;
   const ids = new Map<Submission["owner"], string>();
   const idOf = ({ owner }: Submission) => present(ids.get(owner), "it was submitted");
   const open = (submission: Submission) =>
@@ -43,6 +44,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
 
   async function submit(student: Player) {
     const { terms } = await mine(student);
+    const before = play.standing(student, "student");
     const prints = tests?.someProgram();
     play.tell(`${title}: ${student.name} submits${prints ? ` a program that prints ${prints}` : ""}`);
     const submissionId = await (prints
@@ -52,11 +54,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     ids.set((work.isForTeams && student.team) || student, submissionId);
     if (prints) tests?.note(attempt, prints);
     if (submissionOf(work, student)?.attempts.includes(attempt))
-      play.compare(
-        `${title}, the late deduction that ${student.name} was told`,
-        terms.latePercentNow,
-        play.gradeOf(student, "student", work).latestPercentOff,
-      );
+      checkWhatWasTold(play, work, student, terms, before);
     if (chance.oneIn(8)) await withdraw(student, attempt);
   }
 
@@ -81,7 +79,10 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     const isFromMaximum = gradedBy === "points" && deductionIds.length > 0 && chance.oneIn(2);
     const points = levels?.points ?? (isFromMaximum ? work.maximum : play.somePoints(work.maximum));
     const waivesLateness = chance.oneIn(6);
-    const members = work.isForTeams && !tests ? attempt.students.filter(() => chance.oneIn(5)) : [];
+    const members =
+      work.isForTeams && !tests
+        ? attempt.students.filter((student) => submissionOf(work, student) === submission && chance.oneIn(5))
+        : [];
     const memberPoints = new Map(members.map((member) => [member, play.somePoints(work.maximum)]));
     const exceptions = [...memberPoints].map(([member, own]) => `, ${own} for ${member.name}`).join("");
     play.tell(
@@ -94,7 +95,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
         deductionIds,
         waivesLateness,
       },
-      ...(number < submission.attempts.length && { attempt: number }),
+      attempt: number,
       ...(levels ? { levels: levels.chosen } : !isFromMaximum && { points }),
       adjustments: [...memberPoints].map(([member, own]) => ({
         studentId: play.personId(member),
@@ -102,7 +103,9 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       })),
     });
     tests?.recordScores(submission);
-    attempt.byHand = handGrade(points, { ...applied, memberPoints, scoreSeen: attempt.score });
+    // A rubric's points are added to the score. Points that are typed include it.
+    const scoreSeen = attempt.score && (levels ? 0 : Math.min(attempt.score, work.maximum));
+    attempt.byHand = handGrade(points, { ...applied, memberPoints, scoreSeen });
     attempt.isWaived = waivesLateness;
   }
 
@@ -189,7 +192,9 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
 
 async function create(play: Play, title: string, gradedBy: Grading): Promise<Work> {
   const { chance } = play;
-  const maximum = chance.pick({ points: [10, 25, 100], rubric: [20], tests: [8, 10, 15] }[gradedBy]);
+  const maximum = chance.pick(
+    { points: [10, 25, 100], rubric: [20], tests: [8, 10, 15], "tests and rubric": [20] }[gradedBy],
+  );
   const [dueAt, latePolicy, isForTeams] = [play.someDueDate(), somePolicy(play), chance.oneIn(3)];
   const countedAttempt = chance.pick(["best", "best", "latest"] as const);
   await play.add.assignment(title, {

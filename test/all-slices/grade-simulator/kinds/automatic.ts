@@ -3,7 +3,7 @@ import { rounded } from "../calculation/points.ts";
 import { changePolicy, dateActions } from "../dates.ts";
 import { followMaximum } from "../gradebook.ts";
 import type { Piece, Play } from "../play.ts";
-import { recordAttempt, recordWork } from "../recording.ts";
+import { recordAttempt, recordResult, recordWork } from "../recording.ts";
 
 export async function addSurvey(play: Play, title: string): Promise<Piece> {
   const dueAt = play.someDueDate();
@@ -65,7 +65,9 @@ export async function addLesson(play: Play, title: string): Promise<Piece> {
       const percent = play.chance.between(0, 100);
       play.tell(`${title}: ${student.name} finishes with ${percent}%`);
       await play.students.study(student.name, title, percent);
-      recordAttempt(play, work, student, { score: rounded((percent * work.maximum) / 100) });
+      recordResult(play, work, student, (before) =>
+        Math.max(before, rounded((percent * work.maximum) / 100)),
+      );
     },
   };
 }
@@ -75,7 +77,7 @@ export async function addToolGrade(play: Play, title: string): Promise<Piece> {
   const dueAt = play.someDueDate();
   await play.add.link(`${title} link`);
   await play.add.lineItem(title, { link: `${title} link`, dueAt });
-  const work = recordWork(play, { title, maximum: 25, dueAt, countedAttempt: "latest", canBeMissing: false });
+  const work = recordWork(play, { title, maximum: 25, dueAt, canBeMissing: false });
   await changePolicy(play, work);
   return {
     work,
@@ -85,7 +87,7 @@ export async function addToolGrade(play: Play, title: string): Promise<Piece> {
       const score = play.somePoints(work.maximum);
       play.tell(`${title}: the tool sends ${score} for ${student.name}`);
       await play.students.score(student.name, title, score);
-      recordAttempt(play, work, student, { score });
+      recordResult(play, work, student, () => score);
     },
   };
 }

@@ -1,8 +1,8 @@
 /** What students don't submit: attendance, and columns that staff add. */
 import { hourMs } from "#base/time-units.ts";
-import { rounded } from "../calculation/points.ts";
+
 import type { Mark, Student } from "../calculation/record.ts";
-import { enterGrade } from "../gradebook.ts";
+import { enterGrade, recordMaximum } from "../gradebook.ts";
 import type { Piece, Play } from "../play.ts";
 import { recordWork } from "../recording.ts";
 
@@ -21,10 +21,7 @@ export async function addColumn(play: Play, title: string): Promise<Piece> {
       `${title}: now has ${pointsMax} points, and grades ${scalesGrades ? "are scaled" : "keep their points"}`,
     );
     await play.course.updateColumn(title, { pointsMax, scalesGrades });
-    for (const [student, grade] of work.entered)
-      if (scalesGrades && grade !== "excused")
-        work.entered.set(student, rounded((grade * pointsMax) / work.maximum));
-    work.maximum = pointsMax;
+    recordMaximum(work, pointsMax, scalesGrades);
   }
 
   const enterAll = async () => {

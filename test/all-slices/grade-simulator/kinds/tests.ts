@@ -1,6 +1,6 @@
 /** An assignment's automatic tests. The scripted runner prints what a program says, or its input for `INPUT`. */
 import { applyScores, finishRuns, program } from "#app/releases/graded-term/programming.ts";
-import { dueDateOf } from "../calculation/lateness.ts";
+
 import { sum } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import type { Play } from "../play.ts";
@@ -43,13 +43,13 @@ export async function addTests(play: Play, work: Work) {
   async function apply() {
     play.tell(`${work.title}: staff apply the scores`);
     await applyScores(course, work.title);
-    // "That leaves out everyone who still has time to submit."
     for (const submission of work.submissions)
-      if ((dueDateOf(work, submission.owner) ?? 0) < play.now()) recordScores(submission);
+      if (!submission.attempts.at(-1)?.isWithdrawn) recordScores(submission);
   }
 
   return {
     ...{ finish, apply, recordScores, actions: [rerun, apply, apply] },
+    points: sum(program(expected).tests.map(({ points }) => points)),
     someProgram: () => chance.pick(["INPUT", "INPUT", "1", "2", "3", "nothing"]),
     note(attempt: Attempt, prints: string): void {
       programs.set(attempt, prints);
