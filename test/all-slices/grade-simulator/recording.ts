@@ -57,7 +57,7 @@ export function recordAttempt(
     owner,
     attempts: [],
     chosen: null,
-    isReleased: false,
+    releasedAt: null,
   };
   if (submission.attempts.length === 0) work.submissions.push(submission);
   const attempt: Attempt = {
@@ -72,18 +72,7 @@ export function recordAttempt(
   return attempt;
 }
 
-/** For work that keeps one result for each student. It's as late as the first that arrived. */
-export function recordResult(
-  play: Play,
-  work: Work,
-  student: Student,
-  scoreAfter: (before: number) => number,
-): void {
-  const attempt =
-    work.submissions.find(({ owner }) => owner === student)?.attempts[0] ??
-    recordAttempt(play, work, student);
-  attempt.score = scoreAfter(attempt.score ?? 0);
-}
+export const attemptsBy = (work: Work, student: Student) => work.submissions.find(({ owner }) => owner === student)?.attempts ?? [];
 
 export const handGrade = (points: number, given: Partial<HandGrade> = {}): HandGrade => ({
   ...{ points, deductions: [], memberPoints: new Map(), scale: 1, scoreSeen: null },

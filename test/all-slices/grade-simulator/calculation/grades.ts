@@ -68,11 +68,18 @@ const isInTotal = (term: Term, work: Work) =>
 const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
-/** "A grade stays with the student even if their new group submits the same assignment later." */
+/**
+ * "Submissions stay with the people who were in the group at the latest attempt." Of several, the later counts, unless the
+ * student had the other's grade by then.
+ */
 export function submissionOf(work: Work, student: Student): Submission | null {
-  const since = (submission: Submission) => attemptsOf(submission, student)[0]?.number ?? 0;
-  const own = work.submissions.filter((submission) => attemptsOf(submission, student).length > 0);
-  return own.sort((a, b) => since(a) - since(b))[0] ?? null;
+  const own = work.submissions.flatMap((submission) => {
+    const latest = submission.attempts.at(-1);
+    return latest?.students.includes(student) ? [{ submission, latest }] : [];
+  });
+  own.sort((a, b) => a.latest.number - b.latest.number);
+  const stays = own.find(({ submission: { releasedAt } }, at) => releasedAt !== null && releasedAt < (own[at + 1]?.latest.arrivedAt ?? 0));
+  return (stays ?? own.at(-1))?.submission ?? null;
 }
 
 /** "After withdrawing, nothing is submitted until the student submits again, although a grade for an earlier attempt stays." */
@@ -108,7 +115,7 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
 }
 
 function isReleased(work: Work, submission: Submission, now: number): boolean {
-  if (work.showsGrades !== "after_close") return work.showsGrades === "at_once" || submission.isReleased;
+  if (work.showsGrades !== "after_close") return work.showsGrades === "at_once" || submission.releasedAt !== null;
   return work.dueAt !== null && now > Math.max(work.dueAt, ...work.extensions.values());
 }
 

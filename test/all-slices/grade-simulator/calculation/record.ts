@@ -109,7 +109,7 @@ export interface Submission {
   readonly owner: Owner;
   readonly attempts: Attempt[];
   chosen: Attempt | null;
-  isReleased: boolean;
+  releasedAt: number | null;
 }
 
 export interface Attempt {

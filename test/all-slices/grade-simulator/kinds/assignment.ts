@@ -133,7 +133,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     await (isReleased
       ? play.teach("assignments.releaseGrades", input)
       : play.teach("assignments.hideGrades", { ...input, reason: "Too early" }));
-    for (const submission of submissions) submission.isReleased = isReleased;
+    for (const submission of submissions) submission.releasedAt = isReleased ? (submission.releasedAt ?? play.now()) : null;
   }
 
   async function pagesOf(student: Player): Promise<Shown[]> {
@@ -170,7 +170,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     actions: [
       ...[gradeOne, gradeOne, gradeOne, gradeOne, releaseAll, releaseAll, deductions.change],
       onSome(isGraded, choose),
-      onSome(isGraded, (submission) => release([submission], !submission.isReleased)),
+      onSome(isGraded, (submission) => release([submission], submission.releasedAt === null)),
       () => changeCountedAttempt(play, work),
       ...dateActions(play, work, "dueAt"),
       ...(tests?.actions ?? []),

@@ -3,7 +3,7 @@ import { rounded } from "../calculation/points.ts";
 import { changePolicy, dateActions } from "../dates.ts";
 import { followMaximum } from "../gradebook.ts";
 import type { Piece, Play } from "../play.ts";
-import { recordAttempt, recordResult, recordWork } from "../recording.ts";
+import { attemptsBy, recordAttempt, recordWork } from "../recording.ts";
 
 export async function addSurvey(play: Play, title: string): Promise<Piece> {
   const dueAt = play.someDueDate();
@@ -65,10 +65,10 @@ export async function addLesson(play: Play, title: string): Promise<Piece> {
       const percent = play.chance.between(0, 100);
       play.tell(`${title}: ${student.name} finishes with ${percent}%`);
       await play.students.study(student.name, title, percent);
-      recordResult(play, work, student, (before) =>
-        Math.max(before, rounded((percent * work.maximum) / 100)),
-      );
-    },
+      // "Each improvement of the score is an attempt."
+const score = rounded((percent * work.maximum) / 100);
+if (attemptsBy(work, student).every((attempt) => score > (attempt.score ?? 0))) recordAttempt(play, work, student, { score });
+},
   };
 }
 
@@ -87,7 +87,8 @@ export async function addToolGrade(play: Play, title: string): Promise<Piece> {
       const score = play.somePoints(work.maximum);
       play.tell(`${title}: the tool sends ${score} for ${student.name}`);
       await play.students.score(student.name, title, score);
-      recordResult(play, work, student, () => score);
+      // A later score is a regrade, because this tool doesn't say when the work was submitted.
+(attemptsBy(work, student)[0] ?? recordAttempt(play, work, student)).score = score;
     },
   };
 }

@@ -80,7 +80,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     play.tell(`${title}: staff return the papers`);
     await play.teach("paper-exams.returnPapers", { examId });
     for (const submission of work.submissions)
-      if (answersOf(submission).every(({ byHand }) => byHand)) submission.isReleased = true;
+      if (answersOf(submission).every(({ byHand }) => byHand)) submission.releasedAt ??= play.now();
   }
 
   async function changePoints() {
