@@ -50,6 +50,12 @@ export class ManualClock implements Clock {
     };
   }
 
+  /** As if the machine had slept: a timer that repeats runs only once, which makes long times much quicker. */
+  skipTo(now: number): void {
+    this.#now = Math.max(this.#now, now);
+    this.advance(0);
+  }
+
   advance(durationMs: number): void {
     const end = this.#now + durationMs;
     for (;;) {

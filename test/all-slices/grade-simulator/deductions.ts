@@ -27,7 +27,10 @@ export function deductionsOf(play: Play, work: Work, part: { readonly partId?: s
         told: deductions.map(({ title, points }) => ` less ${title} (${points})`).join(""),
       };
     },
-    async change(): Promise<void> {
+    scale(factor: number): void {
+for (const deduction of list) deduction.points *= factor;
+},
+async change(): Promise<void> {
       if (list.length === 0) return;
       const deduction = chance.pick(list);
       const { title, deductionId } = deduction;
@@ -44,7 +47,7 @@ export function deductionsOf(play: Play, work: Work, part: { readonly partId?: s
       const { uses } = await play.read("grace", "assignments.previewDeduction", { deductionId, points });
       await play.teach("assignments.updateDeduction", { deductionId, version, uses, title, points });
       deduction.points = points;
-      await play.finishWork();
+      
     },
   };
 }

@@ -78,15 +78,16 @@ export async function followMaximum(
   maximum: number,
   scalesGrades: boolean,
 ): Promise<void> {
-  await play.finishWork();
   await play.course.updateColumn(work.title, { scalesGrades });
   recordMaximum(work, maximum, scalesGrades);
 }
 
 export function recordMaximum(work: Work, maximum: number, scalesGrades: boolean): void {
-  const scale = scalesGrades ? maximum / work.maximum : 1;
-  work.maximum = maximum;
-  if (work.curve?.method === "add") work.curve = { ...work.curve, amount: work.curve.amount * scale };
+  const ratio = maximum / work.maximum;
+const scale = scalesGrades ? ratio : 1;
+work.maximum = maximum;
+// "The points that a curve adds always follow the maximum."
+  if (work.curve?.method === "add") work.curve = { ...work.curve, amount: rounded(work.curve.amount * ratio) };
   for (const [student, grade] of work.entered)
     if (grade !== "excused") work.entered.set(student, rounded(grade * scale));
 }

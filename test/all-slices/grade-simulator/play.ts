@@ -73,7 +73,7 @@ export function playIn(
     ...{ course, chance, record, players, teams, story, disagreements, startsAt, finishWork, standing },
     ...{ add: adding(course), students: doing(course), staff: grading(course), teach: term.teach },
     now: () => clock.now(),
-    waitUntil: (at: number) => clock.advance(Math.max(0, at - clock.now())),
+    waitUntil: (at: number) => clock.skipTo(at),
     dateOf: (at: number | null) => (at === null ? "never" : dates.format(at)),
     /** Few enough that work is often due at the same time. */
     someDueDate: () => startsAt + chance.between(2, 5) * dayMs + chance.pick([0, 0, 9]) * hourMs,

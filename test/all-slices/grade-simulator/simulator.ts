@@ -12,7 +12,7 @@ import { type Outcome, playTerm, termDays } from "./term.ts";
  * A school plays this many terms, one after the other, within the year that its access tokens last. So a term's dates depend
  * only on its seed, and some include a night when the clocks change.
  */
-export const termsPerSchool = 32;
+const termsPerSchool = 32;
 
 export async function* simulate(first: number, last: number): AsyncGenerator<Outcome> {
   const token = randomUUID();
@@ -32,7 +32,7 @@ export async function* simulate(first: number, last: number): AsyncGenerator<Out
         await school.takeOverClock();
         const { clock } = school.school();
         do {
-          clock.advance(day((seed % termsPerSchool) * termDays, 12) - clock.now());
+          clock.skipTo(day((seed % termsPerSchool) * termDays, 12));
           yield await playTerm(school, seed);
         } while (++seed <= last && seed % termsPerSchool > 0);
       } finally {

@@ -169,7 +169,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     ...{ work, submit, pagesOf, attemptsMax: 3 },
     actions: [
       ...[gradeOne, gradeOne, gradeOne, gradeOne, releaseAll, releaseAll, deductions.change],
-      onSome(isGraded, choose),
+      onSome((submission) => isGraded(submission) && play.players.some((student) => submissionOf(work, student) === submission), choose),
       onSome(isGraded, (submission) => release([submission], submission.releasedAt === null)),
       () => changeCountedAttempt(play, work),
       ...dateActions(play, work, "dueAt"),

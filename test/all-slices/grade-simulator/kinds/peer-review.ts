@@ -38,7 +38,6 @@ export async function addPeerReview(play: Play, title: string): Promise<Piece> {
     async submit(student) {
       if (!reviewers.has(student)) return;
       play.tell(`${title}: ${student.name} writes their review`);
-      await play.finishWork();
       await play.students.review(student.name, title);
       recordAttempt(play, work, student, { score: work.maximum });
     },
