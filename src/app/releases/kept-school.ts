@@ -45,6 +45,7 @@ export async function openSchool(
   folder: string,
   now = Date.UTC(2027, 0, 11, 9),
   more: NodeJS.ProcessEnv = {},
+  ownSlices: readonly Slice[] = slices,
 ) {
   const flags = { data: join(folder, "data"), "public-url": "http://localhost" };
   const { config } = readConfig({ flags, environment: { ...withoutModel, ...more }, file: null });
@@ -54,6 +55,7 @@ export async function openSchool(
     config,
     clock,
     webRoot: null,
+    slices: ownSlices,
     log(level, message, facts) {
       if (level === "error") errors.push({ message, ...facts });
     },

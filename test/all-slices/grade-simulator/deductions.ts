@@ -28,9 +28,9 @@ export function deductionsOf(play: Play, work: Work, part: { readonly partId?: s
       };
     },
     scale(factor: number): void {
-for (const deduction of list) deduction.points *= factor;
-},
-async change(): Promise<void> {
+      for (const deduction of list) deduction.points *= factor;
+    },
+    async change(): Promise<void> {
       if (list.length === 0) return;
       const deduction = chance.pick(list);
       const { title, deductionId } = deduction;
@@ -47,7 +47,7 @@ async change(): Promise<void> {
       const { uses } = await play.read("grace", "assignments.previewDeduction", { deductionId, points });
       await play.teach("assignments.updateDeduction", { deductionId, version, uses, title, points });
       deduction.points = points;
-      
+      await play.finishWork();
     },
   };
 }

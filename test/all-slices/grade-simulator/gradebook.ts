@@ -84,10 +84,11 @@ export async function followMaximum(
 
 export function recordMaximum(work: Work, maximum: number, scalesGrades: boolean): void {
   const ratio = maximum / work.maximum;
-const scale = scalesGrades ? ratio : 1;
-work.maximum = maximum;
-// "The points that a curve adds always follow the maximum."
-  if (work.curve?.method === "add") work.curve = { ...work.curve, amount: rounded(work.curve.amount * ratio) };
+  const scale = scalesGrades ? ratio : 1;
+  work.maximum = maximum;
+  // "The points that a curve adds always follow the maximum."
+  if (work.curve?.method === "add")
+    work.curve = { ...work.curve, amount: rounded(work.curve.amount * ratio) };
   for (const [student, grade] of work.entered)
     if (grade !== "excused") work.entered.set(student, rounded(grade * scale));
 }

@@ -72,7 +72,8 @@ export function recordAttempt(
   return attempt;
 }
 
-export const attemptsBy = (work: Work, student: Student) => work.submissions.find(({ owner }) => owner === student)?.attempts ?? [];
+export const attemptsBy = (work: Work, student: Student) =>
+  work.submissions.find(({ owner }) => owner === student)?.attempts ?? [];
 
 export const handGrade = (points: number, given: Partial<HandGrade> = {}): HandGrade => ({
   ...{ points, deductions: [], memberPoints: new Map(), scale: 1, scoreSeen: null },

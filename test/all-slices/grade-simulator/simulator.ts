@@ -4,7 +4,9 @@ import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beginTerm, day } from "#app/releases/term/term.ts";
+import { slices } from "#app/slices.ts";
 import { startRunnerServer } from "#engines/sandbox/remote/server.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { scriptedRunner } from "#slices/autograders/fixtures.ts";
 import { type Outcome, playTerm, termDays } from "./term.ts";
 
@@ -13,6 +15,22 @@ import { type Outcome, playTerm, termDays } from "./term.ts";
  * only on its seed, and some include a night when the clocks change.
  */
 const termsPerSchool = 32;
+
+/** These only follow what happens, and their background work would take a third of the time. */
+const followers = [
+  "notifications",
+  "search",
+  "skills",
+  "predictions",
+  "recommendations",
+  "practice",
+  "progress",
+  "tutor",
+  "webhooks",
+];
+const quietSlices = slices.map((slice: Slice) =>
+  followers.includes(slice.name) ? { ...slice, subscribers: [], schedules: [] } : slice,
+);
 
 export async function* simulate(first: number, last: number): AsyncGenerator<Outcome> {
   const token = randomUUID();
@@ -27,7 +45,7 @@ export async function* simulate(first: number, last: number): AsyncGenerator<Out
   try {
     for (let seed = first; seed <= last; ) {
       await using folder = await mkdtempDisposable(join(tmpdir(), "lyceum-grade-simulator-"));
-      const school = await beginTerm(folder.path, settings);
+      const school = await beginTerm(folder.path, settings, quietSlices);
       try {
         await school.takeOverClock();
         const { clock } = school.school();

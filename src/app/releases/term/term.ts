@@ -3,6 +3,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { buildPerson, buildSchool, fixturePassword } from "#slices/identity/fixtures.ts";
 import { toolAt } from "#slices/lti/fixtures.ts";
 import { type OpenSchool, openSchool } from "../kept-school.ts";
@@ -27,8 +28,12 @@ interface Account {
 const emailOf = (name: string) => `${name}@lindenhof.example`;
 
 /** Creates a school in `folder`, with an instructor, eleven students and an LTI tool. `settings` are added to the school's. */
-export async function beginTerm(folder: string, settings: NodeJS.ProcessEnv = {}): Promise<Term> {
-  const open = (now: number) => openSchool(folder, now, settings);
+export async function beginTerm(
+  folder: string,
+  settings: NodeJS.ProcessEnv = {},
+  slices?: readonly Slice[],
+): Promise<Term> {
+  const open = (now: number) => openSchool(folder, now, settings, slices);
   const school = await open(day(0, 8));
   const { admin, instructor, student } = await buildSchool(school);
   const people = new Map([

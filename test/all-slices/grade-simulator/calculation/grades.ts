@@ -78,7 +78,10 @@ export function submissionOf(work: Work, student: Student): Submission | null {
     return latest?.students.includes(student) ? [{ submission, latest }] : [];
   });
   own.sort((a, b) => a.latest.number - b.latest.number);
-  const stays = own.find(({ submission: { releasedAt } }, at) => releasedAt !== null && releasedAt < (own[at + 1]?.latest.arrivedAt ?? 0));
+  const stays = own.find(
+    ({ submission: { releasedAt } }, at) =>
+      releasedAt !== null && releasedAt < (own[at + 1]?.latest.arrivedAt ?? 0),
+  );
   return (stays ?? own.at(-1))?.submission ?? null;
 }
 
@@ -115,7 +118,8 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
 }
 
 function isReleased(work: Work, submission: Submission, now: number): boolean {
-  if (work.showsGrades !== "after_close") return work.showsGrades === "at_once" || submission.releasedAt !== null;
+  if (work.showsGrades !== "after_close")
+    return work.showsGrades === "at_once" || submission.releasedAt !== null;
   return work.dueAt !== null && now > Math.max(work.dueAt, ...work.extensions.values());
 }
 

@@ -6,7 +6,9 @@ export const sum = (numbers: readonly number[]) => numbers.reduce((total, number
 export const rounded = (number: number) => Math.round(number * 100 + 1e-7) / 100;
 
 const deducted = (points: number, grade: HandGrade) =>
-  rounded(Math.max(0, rounded(points) - sum(grade.deductions.map((one) => rounded(one.points)))) * grade.scale);
+  rounded(
+    Math.max(0, rounded(points) - sum(grade.deductions.map((one) => rounded(one.points)))) * grade.scale,
+  );
 
 /** The points of an attempt before its late deduction, or null if it has none yet. */
 export function pointsOf(

@@ -133,7 +133,8 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     await (isReleased
       ? play.teach("assignments.releaseGrades", input)
       : play.teach("assignments.hideGrades", { ...input, reason: "Too early" }));
-    for (const submission of submissions) submission.releasedAt = isReleased ? (submission.releasedAt ?? play.now()) : null;
+    for (const submission of submissions)
+      submission.releasedAt = isReleased ? (submission.releasedAt ?? play.now()) : null;
   }
 
   async function pagesOf(student: Player): Promise<Shown[]> {
@@ -169,7 +170,11 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     ...{ work, submit, pagesOf, attemptsMax: 3 },
     actions: [
       ...[gradeOne, gradeOne, gradeOne, gradeOne, releaseAll, releaseAll, deductions.change],
-      onSome((submission) => isGraded(submission) && play.players.some((student) => submissionOf(work, student) === submission), choose),
+      onSome(
+        (submission) =>
+          isGraded(submission) && play.players.some((student) => submissionOf(work, student) === submission),
+        choose,
+      ),
       onSome(isGraded, (submission) => release([submission], submission.releasedAt === null)),
       () => changeCountedAttempt(play, work),
       ...dateActions(play, work, "dueAt"),

@@ -66,9 +66,10 @@ export async function addLesson(play: Play, title: string): Promise<Piece> {
       play.tell(`${title}: ${student.name} finishes with ${percent}%`);
       await play.students.study(student.name, title, percent);
       // "Each improvement of the score is an attempt."
-const score = rounded((percent * work.maximum) / 100);
-if (attemptsBy(work, student).every((attempt) => score > (attempt.score ?? 0))) recordAttempt(play, work, student, { score });
-},
+      const score = rounded((percent * work.maximum) / 100);
+      if (attemptsBy(work, student).every((attempt) => score > (attempt.score ?? 0)))
+        recordAttempt(play, work, student, { score });
+    },
   };
 }
 
@@ -88,7 +89,7 @@ export async function addToolGrade(play: Play, title: string): Promise<Piece> {
       play.tell(`${title}: the tool sends ${score} for ${student.name}`);
       await play.students.score(student.name, title, score);
       // A later score is a regrade, because this tool doesn't say when the work was submitted.
-(attemptsBy(work, student)[0] ?? recordAttempt(play, work, student)).score = score;
+      (attemptsBy(work, student)[0] ?? recordAttempt(play, work, student)).score = score;
     },
   };
 }

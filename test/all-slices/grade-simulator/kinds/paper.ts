@@ -88,10 +88,11 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     play.tell(`${title}: question 1 now has ${points} points`);
     await saveQuestions(pointsEach().with(0, points));
     // "On paper, the grader's points and each deduction in the grade are scaled and rounded separately."
-for (const [answer] of work.submissions.map(answersOf))
+    for (const [answer] of work.submissions.map(answersOf))
       if (answer?.byHand) answer.byHand.points *= points / first.points;
-deductions.scale(points / first.points);
+    deductions.scale(points / first.points);
     first.points = points;
+    await play.finishWork();
     await followMaximum(play, work, sum(pointsEach()), true);
   }
 
