@@ -25,8 +25,12 @@ export function pointsOf(
   const isCarriedOver = attempt.number > graded.number && score !== null && !replacesScore(graded.byHand);
   const grade = attempt.byHand ?? (isCarriedOver ? graded.byHand : null);
   if (!grade) return null;
-  const own = grade.memberPoints.get(student);
-  if (own !== undefined) return rounded(own * grade.scale);
+  const difference = grade.memberDifferences.get(student);
+  if (difference !== undefined)
+    return Math.min(
+      work.maximum,
+      Math.max(0, rounded(deducted(grade.points, grade) + difference * grade.scale)),
+    );
   if (score === null || replacesScore(grade)) return deducted(grade.points, grade);
   const added = grade.points - (grade.scoreSeen ?? 0);
   return deducted(Math.min(work.maximum, Math.max(0, Math.min(score, work.maximum) + added)), grade);

@@ -134,8 +134,8 @@ export interface Answer {
 export interface HandGrade {
   /** What the grader entered, or the rubric's total. Without any, it's the maximum at that time. */
   points: number;
-  /** Members of a team who got other points than the rest. */
-  readonly memberPoints: ReadonlyMap<Student, number>;
+  /** For members of a team who got other points than the rest: how many more. */
+  readonly memberDifferences: ReadonlyMap<Student, number>;
   /** What the grade has been multiplied by since, because the maximum changed. */
   scale: number;
   readonly deductions: readonly Deduction[];

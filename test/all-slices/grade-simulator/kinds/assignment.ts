@@ -1,7 +1,7 @@
 /** Assignments: alone or in teams, and graded with points, a rubric or tests. */
 import { present } from "#base/assert.ts";
 import { submissionOf } from "../calculation/grades.ts";
-import { pointsOf } from "../calculation/points.ts";
+import { pointsOf, sum } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import { checkWhatWasTold } from "../checks.ts";
 import { dateActions, policyInput, somePolicy } from "../dates.ts";
@@ -105,7 +105,9 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     tests?.recordScores(submission);
     // A rubric's points are added to the score. Points that are typed include it.
     const scoreSeen = attempt.score && (levels ? 0 : Math.min(attempt.score, work.maximum));
-    attempt.byHand = handGrade(points, { ...applied, memberPoints, scoreSeen });
+    const forTeam = Math.max(0, points - sum(applied.deductions.map((each) => each.points)));
+    const memberDifferences = new Map([...memberPoints].map(([member, own]) => [member, own - forTeam]));
+    attempt.byHand = handGrade(points, { ...applied, memberDifferences, scoreSeen });
     attempt.isWaived = waivesLateness;
   }
 
