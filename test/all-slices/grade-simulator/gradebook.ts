@@ -31,7 +31,7 @@ export async function changeScheme(play: Play): Promise<void> {
     method: scheme.isWeighted ? "weighted" : "points",
     missing: scheme.countsMissingAsZero ? "zero" : "ignored",
     categories: scheme.categories.map(({ name, weight, drops }, at) => ({
-      ...categories[at],
+      ...(categories[at] && { categoryId: categories[at].categoryId }),
       title: name,
       weight,
       dropLowest: drops,
