@@ -1,0 +1,148 @@
+/**
+ * What happened in a term, and its rules today. This folder was written from the guides in `docs/teach` alone, by someone who
+ * had not read Lyceum's calculation. It imports nothing from Lyceum: keep it that way, or agreeing with it proves nothing.
+ */
+export interface Term {
+  readonly timeZone: string;
+  readonly students: Student[];
+  /** The oldest first. */
+  readonly works: Work[];
+  scheme: Scheme;
+}
+
+/** Staff see everything. A student only sees what is released. */
+export type Reader = "staff" | "student";
+
+export interface Student {
+  readonly name: string;
+  /** The times when they weren't in the course: before they joined, and after they left. */
+  readonly timesAway: Period[];
+  hasLeft: boolean;
+  team: Team | null;
+}
+
+export interface Period {
+  readonly from: number;
+  until: number;
+}
+
+export interface Team {
+  readonly name: string;
+}
+
+/** Who submits work and gets an extension. */
+export type Owner = Student | Team;
+
+export interface Scheme {
+  readonly isWeighted: boolean;
+  readonly countsMissingAsZero: boolean;
+  readonly categories: readonly Category[];
+  /** Where work without a category counts, with weights. */
+  readonly defaultCategory: string | null;
+  readonly lateDays: number;
+  readonly lateDaysPerWork: number | null;
+}
+
+export interface Category {
+  readonly name: string;
+  readonly weight: number;
+  readonly drops: number;
+}
+
+export interface LatePolicy {
+  readonly kind: "none" | "per_day" | "fixed";
+  readonly percent: number;
+  /** The share of the points that always remains, with a percentage per day. */
+  readonly floorPercent: number;
+}
+
+export type CountedAttempt = "best" | "latest" | "first" | "mean";
+
+export interface Work {
+  readonly title: string;
+  readonly isForTeams: boolean;
+  /** False if Lyceum can't know that nothing was submitted. */
+  readonly canBeMissing: boolean;
+  readonly questions: readonly Question[];
+  readonly submissions: Submission[];
+  readonly extensions: Map<Owner, number>;
+  /** What was entered in the gradebook. */
+  readonly entered: Map<Student, number | "excused">;
+  readonly attendance: Attendance | null;
+  /** For a peer review: the assignment that it's about. */
+  readonly reviewed: Work | null;
+
+  /** When students see their grades. With `on_release`, each submission is released by itself. */
+  showsGrades: "on_release" | "at_once" | "after_close";
+  curve: Curve | null;
+  maximum: number;
+  dueAt: number | null;
+  latePolicy: LatePolicy;
+  countedAttempt: CountedAttempt;
+  category: string | null;
+  isCounted: boolean;
+  isHidden: boolean;
+  isDeleted: boolean;
+}
+
+export interface Curve {
+  readonly method: "add" | "multiply";
+  readonly amount: number;
+  readonly isCapped: boolean;
+}
+
+export type Mark = "present" | "late" | "absent" | "excused";
+
+export interface Attendance {
+  readonly classes: readonly Map<Student, Mark>[];
+  freeAbsences: number;
+}
+
+export interface Question {
+  points: number;
+  /** The right option, or null if a person grades the answers. */
+  key: number | null;
+  rule: "key" | "full_credit" | "dropped";
+}
+
+export interface Submission {
+  readonly owner: Owner;
+  readonly attempts: Attempt[];
+  chosen: Attempt | null;
+  releasedAt: number | null;
+}
+
+export interface Attempt {
+  /** Its place among all attempts at the work, because several can arrive at the same moment. */
+  readonly number: number;
+  readonly arrivedAt: number;
+  readonly students: readonly Student[];
+  /** One for each of the work's questions. */
+  readonly answers: readonly Answer[];
+  /** The score that was applied, from tests or from whatever else scores the work by itself. */
+  score: number | null;
+  byHand: HandGrade | null;
+  isWithdrawn: boolean;
+  isWaived: boolean;
+}
+
+export interface Answer {
+  readonly option: number | null;
+  byHand: HandGrade | null;
+}
+
+export interface HandGrade {
+  /** What the grader entered, or the rubric's total. Without any, it's the maximum at that time. */
+  points: number;
+  /** For members of a team who got other points than the rest: how many more. */
+  readonly memberDifferences: ReadonlyMap<Student, number>;
+  /** What the grade has been multiplied by since, because the maximum changed. */
+  scale: number;
+  readonly deductions: readonly Deduction[];
+  /** The tests' score that the grader saw, if their points are on top of it. */
+  readonly scoreSeen: number | null;
+}
+
+export interface Deduction {
+  points: number;
+}
