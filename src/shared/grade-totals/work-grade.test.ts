@@ -18,7 +18,12 @@ function holds(law: (term: Term, number: number) => void): void {
   const some = <Each>(max: number, make: (at: number) => Each) =>
     Array.from({ length: 1 + upTo(max - 1) }, (_, at) => make(at));
   const anyWork = (): Work => ({
-    latePolicy: { kind: upTo(1) === 0 ? "fixed" : "per_day", percent: upTo(60), floorPercent: upTo(100) },
+    latePolicy: {
+      kind: upTo(1) === 0 ? "fixed" : "per_day",
+      percent: upTo(60),
+      floorPercent: upTo(100),
+      ...(upTo(1) === 0 && { ofHundredths: 1000 }),
+    },
     counts: (["best", "latest", 1] as const)[upTo(2)] ?? "best",
     attempts: some(3, () => upTo(5))
       .sort()

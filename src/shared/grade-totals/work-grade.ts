@@ -5,8 +5,10 @@
 
 export interface LatePolicy {
   readonly kind: "none" | "per_day" | "fixed";
-  /** Percent of the given points, per started day or once. */
+  /** Per started day or once. A deduction in points is a percentage of the maximum, which needn't be whole. */
   readonly percent: number;
+  /** The maximum, if percentages are of that. Otherwise they are of the given points. */
+  readonly ofHundredths?: number;
   /** For `per_day`: the percentage that always remains. */
   readonly floorPercent: number;
 }
@@ -29,9 +31,16 @@ export interface Work {
   readonly counts: "best" | "latest" | number;
 }
 
-export interface GradedAttempt extends Attempt {
-  /** The deduction that remains after late days. */
+/** What lateness costs an attempt. */
+export interface LateDeduction {
+  /** Rounded up to a whole number. */
   readonly latePercent: number;
+  /** Null if it's a share of the given points. */
+  readonly lateHundredths: number | null;
+}
+
+/** An attempt with the deduction that remains after late days. */
+export interface GradedAttempt extends Attempt, LateDeduction {
   /** Its points after that deduction. */
   readonly hundredths: number | null;
 }
@@ -44,25 +53,36 @@ export interface WorkGrade {
   readonly hundredths: number | null;
 }
 
-/** The deduction in percent of the given points, 0 to 100. Below one day, there is none. */
+/** The deduction in percent, 0 to 100. Below one day, there is none. */
 export function percentForDays({ kind, percent, floorPercent }: LatePolicy, days: number): number {
   if (kind === "none" || days <= 0) return 0;
   if (kind === "fixed") return percent;
   return Math.min(days * percent, 100 - floorPercent);
 }
 
-/** The points that remain after losing `percent` of them. */
-export function afterDeduction(hundredths: number, percent: number): number {
-  return Math.round((hundredths * (100 - percent)) / 100);
+/** The deduction for an attempt that is this many days late. */
+export function deductionForDays(policy: LatePolicy, days: number): LateDeduction {
+  const percent = percentForDays(policy, days);
+  if (policy.ofHundredths === undefined) return { latePercent: percent, lateHundredths: null };
+  const lateHundredths = Math.round((policy.ofHundredths * percent) / 100);
+  const latePercent = Number.isInteger(percent)
+    ? percent
+    : Math.ceil((100 * lateHundredths) / policy.ofHundredths);
+  return { latePercent, lateHundredths };
+}
+
+/** The points that remain, which are never fewer than 0. */
+export function afterDeduction(hundredths: number, { latePercent, lateHundredths }: LateDeduction): number {
+  if (lateHundredths !== null) return Math.max(0, hundredths - lateHundredths);
+  return Math.round((hundredths * (100 - latePercent)) / 100);
 }
 
 /** The grade for `work` if it has this many late days. */
 export function gradeOfWork({ attempts: given, latePolicy, counts }: Work, lateDays: number): WorkGrade {
   const attempts = given.map((each) => {
-    const latePercent = percentForDays(latePolicy, each.daysLate - lateDays);
-    const hundredths =
-      each.givenHundredths === null ? null : afterDeduction(each.givenHundredths, latePercent);
-    return { ...each, latePercent, hundredths };
+    const deduction = deductionForDays(latePolicy, each.daysLate - lateDays);
+    const hundredths = each.givenHundredths === null ? null : afterDeduction(each.givenHundredths, deduction);
+    return { ...each, ...deduction, hundredths };
   });
   const best = Math.max(...attempts.map(({ hundredths }) => hundredths ?? 0));
   const counted = attempts.findLast(({ attempt, hundredths }) => {

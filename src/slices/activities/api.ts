@@ -7,7 +7,14 @@ export {
   workOpenTo,
   workSeenBy,
 } from "./activity/course-work.ts";
-export { CountedAttempt, LateSettings, lateColumnsOf, lateSettingsOf } from "./activity/late-settings.ts";
+export {
+  CountedAttempt,
+  LateSettings,
+  lateColumnsOf,
+  latePointsField,
+  lateSettingsOf,
+  shownDeduction,
+} from "./activity/late-settings.ts";
 export { activityPositions } from "./activity/places.ts";
 export { originalIdOf, replacementsIn, saveReplaces } from "./activity/replacements.ts";
 export {
@@ -47,6 +54,7 @@ export {
   extensionRowsFor,
   extensionsIn,
   extensionsOf,
+  extraLateDaysIn,
   loadDates,
   noExtras,
   postponeExtensions,
@@ -113,6 +121,6 @@ export { latePolicyOf, startedDaysLate } from "./standing/lateness.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
 export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
 export { dueFor, dueSoon, loadDatesOfAll } from "./standing/reminders.ts";
-export { latePercentIn, type Reader, type Standing } from "./standing/standing.ts";
+export { lateDeductionIn, type Reader, type Standing } from "./standing/standing.ts";
 export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";
 export type { ActivityRow, ExtensionRow, Facts } from "./tables.ts";

@@ -142,4 +142,9 @@ export const migrations = [
     { addColumn: "replaces", to: "activities", as: "json" },
     { addColumn: "duplicate_of_id", to: "activities", as: "text" },
   ]),
+  migration("activities/0005-add-late-rules", [
+    { addColumn: "late_unit", to: "activities", as: "text not null default 'percent_of_grade'" },
+    { addColumn: "late_hundredths", to: "activities", as: "integer not null default 0" },
+    { addColumn: "extra_late_days", to: "extensions", as: "integer not null default 0" },
+  ]),
 ];

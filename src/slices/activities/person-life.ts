@@ -33,6 +33,7 @@ async function mergeExtensions(
         time_percent: widest(Math.max, row.time_percent, other.time_percent),
         extra_minutes: Math.max(row.extra_minutes, other.extra_minutes),
         extra_attempts: Math.max(row.extra_attempts, other.extra_attempts),
+        extra_late_days: Math.max(row.extra_late_days, other.extra_late_days),
         reason: other.reason || row.reason,
         version: other.version + 1,
       })

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { assignedDatesField, idField } from "#slices/courses/api.ts";
-import { LateSettings } from "./activity/late-settings.ts";
+import { LateSettings, latePointsField } from "./activity/late-settings.ts";
 
 /** In one course, with those in the trash. */
 export const activitiesMax = 5_000;
@@ -92,6 +92,7 @@ const OwnStanding = z
     state: WorkState,
     points: z.number().nullable().meta({ description: "Null until you may see your grade." }),
     latePercent: z.int().meta({ description: "The late deduction that has come off these points." }),
+    latePoints: latePointsField,
     isExtended: z.boolean().meta({ description: "Whether you have an extension." }),
   })
   .meta({ id: "OwnStanding" });

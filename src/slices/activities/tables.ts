@@ -4,7 +4,7 @@ import { z } from "zod";
 import { flag, integer, json, type RowOf, text, versioned } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import type { CountedAttempt, LatePolicyKind } from "./activity/late-settings.ts";
+import type { CountedAttempt, LatePolicyKind, LateUnit } from "./activity/late-settings.ts";
 import { Replacement } from "./schema.ts";
 
 /**
@@ -97,6 +97,9 @@ export const activitiesTables = declareTables({
       late_percent: integer.withDefault(0),
       /** For `per_day`: the percentage that always remains. */
       late_floor_percent: integer.withDefault(0),
+      late_unit: text.as<LateUnit>().withDefault("percent_of_grade"),
+      /** The deduction if its unit is points. */
+      late_hundredths: integer.withDefault(0),
       /** For kinds whose facts have `attempts`. */
       counted_attempt: text.as<CountedAttempt>().withDefault("best"),
       /** Whether `kept_grades` can have rows for it. Few activities do, and the others save a query. */
@@ -207,6 +210,8 @@ export const activitiesTables = declareTables({
       time_percent: integer.orNull,
       extra_minutes: integer,
       extra_attempts: integer,
+      /** Late days for the term, on top of the course's. Only in a row for the whole course. */
+      extra_late_days: integer.withDefault(0),
       /** Always empty for timed work, where it's often medical. */
       reason: text,
       ...versioned,
@@ -219,7 +224,7 @@ export const activitiesTables = declareTables({
       extensions_by_due_date: ["due_at"],
       extensions_by_closing: ["closes_at"],
     },
-    personal: ["owner_id", "time_percent", "extra_minutes", "reason", "updated_by"],
+    personal: ["owner_id", "time_percent", "extra_minutes", "extra_late_days", "reason", "updated_by"],
     person: {
       theirs: ["owner_id"],
       authored: ["updated_by"],

@@ -114,6 +114,7 @@ export const acceptCorrections = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({}),
   policy: managesCourse,
+  announcesGrades: ({ input: { courseId } }) => ({ courseId }),
   async handle({ input: { courseId }, tx, slices, emit }) {
     await dropKeptGrades(tx, await allActivitiesIn(tx, [courseId]));
     for (const { accept } of correctedKinds(slices)) await accept(tx, courseId);

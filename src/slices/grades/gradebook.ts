@@ -10,6 +10,7 @@ import { calculator } from "#shared/grade-totals/calculation.ts";
 import type { Activity, Standing, StandingsQuestion } from "#slices/activities/api.ts";
 import {
   activitiesIn,
+  extraLateDaysIn,
   isDue,
   loadStandings,
   pathsOf,
@@ -83,6 +84,8 @@ export interface Line {
   readonly cells: readonly GradeCell[];
   readonly total: GradeTotal;
   readonly lateDaysLeft: number | null;
+  /** How many they have for the term, with any extra ones. */
+  readonly lateDays: number | null;
   /** The student's standing in a column. */
   standingIn(columnId: string): Standing;
 }
@@ -103,13 +106,15 @@ export async function loadLines(
     load(db, book.courseId, question.studentIds),
   );
   const absences = Map.groupBy(absentIds, (studentId) => studentId);
+  const extraLateDays = book.scheme.lateDays === 0 ? null : await extraLateDaysIn(db, book.courseId);
   const isStaff = question.reader === "staff";
   const columns = book.columns.filter(({ posted }) => isStaff || posted);
   const calculate = calculator(book);
   return new Map(
     question.studentIds.map((studentId) => {
       const standingIn = (id: string) => standings({ id }, studentId);
-      let lateDaysLeft = book.scheme.lateDays === 0 ? null : book.scheme.lateDays;
+      const lateDays = extraLateDays && book.scheme.lateDays + (extraLateDays.get(studentId) ?? 0);
+      let lateDaysLeft = lateDays;
       const cells = columns.flatMap((column): BareCell | [] => {
         const own = standingIn(column.columnId);
         lateDaysLeft = own.lateDays?.left ?? lateDaysLeft;
@@ -121,6 +126,7 @@ export async function loadLines(
         studentId,
         {
           ...calculate(cells, override ? gradeIn(override) : null, absences.get(studentId)?.length),
+          lateDays,
           lateDaysLeft,
           standingIn,
         },

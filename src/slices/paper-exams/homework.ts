@@ -9,7 +9,13 @@ import type { CommandContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { uploadIdField } from "#kernel/files/held-blobs.ts";
 import { translatable } from "#shared/languages.ts";
-import { loadDates, recordFacts, requireCostSeen, seenCostFields } from "#slices/activities/api.ts";
+import {
+  gradesSharingLateDays,
+  loadDates,
+  recordFacts,
+  requireCostSeen,
+  seenCostFields,
+} from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { questionsOf } from "./exam/exams.ts";
 import {
@@ -152,6 +158,8 @@ export const submitHomework = operation({
   output: z.object({ submittedAt: z.int() }),
   policy: takesExam,
   refusals: { ...closedRefusals, late_now: "failed_precondition" },
+  announcesGrades: ({ found, actor, ...school }) =>
+    gradesSharingLateDays(school, found.row, personOf(actor).personId),
   async handle(context) {
     const {
       input,

@@ -30,11 +30,11 @@ import { activityIdField, CourseActivity, type ExtensionPart } from "../schema.t
 import { countWork } from "../standing/counts.ts";
 import { settableDates, usualDates } from "../standing/dates.ts";
 import { ownStandings } from "../standing/load-standings.ts";
-import { latePercentIn } from "../standing/standing.ts";
+import { lateDeductionIn } from "../standing/standing.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
-import { lateSettingsOf } from "./late-settings.ts";
+import { lateSettingsOf, shownDeduction } from "./late-settings.ts";
 import { loadSuggestedOriginals, replacementsIn } from "./replacements.ts";
 import { activitiesIn, allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
 import { loadIsInHiddenModule, withParents } from "./visibility.ts";
@@ -111,7 +111,7 @@ export async function shownActivities(
           : {
               state: own.state,
               points: own.hundredths === null ? null : own.hundredths / 100,
-              latePercent: own.isOverride ? 0 : latePercentIn(own),
+              ...shownDeduction(own.isOverride ? undefined : lateDeductionIn(own)),
               isExtended: own.isExtended,
             },
       counts: counts.get(row.id) ?? null,

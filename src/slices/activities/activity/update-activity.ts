@@ -105,12 +105,14 @@ async function saveLatePolicy(
     latePolicy = row.late_policy,
     latePercent = row.late_percent,
     lateFloorPercent = row.late_floor_percent,
+    lateUnit = row.late_unit,
+    latePoints = row.late_hundredths / 100,
   } = given;
   if (latePolicy !== "none" && !acceptsLateWork(kindOf(command.slices, row), row))
     throw invalidField("latePolicy", `“${row.title}” accepts no late work.`);
   if (latePolicy !== "none" && (row.due_at ?? row.due_after_ms) === null)
     throw invalidField("dueAt", "Set a due date. Without one, nothing is late.");
-  const columns = lateColumnsOf({ latePolicy, latePercent, lateFloorPercent });
+  const columns = lateColumnsOf({ latePolicy, latePercent, lateFloorPercent, lateUnit, latePoints });
   if (!isSameJson(row, { ...row, ...columns })) await saveActivity(command, row, columns);
 }
 
@@ -158,10 +160,16 @@ export const updateActivity = operation({
       replaces,
       ...others
     } = context.input;
-    const { latePolicy, latePercent, lateFloorPercent, ...changes } = others;
+    const { latePolicy, latePercent, lateFloorPercent, lateUnit, latePoints, ...changes } = others;
     await anyActivityRows.requireVersion(context.tx, row, version);
     await change(context, row, changes);
-    await saveLatePolicy(context, activityId, { latePolicy, latePercent, lateFloorPercent });
+    await saveLatePolicy(context, activityId, {
+      latePolicy,
+      latePercent,
+      lateFloorPercent,
+      lateUnit,
+      latePoints,
+    });
     await saveCategory(context, row, categoryId);
     await saveInTotal(context, row, countsInTotal);
     await saveReplaces(context.tx, row, replaces);

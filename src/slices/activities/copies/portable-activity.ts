@@ -57,6 +57,8 @@ const common = rowSchema(activitiesTables.activities, {
   late_policy: LateSettings.shape.latePolicy.default("none"),
   late_percent: LateSettings.shape.latePercent.default(0),
   late_floor_percent: LateSettings.shape.lateFloorPercent.default(0),
+  late_unit: LateSettings.shape.lateUnit.default("percent_of_grade"),
+  late_hundredths: z.int().min(0).max(10_000_000).default(0),
   counted_attempt: reset("best"),
   duplicate_of_id: reset(null),
   released_at: reset(null),

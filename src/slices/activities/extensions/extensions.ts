@@ -30,7 +30,14 @@ export const extraAttemptsMax = 100;
 /** What an extension gives. */
 export type Extras = Pick<
   ExtensionRow,
-  "opens_at" | "due_at" | "closes_at" | "time_percent" | "extra_minutes" | "extra_attempts" | "reason"
+  | "opens_at"
+  | "due_at"
+  | "closes_at"
+  | "time_percent"
+  | "extra_minutes"
+  | "extra_attempts"
+  | "extra_late_days"
+  | "reason"
 >;
 
 export const noExtras: Extras = {
@@ -40,6 +47,7 @@ export const noExtras: Extras = {
   time_percent: null,
   extra_minutes: 0,
   extra_attempts: 0,
+  extra_late_days: 0,
   reason: "",
 };
 
@@ -63,6 +71,12 @@ export const selectExtensions = (database: Database) =>
 export const extensionsIn = oncePerSnapshot(async (database, courseIds: readonly string[]) =>
   courseIds.length === 0 ? [] : selectExtensions(database).where("course_id", "in", courseIds).execute(),
 );
+
+/** The late days that students have on top of the course's, by their ids. */
+export async function extraLateDaysIn(database: Database, courseId: string): Promise<Map<string, number>> {
+  const rows = (await extensionsIn(database, [courseId])).filter((row) => row.extra_late_days > 0);
+  return new Map(rows.map((row) => [row.owner_id, row.extra_late_days]));
+}
 
 /** A student's extensions in all courses. */
 export const extensionsOf = prepared<ActivitiesTables>()((db, p: Parameter<{ ownerId: string }>) =>

@@ -19,7 +19,7 @@ import {
 import { namesForStaff } from "#slices/identity/api.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { extensionParts } from "../activity/shown-activities.ts";
-import { gradesOfExtension, gradesOfFoundExtension } from "../grade-changes/scopes.ts";
+import { gradesOfExtension, gradesOfFoundExtension, hasLateDays } from "../grade-changes/scopes.ts";
 import { activityKind, kindOf } from "../kind.ts";
 import { activityIdField, ExtensionPart } from "../schema.ts";
 import { assignedDates, minutesMax } from "../standing/dates.ts";
@@ -51,6 +51,12 @@ const extraFields = {
     .meta({ description: "1.5 is time and a half. An activity's factor replaces the course's." }),
   extraMinutes: z.int().min(0).max(minutesMax).default(0),
   extraAttempts: z.int().min(0).max(extraAttemptsMax).default(0),
+  extraLateDays: z
+    .int()
+    .min(0)
+    .max(365)
+    .default(0)
+    .meta({ description: "Late days for the term, on top of the course's. Only without an activity." }),
   reason: z
     .string()
     .max(2_000)
@@ -122,6 +128,7 @@ export const listExtensions = operation({
         timeFactor: row.time_percent === null ? null : row.time_percent / 100,
         extraMinutes: row.extra_minutes,
         extraAttempts: row.extra_attempts,
+        extraLateDays: row.extra_late_days,
         reason: row.reason,
         version: row.version,
       })),
@@ -161,7 +168,7 @@ const laterDeadline: ExtensionRules = {
 export const setExtension = operation({
   name: "activities.setExtension",
   summary:
-    "Gives a student or group more time or attempts, in one activity or in all timed work of a course.",
+    "Gives a student or group more time or attempts, in one activity or in all timed work of a course, or more late days.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
@@ -186,6 +193,13 @@ export const setExtension = operation({
     const parts = activity ? extensionParts(kindOf(slices, activity)) : rules.parts;
     const foreign = ExtensionPart.options.find((name) => input[name] && !parts.includes(name));
     if (foreign !== undefined) throw invalidField(foreign, "This has no effect here. Leave it empty.");
+    if (input.extraLateDays > 0 && activity)
+      throw invalidField(
+        "extraLateDays",
+        "Late days are for the whole course. Give a later due date instead.",
+      );
+    if (input.extraLateDays > 0 && !(await hasLateDays({ database: tx, slices }, courseId)))
+      throw invalidField("extraLateDays", "This course has no late days. Set them in the gradebook first.");
     const ownerId = await requireOwner(tx, activity ?? { course_id: courseId, group_set_id: null }, input);
     const extras = {
       opens_at: input.opensAt,
@@ -194,6 +208,7 @@ export const setExtension = operation({
       time_percent: input.timeFactor === null ? null : Math.round(input.timeFactor * 100),
       extra_minutes: input.extraMinutes,
       extra_attempts: input.extraAttempts,
+      extra_late_days: input.extraLateDays,
       reason: input.reason,
     };
     const { id, warnings } = await rules.set(context, { activity: activity ?? null, ownerId, extras });

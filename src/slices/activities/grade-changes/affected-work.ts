@@ -5,6 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { allActivitiesIn } from "../activity/rows.ts";
+import { acceptsLateWork, kindOf } from "../kind.ts";
 import { factsOfAll } from "../standing/facts.ts";
 import type { ActivitiesTables, ActivityRow } from "../tables.ts";
 import { hasLateDays } from "./scopes.ts";
@@ -19,7 +20,9 @@ export async function affectedWork(school: School, scope: GradeScope) {
   const all = await allActivitiesIn(school.database, [courseId]);
   const named = all.filter(isNamed);
   // The named work may have no late policy yet, and get one from the command.
-  const isShared = named.length > 0 && (await hasLateDays(school, courseId));
+  const isShared =
+    named.some((row) => acceptsLateWork(kindOf(school.slices, row), row)) &&
+    (await hasLateDays(school, courseId));
   return {
     named,
     all: all.filter((row) => (isNamed(row) ? !onlyOtherWork : isShared && takesLateDays(row))),

@@ -49,11 +49,14 @@ export function gradesOfSettings({
   if (Object.entries(input).every(isHarmless)) return null;
   const { categoryId = row.category_id, countsInTotal = row.in_total, isGraded = row.graded } = input;
   const withTotals =
-    categoryId !== row.category_id || countsInTotal !== row.in_total || isGraded !== row.graded;
+    categoryId !== row.category_id ||
+    countsInTotal !== row.in_total ||
+    isGraded !== row.graded ||
+    "replaces" in input;
   return { ...gradesIn(row), withTotals };
 }
 
-/** For giving a student or a group an extension. Without an activity, it's for all timed work. */
+/** For giving a student or a group an extension. Without an activity, it's for all timed work, or gives late days. */
 export async function gradesOfExtension(
   { database, slices }: School,
   {
@@ -63,7 +66,7 @@ export async function gradesOfExtension(
   }: { courseId: string; activityId: string | null; ownerId: string | undefined },
 ): Promise<GradeScope> {
   const work = (await activitiesIn(database, [courseId])).filter((row) =>
-    activityId === null ? kindOf(slices, row).isTimed : row.id === activityId,
+    activityId === null ? kindOf(slices, row).isTimed || row.late_policy !== "none" : row.id === activityId,
   );
   // A group's work also counts for its former members, and some results wait until the last student is done.
   const concernsOthers = work.some((row) => row.group_set_id !== null || row.grade_release === "after_close");

@@ -12,7 +12,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { LateDayRule } from "#shared/grade-totals/late-days.ts";
 import { inOrderOfDueDates } from "#shared/grade-totals/late-days.ts";
-import { afterDeduction, percentForDays, type Work } from "#shared/grade-totals/work-grade.ts";
+import { afterDeduction, deductionForDays, type Work } from "#shared/grade-totals/work-grade.ts";
 import { everEnrolledIds } from "#slices/courses/api.ts";
 import { allActivitiesIn, setActivity } from "../activity/rows.ts";
 import { loadStandings } from "../standing/load-standings.ts";
@@ -29,11 +29,11 @@ type StandingIn = (activity: Pick<ActivityRow, "id">) => Standing;
 function oldGradeWith({ attempts, latePolicy }: Work, lateDays: number) {
   const graded = attempts.filter(({ givenHundredths }) => givenHundredths !== null);
   const { daysLate = 0, givenHundredths = null } = graded.at(-1) ?? attempts.at(-1) ?? {};
-  const percent = percentForDays(latePolicy, daysLate - lateDays);
+  const deduction = deductionForDays(latePolicy, daysLate - lateDays);
   const onTime = graded.at(-2)?.givenHundredths ?? 0;
   return {
-    percent,
-    hundredths: givenHundredths && Math.max(afterDeduction(givenHundredths, percent), onTime),
+    percent: deduction.latePercent,
+    hundredths: givenHundredths && Math.max(afterDeduction(givenHundredths, deduction), onTime),
   };
 }
 

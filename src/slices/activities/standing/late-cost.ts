@@ -4,8 +4,9 @@ import { z } from "zod";
 import type { Asking } from "#contributions/subject.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { spendLateDays } from "#shared/grade-totals/late-days.ts";
-import { gradeOfWork, percentForDays, type Work } from "#shared/grade-totals/work-grade.ts";
-import { courseTimeZone } from "#slices/courses/api.ts";
+import { deductionForDays, type Work } from "#shared/grade-totals/work-grade.ts";
+import { changedBy, courseTimeZone } from "#slices/courses/api.ts";
+import { latePointsField, shownDeduction } from "../activity/late-settings.ts";
 import type { ActivityRow } from "../tables.ts";
 import { coursesWithLateDays, lateWorkOf } from "./late-days.ts";
 import { latePolicyOf, startedDaysLate } from "./lateness.ts";
@@ -17,12 +18,15 @@ const OtherLateWork = z
     title: z.string(),
     latePercentBefore: z.int(),
     latePercent: z.int().meta({ description: "Its late deduction if you submit this now." }),
+    latePointsBefore: latePointsField,
+    latePoints: latePointsField,
   })
   .meta({ id: "OtherLateWork" });
 
 export const LateCost = z
   .object({
     latePercent: z.int().meta({ description: "The deduction for this attempt, after late days." }),
+    latePoints: latePointsField,
     lateDays: z.int().meta({ description: "The late days that this work then has in all." }),
     otherWork: z
       .array(OtherLateWork)
@@ -37,6 +41,10 @@ export const seenCostFields = {
     description:
       "The late deduction you know about, as a percentage. Null if you expect to be on time. If it's later or costs more by now, nothing is submitted.",
   }),
+  seenLatePoints: z.number().min(0).optional().meta({
+    description:
+      "The same in points, if the deduction is of the maximum. That's more exact than the percentage.",
+  }),
   seenLateDays: z.int().min(0).optional().meta({
     description:
       "The late days that you know it takes. If it takes more from your other work by now, nothing is submitted.",
@@ -44,8 +52,10 @@ export const seenCostFields = {
 };
 
 /** The largest deduction of any attempt. */
-const latePercentOf = (work: Work, lateDays: number) =>
-  Math.max(0, ...gradeOfWork(work, lateDays).attempts.map(({ latePercent }) => latePercent));
+const deductionOf = ({ attempts, latePolicy }: Work, lateDays: number) =>
+  shownDeduction(
+    deductionForDays(latePolicy, Math.max(0, ...attempts.map(({ daysLate }) => daysLate)) - lateDays),
+  );
 
 /** What one more attempt of the actor would cost, or null if it would be on time. `dueAt` is their own due date. */
 export async function lateCostOf(
@@ -57,7 +67,7 @@ export async function lateCostOf(
   const daysLate = startedDaysLate({ dueAt, receivedAt: asking.now, timeZone });
   if (daysLate === 0) return null;
   const costWith = (lateDays: number) => ({
-    latePercent: percentForDays(latePolicyOf(activity), daysLate - lateDays),
+    ...shownDeduction(deductionForDays(latePolicyOf(activity), daysLate - lateDays)),
     lateDays,
   });
   const course = (await coursesWithLateDays(asking, [activity])).get(activity.course_id);
@@ -71,17 +81,25 @@ export async function lateCostOf(
     counts: activity.counted_attempt,
     attempts: [...work.attempts, { attempt: Infinity, daysLate, givenHundredths: null }],
   });
-  const before = spendLateDays(course.rule, works);
+  const rule = course.ruleFor(changedBy(asking.actor));
+  const before = spendLateDays(rule, works);
   const after = spendLateDays(
-    course.rule,
+    rule,
     works.map((each) => (each.id === activity.id ? { ...each, work: withAttempt(each.work) } : each)),
   );
   const otherWork = works.flatMap(({ id: activityId, work }) => {
-    const latePercentBefore = latePercentOf(work, before.get(activityId)?.spent ?? 0);
-    const latePercent = latePercentOf(work, after.get(activityId)?.spent ?? 0);
+    const old = deductionOf(work, before.get(activityId)?.spent ?? 0);
+    const next = deductionOf(work, after.get(activityId)?.spent ?? 0);
     const title = course.activities.find(({ id }) => id === activityId)?.title ?? "";
-    const isLoss = activityId !== activity.id && latePercent > latePercentBefore;
-    return isLoss ? { activityId, title, latePercentBefore, latePercent } : [];
+    const isLoss = (next.latePoints ?? next.latePercent) > (old.latePoints ?? old.latePercent);
+    if (activityId === activity.id || !isLoss) return [];
+    return {
+      activityId,
+      title,
+      latePercentBefore: old.latePercent,
+      latePointsBefore: old.latePoints,
+      ...next,
+    };
   });
   return { ...costWith(after.get(activity.id)?.spent ?? 0), otherWork };
 }
@@ -90,18 +108,27 @@ export async function lateCostOf(
 export async function requireCostSeen(
   asking: Asking,
   { activity, dueAt }: { readonly activity: ActivityRow; readonly dueAt: number | null },
-  { seenLatePercent, seenLateDays = Infinity }: z.output<z.ZodObject<typeof seenCostFields>>,
+  {
+    seenLatePercent,
+    seenLatePoints = Infinity,
+    seenLateDays = Infinity,
+  }: z.output<z.ZodObject<typeof seenCostFields>>,
 ): Promise<void> {
   if (seenLatePercent === undefined) return;
   const cost = await lateCostOf(asking, activity, dueAt);
   if (cost === null) return;
-  const { latePercent: percent, lateDays, otherWork } = cost;
+  const { latePercent: percent, latePoints: points, lateDays, otherWork } = cost;
   if (otherWork.length > 0 && (seenLatePercent === null || lateDays > seenLateDays))
     throw new Refusal(
       "late_now",
       "If you submit now, this takes late days from your other work, which then loses points. Nothing was submitted yet.",
     );
-  if (seenLatePercent !== null && percent <= seenLatePercent) return;
+  if (seenLatePercent !== null && percent <= seenLatePercent && (points ?? 0) <= seenLatePoints) return;
+  if (points !== null && points > 0)
+    throw new Refusal(
+      "late_now",
+      `The due date has passed. If you submit now, the late deduction in points is ${points}. Nothing was submitted yet.`,
+    );
   const loss = percent === 0 ? "your work will be late" : `you'll lose ${percent}% of your points`;
   throw new Refusal(
     "late_now",

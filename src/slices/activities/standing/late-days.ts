@@ -9,13 +9,15 @@ import { gather } from "#kernel/contributions/point.ts";
 import type { LateDayRule, LateWork } from "#shared/grade-totals/late-days.ts";
 import { spendLateDays } from "#shared/grade-totals/late-days.ts";
 import { activitiesIn } from "../activity/rows.ts";
+import { extraLateDaysIn } from "../extensions/extensions.ts";
 import type { ActivityRow } from "../tables.ts";
 import { type Standing, withLateDays } from "./standing.ts";
 
 type StandingIn = (activityId: string, studentId: string) => Standing;
 
 interface CourseLateDays {
-  readonly rule: LateDayRule;
+  /** The course's rule, with the extra days of this student. */
+  ruleFor(studentId: string): LateDayRule;
   /** The work whose late deduction can change a total. */
   readonly activities: readonly ActivityRow[];
 }
@@ -34,7 +36,9 @@ export async function coursesWithLateDays(
       const categoryOf = await gradebook.loadCategoryOf(database, courseId);
       const all = await activitiesIn(database, [courseId]);
       const sharing = all.filter((row) => canLosePoints(row) && !categoryOf(row).isWeightless);
-      return [[courseId, { rule, activities: sharing }] as const];
+      const extra = await extraLateDaysIn(database, courseId);
+      const ruleFor = (studentId: string) => ({ ...rule, days: rule.days + (extra.get(studentId) ?? 0) });
+      return [[courseId, { ruleFor, activities: sharing }] as const];
     }),
   );
   return new Map(courses);
@@ -62,7 +66,7 @@ export function afterLateDays(courses: ReadonlyMap<string, CourseLateDays>, befo
     if (!known.has(key)) {
       const own = new Map(course.activities.map(({ id }) => [id, before(id, studentId)]));
       const standingIn = (id: string) => own.get(id) ?? before(id, studentId);
-      for (const [id, lateDays] of spendLateDays(course.rule, lateWorkOf(course, standingIn)))
+      for (const [id, lateDays] of spendLateDays(course.ruleFor(studentId), lateWorkOf(course, standingIn)))
         own.set(id, withLateDays(standingIn(id), lateDays));
       known.set(key, own);
     }

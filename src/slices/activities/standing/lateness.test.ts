@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { Temporal } from "temporal-polyfill";
 import { type Command, runTranscript } from "#base/data-driven.ts";
-import { afterDeduction, type LatePolicy, percentForDays } from "#shared/grade-totals/work-grade.ts";
+import { afterDeduction, deductionForDays, type LatePolicy } from "#shared/grade-totals/work-grade.ts";
 import { startedDaysLate } from "./lateness.ts";
 
 test("what lateness costs", () => {
@@ -18,9 +18,9 @@ test("what lateness costs", () => {
     if (command.verb === "days") return String(startedDaysLate(lateness));
     const raw = Math.round(100 * Number(command.arg("points")));
     const policy = policyOf(command);
-    const percent = percentForDays(policy, startedDaysLate(lateness));
-    const counted = afterDeduction(raw, percent);
-    return `-${percent} %: ${counted / 100} points`;
+    const deduction = deductionForDays(policy, startedDaysLate(lateness));
+    const counted = afterDeduction(raw, deduction);
+    return `-${deduction.latePercent} %: ${counted / 100} points`;
   });
 });
 

@@ -7,10 +7,12 @@ import type { LatePolicy, Work } from "#shared/grade-totals/work-grade.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
 
 /** The policy from the activity's row. */
-export function latePolicyOf(
-  row: Pick<ActivityRow, "late_policy" | "late_percent" | "late_floor_percent">,
-): LatePolicy {
-  return { kind: row.late_policy, percent: row.late_percent, floorPercent: row.late_floor_percent };
+export function latePolicyOf(row: ActivityRow): LatePolicy {
+  const { late_policy: kind, late_unit: unit, points_max_hundredths: ofHundredths } = row;
+  const policy = { kind, percent: row.late_percent, floorPercent: row.late_floor_percent };
+  if (unit === "percent_of_grade") return policy;
+  if (unit === "percent_of_maximum" || ofHundredths === 0) return { ...policy, ofHundredths };
+  return { ...policy, ofHundredths, percent: Math.min(100, (100 * row.late_hundredths) / ofHundredths) };
 }
 
 export interface Lateness {

@@ -7,7 +7,12 @@ import { hasCome, hasPassed, type Time } from "#base/time.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import type { LateDays } from "#shared/grade-totals/late-days.ts";
-import { gradeOfWork, type Work, type WorkGrade } from "#shared/grade-totals/work-grade.ts";
+import {
+  gradeOfWork,
+  type LateDeduction,
+  type Work,
+  type WorkGrade,
+} from "#shared/grade-totals/work-grade.ts";
 import type { Absence } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
 import { acceptsLateWork, isDue } from "../kind.ts";
@@ -229,9 +234,9 @@ export function withLateDays(standing: Standing, lateDays: LateDays): Standing {
   };
 }
 
-/** The late deduction of the attempt that counts, in percent. */
-export function latePercentIn({ steps }: Standing): number {
-  return steps?.attempts.find(({ attempt }) => attempt === steps.countedAttempt)?.latePercent ?? 0;
+/** The late deduction of the attempt that counts. */
+export function lateDeductionIn({ steps }: Standing): LateDeduction | undefined {
+  return steps?.attempts.find(({ attempt }) => attempt === steps.countedAttempt);
 }
 
 /** A kept grade ends when the work is graded again. */
@@ -244,7 +249,12 @@ function stepsOf(work: Work, lateDays: number, kept: KeptGrade | null): WorkGrad
   const steps = gradeOfWork(work, lateDays);
   const latest = steps.attempts.findLast(({ hundredths }) => hundredths !== null);
   if (kept === null || latest === undefined) return steps;
-  const old = { ...latest, latePercent: kept.late_percent, hundredths: kept.hundredths };
+  const old = {
+    ...latest,
+    latePercent: kept.late_percent,
+    lateHundredths: null,
+    hundredths: kept.hundredths,
+  };
   const attempts = steps.attempts.map((each) => (each === latest ? old : each));
   return { attempts, countedAttempt: old.attempt, hundredths: old.hundredths };
 }

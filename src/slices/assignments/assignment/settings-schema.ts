@@ -114,6 +114,8 @@ export const newSettingsFields = {
   countedAttempt: CountedAttempt.default("best"),
   latePercent: settingsFields.latePercent.default(0),
   lateFloorPercent: settingsFields.lateFloorPercent.default(0),
+  lateUnit: settingsFields.lateUnit.default("percent_of_grade"),
+  latePoints: settingsFields.latePoints.default(0),
   acceptedKinds: settingsFields.acceptedKinds.default([]),
   acceptedEndings: settingsFields.acceptedEndings.default([]),
   fileBytesMax: settingsFields.fileBytesMax.default(submissionBytesMax),

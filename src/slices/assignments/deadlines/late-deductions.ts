@@ -8,7 +8,7 @@ import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { activitiesByIds, dropKeptGrades, loadKeptGrades } from "#slices/activities/api.ts";
+import { activitiesByIds, dropKeptGrades, gradesOfActivity, loadKeptGrades } from "#slices/activities/api.ts";
 import { versionField } from "#slices/courses/api.ts";
 import { fromHundredths } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
@@ -113,6 +113,7 @@ export const recalculateLateDeductions = operation({
     .meta({ id: "RecalculatedLateDeductions" }),
   policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict" },
+  announcesGrades: gradesOfActivity,
   async handle({ input: { assignmentId, version }, found: { row }, tx, slices, now }) {
     await assignmentRows.requireVersion(tx, row, version);
     const changes = await keptDeductions({ database: tx, slices, now }, row);

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { scoredAttempts } from "#slices/grading/api.ts";
 import { gradeChanged } from "../events.ts";
@@ -35,6 +36,8 @@ export const chooseAttempt = operation({
     withdrawn: "failed_precondition",
     names_hidden: "failed_precondition",
   },
+  announcesGrades: ({ found: { row }, ...school }) =>
+    gradesSharingLateDays(school, { ...row, id: row.assignment_id }, row.student_id),
   async handle({ input: { attempt, version }, found: { row }, actor, tx, now, newId, emit, slices }) {
     const context = { tx, now, newId, emit, slices, by: changedBy(actor) };
     const toGrade = await workToGrade(context, row, { version, attempt: attempt ?? undefined });

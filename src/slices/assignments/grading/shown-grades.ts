@@ -4,6 +4,7 @@ import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Reader } from "#slices/activities/api.ts";
+import { shownDeduction } from "#slices/activities/api.ts";
 import { fromHundredths, shownDeductions } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
@@ -39,7 +40,7 @@ export async function gradeReader(
     const shown = grade.scored.find((each) => each.attempt === attempt) ?? grade.shown;
     if (shown === undefined) return null;
     const stepsOf = (number: number) => grade.attempts.find((each) => each.attempt === number);
-    const latePercent = hidesNames ? 0 : (stepsOf(shown.attempt)?.latePercent ?? 0);
+    const late = shownDeduction(hidesNames ? undefined : stepsOf(shown.attempt));
     const { byGrader, isGradedByHand } = shown;
     const { graded_by: graderId, graded_at: gradedAt } = (isGradedByHand && byGrader) || row;
     return {
@@ -52,8 +53,8 @@ export async function gradeReader(
       releasedAt: row.released_at,
       rawPoints: fromHundredths(shown.hundredths),
       testPoints: pointsOf(shown.testHundredths),
-      latePercent,
-      lateDueAt: latePercent === 0 ? null : (standing?.lateAfter ?? null),
+      ...late,
+      lateDueAt: late.latePercent === 0 ? null : (standing?.lateAfter ?? null),
       lateDays: hidesNames ? 0 : (standing?.lateDays?.spent ?? 0),
       isLateWaived: !hidesNames && isGradedByHand && byGrader?.waives_lateness === true,
       levels: byGrader === null ? [] : levelsOf({ ...byGrader, assignment_id: assignment.id }),
@@ -64,7 +65,7 @@ export async function gradeReader(
       attempts: (hidesNames ? [] : grade.scored).map((each) => ({
         attempt: each.attempt,
         rawPoints: fromHundredths(each.hundredths),
-        latePercent: stepsOf(each.attempt)?.latePercent ?? 0,
+        ...shownDeduction(stepsOf(each.attempt)),
         points: fromHundredths(stepsOf(each.attempt)?.hundredths ?? each.hundredths),
         feedback: each.isGradedByHand ? (each.byGrader?.feedback ?? "") : "",
       })),

@@ -1,11 +1,13 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { percentForDays } from "#shared/grade-totals/work-grade.ts";
+import { deductionForDays, percentForDays } from "#shared/grade-totals/work-grade.ts";
 import {
   isOverriddenField,
+  latePointsField,
   latePolicyOf,
   loadIsOverridden,
+  shownDeduction,
   startedDaysLate,
 } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
@@ -63,6 +65,7 @@ export const getSubmission = operation({
       latePercent: z
         .int()
         .meta({ description: "The late deduction for this attempt after late days, unless it's waived." }),
+      latePoints: latePointsField,
       lateDays: z
         .int()
         .meta({ description: "The late days that this attempt takes, unless its deduction is waived." }),
@@ -188,12 +191,15 @@ function latenessOf(
   grade: CountedGrade | undefined,
   when: { readonly receivedAt: number; readonly timeZone: string },
 ) {
-  if (!grade?.standing) return { latePercent: 0, lateDays: 0 };
+  if (!grade?.standing) return { ...shownDeduction(undefined), lateDays: 0 };
   const policy = latePolicyOf(grade.assignment);
   const daysLate = startedDaysLate({ ...when, dueAt: grade.standing.lateAfter });
   const available = Math.min(daysLate, grade.standing.lateDays?.available ?? 0);
-  const latePercent = percentForDays(policy, daysLate - available);
-  return { latePercent, lateDays: latePercent < percentForDays(policy, daysLate) ? available : 0 };
+  const helps = percentForDays(policy, daysLate - available) < percentForDays(policy, daysLate);
+  return {
+    ...shownDeduction(deductionForDays(policy, daysLate - available)),
+    lateDays: helps ? available : 0,
+  };
 }
 
 function queueOf(work: { readonly needsGrade: boolean; readonly hasRequest: boolean }) {

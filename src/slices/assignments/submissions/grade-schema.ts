@@ -1,6 +1,7 @@
 /** The grade of a submission in the API. */
 
 import { z } from "zod";
+import { latePointsField } from "#slices/activities/api.ts";
 import { PersonName } from "#slices/courses/api.ts";
 import { deductionFields } from "#slices/grading/api.ts";
 import { ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
@@ -10,6 +11,7 @@ const AttemptGrade = z
     attempt: z.int(),
     rawPoints: z.number(),
     latePercent: z.int(),
+    latePoints: latePointsField,
     points: z.number().meta({ description: "After its late deduction." }),
     feedback: z.string(),
   })
@@ -33,6 +35,7 @@ export const Grade = z
       .meta({ description: "Milliseconds UTC. Null until the student can see it." }),
     rawPoints: z.number().meta({ description: "The points of that attempt before its late deduction." }),
     latePercent: z.int().meta({ description: "Its late deduction after late days, as a percentage." }),
+    latePoints: latePointsField,
     lateDueAt: z.int().nullable().meta({
       description: "The student's due date, in milliseconds UTC. Null if there is no late deduction.",
     }),

@@ -8,10 +8,12 @@ import { FileReference } from "#kernel/files/held-blobs.ts";
 import {
   LateCost,
   lateCostOf,
-  latePercentIn,
+  lateDeductionIn,
+  latePointsField,
   loadStandings,
   ownStandings,
   type Standing,
+  shownDeduction,
 } from "#slices/activities/api.ts";
 import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { PersonName, visibleStudents } from "#slices/courses/api.ts";
@@ -52,7 +54,11 @@ const Paper = z
     points: z.number().nullable().meta({ description: "After any late deduction." }),
     pointsMax: z.number(),
     lateDeduction: z
-      .object({ rawPoints: z.number().meta({ description: "The sum of the questions." }), percent: z.int() })
+      .object({
+        rawPoints: z.number().meta({ description: "The sum of the questions." }),
+        latePercent: z.int(),
+        latePoints: latePointsField,
+      })
       .meta({ id: "PaperLateDeduction" })
       .nullable(),
     missingPages: z.array(z.int()),
@@ -103,13 +109,10 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
 
 /** The paper with the late deduction that its student's standing has. */
 function counted(paper: Paper, standing: Standing): Paper {
-  const [rawPoints, percent, hundredths] = [
-    paper.points,
-    latePercentIn(standing),
-    standing.steps?.hundredths,
-  ];
-  if (rawPoints === null || percent === 0 || hundredths == null) return paper;
-  return { ...paper, points: fromHundredths(hundredths), lateDeduction: { rawPoints, percent } };
+  const [rawPoints, hundredths] = [paper.points, standing.steps?.hundredths];
+  const late = shownDeduction(lateDeductionIn(standing));
+  if (rawPoints === null || late.latePercent === 0 || hundredths == null) return paper;
+  return { ...paper, points: fromHundredths(hundredths), lateDeduction: { rawPoints, ...late } };
 }
 
 export const getPaper = operation({

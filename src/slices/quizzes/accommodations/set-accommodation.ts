@@ -4,7 +4,12 @@ import { tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
-import { gradesOfExtension, saveExtension, selectExtensions } from "#slices/activities/api.ts";
+import {
+  extraLateDaysIn,
+  gradesOfExtension,
+  saveExtension,
+  selectExtensions,
+} from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff, roleOf } from "#slices/courses/api.ts";
 import { toHundredths } from "#slices/grading/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
@@ -35,8 +40,12 @@ export const setAccommodation = operation({
   handle: (context) => accommodate(context, context.input),
 });
 
-/** Checks and saves an accommodation, with its event. */
-export async function accommodate(command: ActivityCommand, input: z.output<typeof Input>) {
+/** Checks and saves an accommodation, with its event. Without `lateDays`, the student keeps the extra late days that they have. */
+export async function accommodate(
+  command: ActivityCommand,
+  input: z.output<typeof Input>,
+  lateDays?: number,
+) {
   const { found, now, emit } = command;
   const tx = tablesOf<QuizzesTables>(command.tx);
   const { courseId, quizId, studentId, timeFactor } = input;
@@ -45,7 +54,9 @@ export async function accommodate(command: ActivityCommand, input: z.output<type
   const [quiz] = await quizzesByIds(tx, quizId === null ? [] : [quizId]);
   if (quizId !== null && quiz?.course_id !== courseId)
     throw invalidField("quizId", "This course doesn't have this quiz.");
-  requireUseful(input, quiz && (await loadAsAssigned(tx, courseId, studentId))(quiz));
+  const extra_late_days =
+    lateDays ?? (quiz ? 0 : ((await extraLateDaysIn(tx, courseId)).get(studentId) ?? 0));
+  requireUseful({ ...input, lateDays }, quiz && (await loadAsAssigned(tx, courseId, studentId))(quiz));
   const scope = { course_id: courseId, scope_id: quizId ?? courseId };
   const others = await selectExtensions(tx)
     .where("scope_id", "=", scope.scope_id)
@@ -57,6 +68,7 @@ export async function accommodate(command: ActivityCommand, input: z.output<type
     time_percent: timeFactor === null ? null : toHundredths(timeFactor),
     extra_minutes: input.extraMinutes,
     extra_attempts: input.extraAttempts,
+    extra_late_days,
     opens_at: input.opensAt,
     closes_at: input.closesAt,
   };
@@ -111,10 +123,13 @@ async function tooLate(
 }
 
 /** Refuses what would silently have no effect. */
-function requireUseful(given: z.output<typeof Input>, quiz: QuizzesTable | undefined): void {
-  const { timeFactor, extraMinutes, extraAttempts, opensAt, closesAt } = given;
+function requireUseful(
+  given: z.output<typeof Input> & { readonly lateDays: number | undefined },
+  quiz: QuizzesTable | undefined,
+): void {
+  const { timeFactor, extraMinutes, extraAttempts, opensAt, closesAt, lateDays = 0 } = given;
   const hasDates = opensAt !== null || closesAt !== null;
-  if (!hasDates && timeFactor === null && extraMinutes + extraAttempts === 0)
+  if (!hasDates && timeFactor === null && extraMinutes + extraAttempts + lateDays === 0)
     throw invalidField("timeFactor", "Enter more time or more attempts.");
   const [ineffective] = quiz === undefined ? [] : ineffectiveExtras(quiz, given);
   if (ineffective !== undefined) throw invalidField(ineffective.field, ineffective.message);

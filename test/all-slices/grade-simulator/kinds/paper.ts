@@ -79,6 +79,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
   async function returnPapers() {
     play.tell(`${title}: staff return the papers`);
     await play.teach("paper-exams.returnPapers", { examId });
+    work.isHidden = false;
     for (const submission of work.submissions)
       if (answersOf(submission).every(({ byHand }) => byHand)) submission.releasedAt ??= play.now();
   }

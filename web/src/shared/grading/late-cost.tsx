@@ -1,24 +1,43 @@
 /** What submitting late costs a student, for this work and for their other work. */
-import type { Activity, MySubmission } from "../../client/contract.ts";
+import type { MySubmission } from "../../client/contract.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
-import { lateRuleText } from "./late-rule.ts";
+import { lateAmountText, lateRuleText, type WorkWithLatePolicy } from "./late-rule.ts";
 import "./late-messages.ts";
 
 type LateCost = MySubmission["terms"]["lateCost"];
-type Work = Pick<Activity, "latePolicy" | "latePercent" | "lateFloorPercent" | "dueAt">;
 
-export function LateCostNotice({ cost, work }: { readonly cost: LateCost; readonly work: Work | undefined }) {
+interface LateCostProps {
+  readonly cost: LateCost;
+  readonly work: WorkWithLatePolicy | undefined;
+}
+
+function titleOf(cost: NonNullable<LateCost>): string {
+  if (cost.latePercent === 0) return text("submit.lateFree");
+  return cost.latePoints === null
+    ? text("submit.costsNow", { percent: cost.latePercent })
+    : text("submit.costsPointsNow", { amount: lateAmountText(cost) });
+}
+
+export function LateCostNotice({ cost, work }: LateCostProps) {
   if (!cost) return null;
-  const { latePercent: percent, lateDays, otherWork } = cost;
   const rule = work && lateRuleText(work);
   return (
-    <Notice tone="warm" title={percent > 0 ? text("submit.costsNow", { percent }) : text("submit.lateFree")}>
+    <Notice tone="warm" title={titleOf(cost)}>
       {rule && <p>{rule}</p>}
-      {lateDays > 0 && <p>{text("late.takesDays", { count: lateDays })}</p>}
-      {otherWork.map(({ activityId, title, latePercentBefore: before, latePercent: after }) => (
-        <p key={activityId}>
-          <strong>{text("late.costsOtherWork", { title, before, after })}</strong>
+      {cost.lateDays > 0 && <p>{text("late.takesDays", { count: cost.lateDays })}</p>}
+      {cost.otherWork.map((other) => (
+        <p key={other.activityId}>
+          <strong>
+            {text("late.costsOtherWork", {
+              title: other.title,
+              before: lateAmountText({
+                latePercent: other.latePercentBefore,
+                latePoints: other.latePointsBefore,
+              }),
+              after: lateAmountText(other),
+            })}
+          </strong>
         </p>
       ))}
     </Notice>
@@ -28,5 +47,6 @@ export function LateCostNotice({ cost, work }: { readonly cost: LateCost; readon
 /** What the student has seen. The server submits nothing that costs more. */
 export const seenCost = (cost: LateCost) => ({
   seenLatePercent: cost?.latePercent ?? null,
+  seenLatePoints: cost?.latePoints ?? 0,
   seenLateDays: cost?.lateDays ?? 0,
 });

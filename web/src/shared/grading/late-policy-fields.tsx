@@ -1,21 +1,22 @@
 /** The late policy, in the form of any work that has a due date. */
 import { useState } from "react";
-import type { Activity } from "../../client/contract.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { formFor } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
+import type { LateSettings } from "./late-rule.ts";
 import "./late-messages.ts";
 
-export type LateSettings = Pick<Activity, "latePolicy" | "latePercent" | "lateFloorPercent">;
+export const lateFields = ["latePolicy", "lateUnit", "latePercent", "latePoints"] as const;
 
-const form = formFor("assignments.createAssignment", ["latePolicy", "latePercent"], {
+const form = formFor("assignments.createAssignment", lateFields, {
   latePercentMax: "number",
 });
 
-/** The surrounding form must have the fields `latePolicy`, `latePercent` and `latePercentMax`. */
+/** The surrounding form must have the `lateFields` and `latePercentMax`. */
 export function LatePolicyFields({ saved }: { readonly saved: LateSettings | undefined }) {
   const [latePolicy, setLatePolicy] = useState(saved?.latePolicy ?? "none");
+  const [unit, setUnit] = useState(saved?.lateUnit ?? "percent_of_grade");
   return (
     <>
       <Select
@@ -25,15 +26,35 @@ export function LatePolicyFields({ saved }: { readonly saved: LateSettings | und
         onChange={setLatePolicy}
       />
       {latePolicy !== "none" && (
+        <Select
+          {...form.choice("lateUnit", (value) => text(`late.unit.${value}`))}
+          label={text("late.unit")}
+          value={unit}
+          onChange={setUnit}
+        />
+      )}
+      {latePolicy !== "none" && (
         <div className="setting-pair">
-          <NumberField
-            {...form.field("latePercent")}
-            // The schema's 0 is for no late policy.
-            min={1}
-            isRequired
-            label={text("assignments.latePercent")}
-            defaultValue={String(saved?.latePercent || 10)}
-          />
+          {/* The schemas' 0 is for no late policy. */}
+          {unit === "points" ? (
+            <NumberField
+              key="points"
+              {...form.field("latePoints")}
+              min={0.01}
+              isRequired
+              label={text("late.pointsLabel")}
+              defaultValue={String(saved?.latePoints || 1)}
+            />
+          ) : (
+            <NumberField
+              key="percent"
+              {...form.field("latePercent")}
+              min={1}
+              isRequired
+              label={text("assignments.latePercent")}
+              defaultValue={String(saved?.latePercent || 10)}
+            />
+          )}
           {latePolicy === "per_day" && (
             <NumberField
               {...form.field("latePercentMax")}

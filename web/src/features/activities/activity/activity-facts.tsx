@@ -1,7 +1,9 @@
 /** What lists and headers say about an activity of any kind. */
+
 import type { Activity, WorkState } from "../../../client/contract.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { datesText, dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { useCategories } from "../../../shared/grading/use-categories.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { stateTones } from "../../../shared/state-tones.ts";
@@ -68,7 +70,7 @@ export function ActivityBadges({ activity }: { readonly activity: Activity }) {
         </Badge>
       )}
       {points !== null && mine !== null && mine.latePercent > 0 && (
-        <Badge>{text("work.lateDeduction", { percent: mine.latePercent })}</Badge>
+        <Badge>{text("work.lateDeduction", { amount: lateAmountText(mine) })}</Badge>
       )}
       {counts !== null && isPublished && <Counts counts={counts} />}
     </span>

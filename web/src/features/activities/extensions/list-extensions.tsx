@@ -111,7 +111,7 @@ function Row({ extension, onEdit }: { readonly extension: Extension; readonly on
 }
 
 function givenText(extension: Extension, timeZone: string): string {
-  const { timeFactor, extraMinutes, extraAttempts } = extension;
+  const { timeFactor, extraMinutes, extraAttempts, extraLateDays } = extension;
   const dates = (["opensAt", "dueAt", "closesAt"] as const).map((name) => {
     const at = extension[name];
     return at !== null && text(`work.${name}`, { when: dateTimeIn(at, timeZone) });
@@ -121,5 +121,6 @@ function givenText(extension: Extension, timeZone: string): string {
     timeFactor !== null && text("extensions.factorOf", { factor: pointsText(timeFactor) }),
     extraMinutes > 0 && text("extensions.minutesOf", { count: extraMinutes }),
     extraAttempts > 0 && text("extensions.attemptsOf", { count: extraAttempts }),
+    extraLateDays > 0 && text("extensions.lateDaysOf", { count: extraLateDays }),
   );
 }

@@ -21,6 +21,7 @@ const form = formFor("activities.setExtension", [
   "timeFactor",
   "extraMinutes",
   "extraAttempts",
+  "extraLateDays",
   "reason",
 ]);
 
@@ -107,6 +108,14 @@ export function ExtensionDialog({ courseId, target, onClose }: ExtensionDialogPr
               isRequired={false}
             />
           ))}
+        {!activity && (
+          <NumberField
+            {...form.field("extraLateDays")}
+            label={text("extensions.extraLateDays")}
+            defaultValue={String(own?.extraLateDays || "")}
+            isRequired={false}
+          />
+        )}
       </div>
       {/* The reason for extra time in a quiz is often medical, so it isn't kept. */}
       {!parts.includes("timeFactor") && (

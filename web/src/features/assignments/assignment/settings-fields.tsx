@@ -3,7 +3,7 @@
 import type { Assignment } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { floorPercentOf, LatePolicyFields } from "../../../shared/grading/late-policy-fields.tsx";
+import { floorPercentOf, LatePolicyFields, lateFields } from "../../../shared/grading/late-policy-fields.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
@@ -24,8 +24,7 @@ export const form = formFor(
     "acceptedKinds",
     "acceptsText",
     "filesMax",
-    "latePolicy",
-    "latePercent",
+    ...lateFields,
     "countedAttempt",
     "attemptsMax",
     "resubmission",
@@ -176,6 +175,8 @@ export const settingLabels = {
   acceptedEndings: "assignments.endings",
   latePolicy: "assignments.latePolicy",
   latePercent: "assignments.latePercent",
+  lateUnit: "late.unit",
+  latePoints: "late.pointsLabel",
   lateFloorPercent: "assignments.latePercentMax",
   attemptsMax: "assignments.attemptsMax",
   resubmission: "assignments.resubmission",
@@ -194,7 +195,9 @@ export function settingsSaid({
 }: ValuesOf<typeof form>) {
   return {
     // Only some late policies have these fields.
+    lateUnit: "percent_of_grade" as const,
     latePercent: 0,
+    latePoints: 0,
     lateFloorPercent: floorPercentOf(values.latePolicy, latePercentMax),
     ...values,
     fileBytesMax: fileMegabytes * megabyte,

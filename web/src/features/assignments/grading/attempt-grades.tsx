@@ -1,16 +1,19 @@
 /** The points of each attempt, and which one counts. Students and graders read them the same way. */
+
 import type { Grade } from "../../../client/contract.ts";
+import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/grading/late-messages.ts";
 
 /** "7.2", or "8 − 10% = 7.2". */
-export function attemptPointsText({ rawPoints, latePercent, points }: Grade["attempts"][number]): string {
+export function attemptPointsText(attempt: Grade["attempts"][number]): string {
+  const { rawPoints, latePercent, points } = attempt;
   if (latePercent === 0) return pointsText(points);
   return text("attempts.afterDeduction", {
     raw: pointsText(rawPoints),
-    percent: latePercent,
+    amount: lateAmountText(attempt),
     points: pointsText(points),
   });
 }

@@ -28,6 +28,7 @@ import {
 } from "../../../shared/grading/grade-draft.ts";
 import { GraderRubric } from "../../../shared/grading/grader-rubric.tsx";
 import { useGradeKeys } from "../../../shared/grading/keys.ts";
+import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RequestsToAnswer, useRegradeReply } from "../../../shared/grading/regrade-requests.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -239,7 +240,9 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
       {found.latePercent + found.lateDays > 0 && (
         <div className="stack-tight">
           <p className="soft">
-            {text("grading.lateCosts", { percent: waives ? 0 : found.latePercent })}{" "}
+            {text("grading.lateCosts", {
+              amount: lateAmountText(waives ? { latePercent: 0, latePoints: null } : found),
+            })}{" "}
             {!waives && found.lateDays > 0 && text("grading.lateDays", { count: found.lateDays })}
           </p>
           <Checkbox
@@ -331,7 +334,7 @@ function GivenGrade({ grade, timeZone }: { readonly grade: Given; readonly timeZ
       {text("grading.gradedBy", { name: grade.gradedBy.name })}, {dateTimeIn(grade.gradedAt, timeZone)}
       {grade.latePercent > 0 &&
         grade.attempt === grade.countedAttempt &&
-        ` · ${text("grading.reduced", { points: pointsText(grade.points), percent: grade.latePercent })}`}
+        ` · ${text("grading.reduced", { points: pointsText(grade.points), amount: lateAmountText(grade) })}`}
       {grade.releasedAt !== null && ` · ${text("grading.visible")}`}
     </p>
   );

@@ -1,9 +1,11 @@
 /** A student's released grade with feedback, and the way to request a regrade. */
+
 import { useParams } from "@tanstack/react-router";
 import type { Grade, MySubmission } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
+import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { MyRegradeRequests } from "../../../shared/grading/regrade-requests.tsx";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
@@ -62,7 +64,7 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
           <span className="soft">
             {text("grade.late", {
               raw: pointsText(grade.rawPoints),
-              percent: grade.latePercent,
+              amount: lateAmountText(grade),
               due: grade.lateDueAt === null ? "" : dateTimeIn(grade.lateDueAt, timeZone),
             })}
           </span>

@@ -1,4 +1,5 @@
 /** A student's own work: the draft, the attempts, the receipt and the grade. */
+
 import type { UseQueryResult } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
@@ -11,6 +12,7 @@ import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
 import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { useOverrides } from "../../../shared/grading/overrides.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -250,13 +252,7 @@ function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: A
         }}
       >
         <p>{text("submit.withdrawHint")}</p>
-        {terms.window === "late" && (
-          <p>
-            {terms.latePercentNow > 0
-              ? text("submit.withdrawCosts", { percent: terms.latePercentNow })
-              : text("submit.withdrawLate")}
-          </p>
-        )}
+        {terms.window === "late" && <p>{withdrawalCostText(terms.lateCost)}</p>}
       </ConfirmDialog>
     </div>
   );
@@ -337,4 +333,11 @@ function Attempt({ assignment, submissionId, attempt: each, hasResults }: Attemp
       </div>
     </li>
   );
+}
+
+function withdrawalCostText(cost: MySubmission["terms"]["lateCost"]): string {
+  if (!cost?.latePercent) return text("submit.withdrawLate");
+  return cost.latePoints === null
+    ? text("submit.withdrawCosts", { percent: cost.latePercent })
+    : text("submit.withdrawCostsPoints", { amount: lateAmountText(cost) });
 }

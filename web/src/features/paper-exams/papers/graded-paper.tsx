@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import { useState } from "react";
 import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
+import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { IconButton } from "../../../ui/button.tsx";
@@ -62,7 +63,7 @@ export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
             <p className="soft">
               {text("paper.lateDeduction", {
                 raw: pointsText(paper.lateDeduction.rawPoints),
-                percent: paper.lateDeduction.percent,
+                amount: lateAmountText(paper.lateDeduction),
               })}
             </p>
           )}
