@@ -12,6 +12,8 @@ import { ask, termFor } from "./pages.ts";
 /** Work in these tests is due at this time, and submitted a day and a half later. */
 const [dueAt, late] = [day(3), day(4) + 12 * 3_600_000];
 
+const because = (reason: RegExp) => (error: Error) => reason.test(String(error.cause));
+
 async function courseFor(t: TestContext) {
   const term = await termFor(t);
   const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada"]] });
@@ -19,7 +21,7 @@ async function courseFor(t: TestContext) {
     const { cells } = await ask(course, who, "grades.getStudentGrades");
     return cells.find(({ columnId }) => columnId === course.idOf(title))?.points;
   }
-  const wait = () => term.school().clock.skipTo(late);
+  const wait = () => term.skipTo(late);
   return { term, course, pointsOf, wait, add: adding(course), work: doing(course), staff: grading(course) };
 }
 
@@ -32,7 +34,7 @@ test("a deduction is a share of the points earned, a share of the maximum, or po
     lateUnit: "points",
     latePoints: 2.5,
   });
-  wait();
+  await wait();
   const assignmentId = course.idOf("Sheet");
   const mine = () =>
     term.act<OutputOf<"assignments.getMySubmission">>("ada", "assignments.getMySubmission", { assignmentId });
@@ -52,7 +54,7 @@ test("a deduction is a share of the points earned, a share of the maximum, or po
     const shown = [await pointsOf("ada", "Sheet"), (await mine()).submission?.grade?.points];
     assert.deepEqual(shown, [expected, expected], JSON.stringify(change));
   }
-  await assert.rejects(staff.change("Sheet", { latePoints: 0 }), /Enter the points to deduct/);
+  await assert.rejects(staff.change("Sheet", { latePoints: 0 }), because(/Enter the points to deduct/));
 });
 
 test("one student can have more late days, also for handwritten homework", async (t) => {
@@ -60,7 +62,7 @@ test("one student can have more late days, also for handwritten homework", async
   const { courseId } = course;
   const studentId = term.person("ada").id;
   const giveOneMore = () => term.teach("activities.setExtension", { courseId, studentId, extraLateDays: 1 });
-  await assert.rejects(giveOneMore(), /This course has no late days/);
+  await assert.rejects(giveOneMore(), because(/This course has no late days/));
   await course.setScheme({ lateDays: 1 });
   await giveOneMore();
   await term.teach("quizzes.setAccommodation", { courseId, studentId, timeFactor: 2 });
@@ -77,7 +79,7 @@ test("one student can have more late days, also for handwritten homework", async
     latePolicy: "per_day",
     latePercent: 10,
   });
-  wait();
+  await wait();
   for (const who of ["ada", "ben"] as const) {
     await staff.writePaper(who, "Proof");
     await staff.gradePaper("Proof", who, { points: 8 });
