@@ -293,6 +293,7 @@ const scenarios: readonly Row[] = [
         releasedAt: kernel.clock.now(),
         rawPoints: 8.5,
         latePercent: 0,
+        latePoints: null,
         lateDueAt: null,
         levels: [],
         feedbackFiles: [],
@@ -306,7 +307,7 @@ const scenarios: readonly Row[] = [
           countedAttempt: 1,
           isChosen: false,
         },
-        attempts: [{ attempt: 1, rawPoints: 8.5, latePercent: 0, points: 8.5, feedback: "Measure twice." }],
+        attempts: [{ attempt: 1, rawPoints: 8.5, latePercent: 0, latePoints: null, points: 8.5, feedback: "Measure twice." }],
       });
     },
   },

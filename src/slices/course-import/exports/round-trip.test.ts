@@ -19,6 +19,7 @@ const used = [
   "courses",
   "activities",
   "materials",
+  "grading",
   "assignments",
   "moderation",
   "forum",

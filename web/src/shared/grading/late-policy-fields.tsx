@@ -7,13 +7,11 @@ import { text } from "../../ui/text.ts";
 import type { LateSettings } from "./late-rule.ts";
 import "./late-messages.ts";
 
-export const lateFields = ["latePolicy", "lateUnit", "latePercent", "latePoints"] as const;
-
-const form = formFor("assignments.createAssignment", lateFields, {
+const form = formFor("assignments.createAssignment", ["latePolicy", "lateUnit", "latePercent", "latePoints"], {
   latePercentMax: "number",
 });
 
-/** The surrounding form must have the `lateFields` and `latePercentMax`. */
+/** The surrounding form must have the same fields as the one above. */
 export function LatePolicyFields({ saved }: { readonly saved: LateSettings | undefined }) {
   const [latePolicy, setLatePolicy] = useState(saved?.latePolicy ?? "none");
   const [unit, setUnit] = useState(saved?.lateUnit ?? "percent_of_grade");

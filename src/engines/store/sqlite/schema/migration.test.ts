@@ -60,7 +60,7 @@ const refused: [string, (schema: SchemaModule) => Statements, RegExp][] = [
     /only changes tables and indexes/,
   ],
   ["a virtual table", raw("CREATE VIRTUAL TABLE f USING fts5(a)"), /only changes tables and indexes/],
-  ["deleting rows", raw("DELETE FROM notes"), /only changes tables and indexes/],
+  ["a view", raw("CREATE VIEW all_notes AS SELECT * FROM notes"), /only changes tables and indexes/],
   [
     "a conflict clause",
     raw("create table t (id text not null primary key on conflict rollback)"),

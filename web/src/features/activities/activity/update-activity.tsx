@@ -5,7 +5,7 @@ import { runCommand } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { CategoryField } from "../../../shared/grading/category-field.tsx";
-import { floorPercentOf, LatePolicyFields, lateFields } from "../../../shared/grading/late-policy-fields.tsx";
+import { floorPercentOf, LatePolicyFields } from "../../../shared/grading/late-policy-fields.tsx";
 import { type Replaces, ReplacesField } from "../../../shared/grading/replaces-field.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
@@ -16,7 +16,7 @@ import "../staff-messages.ts";
 
 const form = formFor(
   "activities.updateActivity",
-  ["title", "opensAt", "dueAt", "closesAt", "categoryId", "countsInTotal", ...lateFields],
+  ["title", "opensAt", "dueAt", "closesAt", "categoryId", "countsInTotal", "latePolicy", "lateUnit", "latePercent", "latePoints"],
   { latePercentMax: "number" },
 );
 

@@ -3,7 +3,7 @@
 import type { Assignment } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
-import { floorPercentOf, LatePolicyFields, lateFields } from "../../../shared/grading/late-policy-fields.tsx";
+import { floorPercentOf, LatePolicyFields } from "../../../shared/grading/late-policy-fields.tsx";
 import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, limitOf, type ValuesOf } from "../../../ui/forms/form-for.ts";
@@ -24,7 +24,7 @@ export const form = formFor(
     "acceptedKinds",
     "acceptsText",
     "filesMax",
-    ...lateFields,
+    "latePolicy", "lateUnit", "latePercent", "latePoints",
     "countedAttempt",
     "attemptsMax",
     "resubmission",
