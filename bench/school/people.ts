@@ -133,10 +133,10 @@ export function changesOf(table: string, row: Row): ((facts: PersonFacts) => Cha
   if (table === "people") return personChanges;
   if (table === "courses") return courseChanges;
   if (table === "scores") return (facts) => pointsOf(row, "hundredths", facts);
-  if (table === "grade_changes")
+  if (table === "score_changes")
     return (facts) => ({
-      ...pointsOf(row, "to_hundredths", facts),
-      ...pointsOf(row, "raw_hundredths", facts),
+      ...pointsOf(row, "after_late_hundredths", facts),
+      ...pointsOf(row, "hundredths", facts),
       ...pointsOf(row, "from_hundredths", facts),
     });
   return null;

@@ -26,7 +26,6 @@ export { attemptForGraders } from "./grading/counted-grades.ts";
 export { gradableAssignment } from "./grading/gradable.ts";
 export {
   acceptsField,
-  ChosenLevel,
   ChosenLevelInput,
   CriterionInput,
   criteriaMax,

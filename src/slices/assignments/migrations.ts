@@ -627,4 +627,17 @@ export const migrations = [
       "feedback",
     ]),
   ]),
+  migration("assignments/0007-move-history-to-grading", [
+    {
+      moveRows: `insert into score_changes (id, work_id, student_id, attempt, part_id, activity_id, course_id, kind, hundredths,
+          from_hundredths, late_percent, after_late_hundredths, levels, rubric_version, deductions, feedback, reason,
+          changed_by, changed_at)
+        select id, submission_id, student_id, attempt, '', assignment_id, course_id, kind, raw_hundredths,
+          from_hundredths, late_percent, to_hundredths, levels, rubric_version, deductions, feedback, reason,
+          changed_by, changed_at
+        from grade_changes`,
+    },
+    { dropIndex: "grade_changes_by_grade" },
+    { dropTable: "grade_changes" },
+  ]),
 ];

@@ -1,5 +1,19 @@
 /** What other slices may use from grading. Everything else in this folder is private. */
 
+export {
+  type AnswerChange,
+  type AnswerPlace,
+  type AnswerScore,
+  dropAnswerScores,
+  historyOfAnswer,
+  keepQuestionPoints,
+  loadAnswerScores,
+  saveAnswerScore,
+  scoreOfAnswer,
+  scoresOfQuestion,
+  shownScore,
+} from "./answer-scores.ts";
+export { ChosenLevel, chosenLevels } from "./chosen-levels.ts";
 export { compareGraders } from "./deductions/compare-graders.ts";
 export {
   type Applied,
@@ -47,6 +61,7 @@ export {
   papersOf,
   papersOfKind,
 } from "./deductions/papers.ts";
+export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
 export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
 export {
   bestOf,
@@ -67,4 +82,4 @@ export {
   selectScores,
   withScores,
 } from "./scores.ts";
-export type { DeductionRow, Score } from "./tables.ts";
+export type { DeductionRow, Score, ScoreChange } from "./tables.ts";

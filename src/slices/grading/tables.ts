@@ -1,7 +1,9 @@
 /** The tables of the grading slice. Points are whole hundredths. */
+
 import { z } from "zod";
 import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
+import { ChosenLevel } from "./chosen-levels.ts";
 import { Deducted } from "./deductions/deducted.ts";
 import { Choice } from "./rubric.ts";
 
@@ -9,15 +11,18 @@ export const gradingTables = declareTables({
   /** The points that a grader or tests gave one student for one part of one attempt. Nothing in it is calculated from dates or rules. */
   scores: table({
     columns: {
-      /** The submission. */
+      /** The submission, the attempt at a quiz, or the paper. */
       work_id: text,
+      /** Empty for a paper, which can be graded before it's matched. Its scores belong to whoever has it. */
       student_id: text,
+      /** Within the work, so only a submission has more than 1. */
       attempt: integer,
-      /** Empty for what a grader gave the attempt as a whole, and `tests` for its tests. */
+      /** The question. Empty for what a grader gave the attempt as a whole, and `tests` for its tests. */
       part_id: text,
       activity_id: text,
       course_id: text,
-      source: text.as<"grader" | "tests">(),
+      /** With `comment`, a grader has left the points to the answer key, and `hundredths` means nothing. */
+      source: text.as<"grader" | "tests" | "comment">(),
       /** Less its deductions, so it can be negative. `startOf` gives the points before them. */
       hundredths: integer,
       /** What the work was worth when these points were given or scaled. */
@@ -30,10 +35,14 @@ export const gradingTables = declareTables({
       /** For tests: who applied their score. */
       graded_by: text,
       graded_at: integer,
-      /** The chosen levels with comments. Null if it wasn't graded with a rubric. */
+      /** The chosen levels with comments, of `rubric_version`. Null if it wasn't graded with an assignment's rubric. */
       levels: json(z.array(Choice).readonly()).orNull,
       deductions: json(Deducted).orNull,
       feedback: text,
+      /** A question's rubric has no versions, so its scores keep a copy of their levels instead. */
+      chosen_levels: json(z.array(ChosenLevel)).orNull,
+      /** Once a paper's score was scaled: the unrounded shares of the maximum, for `start` and for each deduction by its id. */
+      exact_shares: json(z.record(z.string(), z.number())).orNull,
     },
     key: ["work_id", "student_id", "attempt", "part_id"],
     indexes: {
@@ -41,11 +50,71 @@ export const gradingTables = declareTables({
       scores_by_course: ["course_id"],
       scores_by_student: ["student_id"],
     },
-    personal: ["student_id", "hundredths", "levels", "deductions", "feedback", "graded_by"],
+    personal: ["student_id", "hundredths", "levels", "chosen_levels", "deductions", "feedback", "graded_by"],
     person: {
       theirs: ["student_id"],
       authored: ["graded_by"],
       shown: { never: "the parts of a grade. The grade is included with its work once it's released" },
+      inView: true,
+    },
+  }),
+
+  /** The history of grades, for every kind of work. Rows are only added. Columns that `scores` has mean the same. */
+  score_changes: table({
+    columns: {
+      id: text,
+      work_id: text,
+      student_id: text,
+      attempt: integer,
+      /** The question. Empty for a submission, whose entries have the points of the whole attempt. */
+      part_id: text,
+      activity_id: text,
+      course_id: text,
+      /** `rubric` is also for a changed deduction. */
+      kind: text.as<"graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness" | "scaled">(),
+      /** The version that it gave an answer's grade. Null for a submission, whose entries are in the order of their ids. */
+      version: integer.orNull,
+      /** Before any late deduction. Null if an answer's points were removed, or left to the key. */
+      hundredths: integer.orNull,
+      /** What a submission had before. */
+      from_hundredths: integer.orNull,
+      /** Only entries from before 0.5 have a late deduction. Their `from_hundredths` is after it too. */
+      late_percent: integer.withDefault(0),
+      after_late_hundredths: integer.orNull,
+      levels: json(z.array(Choice).readonly()).orNull,
+      rubric_version: integer.orNull,
+      chosen_levels: json(z.array(ChosenLevel)).orNull,
+      deductions: json(Deducted).orNull,
+      feedback: text,
+      reason: text,
+      /** Null for what Lyceum did. */
+      changed_by: text.orNull,
+      changed_at: integer,
+    },
+    key: ["id"],
+    indexes: {
+      score_changes_by_work: ["work_id", "student_id", "id"],
+      score_changes_by_course: ["course_id", "activity_id"],
+      score_changes_by_student: ["student_id"],
+    },
+    personal: [
+      "student_id",
+      "hundredths",
+      "from_hundredths",
+      "after_late_hundredths",
+      "levels",
+      "chosen_levels",
+      "deductions",
+      "feedback",
+      "reason",
+      "changed_by",
+    ],
+    person: {
+      theirs: ["student_id"],
+      authored: ["changed_by"],
+      shown: {
+        never: "a grader's notes on the way to a grade. The grade itself is included once it's released",
+      },
       inView: true,
     },
   }),
@@ -77,3 +146,4 @@ export const gradingTables = declareTables({
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type DeductionRow = GradingTables["part_deductions"];
 export type Score = GradingTables["scores"];
+export type ScoreChange = GradingTables["score_changes"];

@@ -11,11 +11,12 @@ import { on } from "#kernel/declare/event.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
 import type { GradedPart } from "#slices/grading/api.ts";
-import { afterChange, gradedPapers } from "#slices/grading/api.ts";
+import { afterChange, gradedPapers, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
 import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
 import { questionsOf } from "./exam/exams.ts";
+import { placeOf, writeAnswer } from "./grading/scores.ts";
 import { homeworkTiming, isReturned, paperFacts, papersOf } from "./papers/papers.ts";
-import { settlePaper, writeAnswer } from "./papers/settle.ts";
+import { settlePaper } from "./papers/settle.ts";
 import { examSubject, homeworkSubject } from "./policy.ts";
 import type { PaperExamsTables } from "./tables.ts";
 
@@ -37,12 +38,20 @@ const openRegradeRequests: OpenRegradeRequests = async (database, examIds) => {
   }));
 };
 
-function answersTo(database: Database, { activity, partId }: GradedPart) {
-  return tables(database)
+/** The answers that people have graded, each as its score with the answer's id. */
+async function gradedAnswers(database: Database, { activity, partId }: GradedPart) {
+  const scores = await scoresOfQuestion(database, activity.id, partId);
+  const rows = await tables(database)
     .selectFrom("paper_answers as answer")
+    .innerJoin("papers", "papers.id", "answer.paper_id")
+    .select(["answer.id", "paper_id", "number", "returned_at"])
     .where("question_id", "=", partId)
-    .where("answer.exam_id", "=", activity.id)
-    .orderBy("answer.id");
+    .orderBy("answer.id")
+    .execute();
+  return rows.flatMap((row) => {
+    const score = scores.get(row.paper_id);
+    return score === undefined ? [] : { ...score, ...row };
+  });
 }
 
 const deductionsFor = ({ kind }: Subject) =>
@@ -50,29 +59,16 @@ const deductionsFor = ({ kind }: Subject) =>
     kind,
     hundredthsMax: async (database, { activity, partId }) =>
       (await questionsOf(tables(database), activity)).find(({ id }) => id === partId)?.hundredths_max ?? null,
-    async graded(database, part) {
-      const rows = await answersTo(database, part)
-        .innerJoin("papers", "papers.id", "answer.paper_id")
-        .selectAll("answer")
-        .select(["number", "returned_at"])
-        .where("graded_by", "is not", null)
-        .execute();
-      return rows.map(({ id, number, deductions, hundredths_max, returned_at, ...row }) => {
-        const hundredths = row.hundredths ?? 0;
-        const givenBy = [{ graderId: row.graded_by ?? "", hundredths }];
-        return {
-          id,
-          label: `#${number}`,
-          hundredths,
-          deductions,
-          hundredthsMax: hundredths_max,
-          isReleased: returned_at !== null,
-          givenBy,
-        };
-      });
-    },
-    deducted: (database, part) =>
-      answersTo(database, part).select(["id", "deductions"]).where("deductions", "is not", null).execute(),
+    graded: async (database, part) =>
+      (await gradedAnswers(database, part)).map(({ id, hundredths, deductions, ...row }) => ({
+        ...{ id, hundredths, deductions },
+        label: `#${row.number}`,
+        hundredthsMax: row.hundredths_max,
+        isReleased: row.returned_at !== null,
+        givenBy: [{ graderId: row.graded_by, hundredths }],
+      })),
+    deducted: async (database, part) =>
+      (await gradedAnswers(database, part)).filter(({ deductions }) => deductions !== null),
     async update(given, id, change) {
       const step = { ...given, tx: tables(given.tx) };
       const answer = await step.tx
@@ -80,11 +76,14 @@ const deductionsFor = ({ kind }: Subject) =>
         .selectAll()
         .where("id", "=", id)
         .executeTakeFirst();
-      const after =
-        answer &&
-        afterChange({ ...answer, hundredths: answer.hundredths ?? 0 }, change, answer.hundredths_max);
-      if (!answer || !after) return;
-      await writeAnswer(step, answer, after, change.by);
+      const score = answer && (await scoreOfAnswer(step.tx, placeOf(answer)));
+      const after = score && afterChange(score, change, score.hundredths_max);
+      if (!answer || !score || !after) return;
+      await writeAnswer(step, answer, {
+        score: { ...score, ...after },
+        kind: "rubric",
+        changed_by: change.by,
+      });
       await settlePaper(step, answer.paper_id);
     },
   });

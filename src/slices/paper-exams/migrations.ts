@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("paper-exams/0001-first-tables", [
@@ -208,7 +208,28 @@ export const migrations = [
     },
     { createIndex: "paper_regrade_requests_by_course", on: "paper_regrade_requests", columns: ["course_id"] },
   ]),
-  migration("paper-exams/0002-add-exact-shares", [
-    { addColumn: "exact_shares", to: "paper_answers", as: "json" },
+  migration("paper-exams/0003-move-grades-to-grading", [
+    // Points that were given before their question had 0 are kept as `unscaled`, for when it gets points again.
+    {
+      moveRows: `insert into scores (work_id, student_id, attempt, part_id, activity_id, course_id, source, hundredths,
+          hundredths_max, replaces_tests, waives_lateness, graded_by, graded_at, deductions, feedback, exact_shares)
+        select paper_id, '', 1, question_id, exam_id, course_id, 'grader', hundredths, hundredths_max, 0, 0, graded_by,
+          coalesce((select max(changed_at) from paper_grade_changes
+            where answer_id = paper_answers.id and changed_by = paper_answers.graded_by), 0),
+          deductions, comment,
+          case when hundredths_max = 0 then '{"unscaled":' || start_hundredths || '}' end
+        from paper_answers where graded_by is not null and hundredths is not null`,
+    },
+    {
+      moveRows: `insert into score_changes (id, work_id, student_id, attempt, part_id, activity_id, course_id, kind, version,
+          hundredths, feedback, reason, changed_by, changed_at)
+        select past.answer_id || '-' || past.version, past.paper_id, '', 1, answer.question_id, answer.exam_id,
+          past.course_id, 'graded', past.version, past.hundredths, '', '', past.changed_by, past.changed_at
+        from paper_grade_changes as past join paper_answers as answer on answer.id = past.answer_id`,
+    },
+    { dropIndex: "paper_grade_changes_by_paper" },
+    { dropIndex: "paper_grade_changes_by_course" },
+    { dropTable: "paper_grade_changes" },
+    ...dropColumns("paper_answers", ["start_hundredths", "deductions", "comment", "graded_by"]),
   ]),
 ];

@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { ExportedFile } from "#kernel/declare/person-life.ts";
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import { dropAnswerScores } from "#slices/grading/api.ts";
 import { examById } from "./exam/exams.ts";
 import { hasCopy } from "./exam/print-copies.ts";
 import { fileReader, paperFiles } from "./files.ts";
@@ -44,13 +45,9 @@ const erasePaper = rowErasureFor<PaperExamsTables>()(async (step, [id = ""], per
     course_id: paper.course_id,
     owner_id: [id, ...stacks.map((stack) => stack.id)],
   });
-  for (const table of [
-    "paper_stacks",
-    "paper_grade_changes",
-    "paper_regrade_requests",
-    "paper_answers",
-  ] as const)
+  for (const table of ["paper_stacks", "paper_regrade_requests", "paper_answers"] as const)
     await tx.deleteFrom(table).where("course_id", "=", paper.course_id).where("paper_id", "=", id).execute();
+  await dropAnswerScores(tx, id);
   await tx.deleteFrom("papers").where("id", "=", id).execute();
   count({ rows: 1 });
   return false;

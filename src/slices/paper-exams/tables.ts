@@ -14,7 +14,6 @@ import type { RowsOf } from "#kernel/declare/table.ts";
 import { declareTables, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { regradeRequestColumns } from "#slices/assignments/api.ts";
-import { Deducted } from "#slices/grading/api.ts";
 import type { PageState, UnplacedReason } from "./schema.ts";
 import { CutPicture, PageNote, Reading } from "./stored-values.ts";
 
@@ -194,19 +193,11 @@ export const paperExamsTables = declareTables({
       exam_id: text,
       question_id: text,
       paper_id: text,
-      /** Null until it's graded. */
+      /** What counts: a copy from its score in grading, or else what its boxes earn. Null until it's graded. */
       hundredths: integer.orNull,
       /** The question's points at that time. */
       hundredths_max: integer,
-      /** What the grader gave before deductions. Null for full points. */
-      start_hundredths: integer.orNull,
-      deductions: json(Deducted).orNull,
-      /** Once the grade was scaled: the unrounded shares of the maximum, for `start` and for each deduction by its id. */
-      exact_shares: json(z.record(z.string(), z.number())).orNull,
-      comment: text,
       notes: json(z.array(PageNote)),
-      /** Null if its boxes were read automatically. */
-      graded_by: text.orNull,
       /** Other graders are given other answers until `claim_ends_at`. */
       claimed_by: text.orNull,
       claim_ends_at: integer,
@@ -220,26 +211,8 @@ export const paperExamsTables = declareTables({
       paper_answers_by_exam: ["exam_id"],
       paper_answers_by_course: ["course_id"],
     },
-    personal: ["hundredths", "comment", "notes", "graded_by", "claimed_by"],
-    person: { authored: ["graded_by", "claimed_by"], inView: true },
-  }),
-
-  /** Each change of an answer's points. These rows never change. */
-  paper_grade_changes: table({
-    columns: {
-      answer_id: text,
-      version: integer,
-      course_id: text,
-      paper_id: text,
-      /** Null if the grade was removed, because the answer's pages changed. */
-      hundredths: integer.orNull,
-      changed_by: text.orNull,
-      changed_at: integer,
-    },
-    key: ["answer_id", "version"],
-    indexes: { paper_grade_changes_by_paper: ["paper_id"], paper_grade_changes_by_course: ["course_id"] },
-    personal: ["hundredths", "changed_by"],
-    person: { authored: ["changed_by"], inView: true },
+    personal: ["hundredths", "notes", "claimed_by"],
+    person: { authored: ["claimed_by"], inView: true },
   }),
 
   /** A student's request to grade one answer again. */

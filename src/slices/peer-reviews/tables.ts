@@ -7,7 +7,7 @@ import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { ChosenLevel } from "#slices/assignments/api.ts";
+import { ChosenLevel } from "#slices/grading/api.ts";
 import { Note, Scores } from "./stored-values.ts";
 
 export const reviewsTables = declareTables({

@@ -267,4 +267,26 @@ export const migrations = [
     },
     { createIndex: "quiz_graders_by_course", on: "quiz_graders", columns: ["course_id"] },
   ]),
+  migration("quizzes/0005-move-grades-to-grading", [
+    {
+      moveRows: `insert into scores (work_id, student_id, attempt, part_id, activity_id, course_id, source, hundredths,
+          hundredths_max, replaces_tests, waives_lateness, graded_by, graded_at, chosen_levels, deductions, feedback)
+        select attempt_id, student_id, 1, item_id, quiz_id, course_id,
+          case when manual_hundredths is null then 'comment' else 'grader' end, coalesce(manual_hundredths, 0),
+          points_max_hundredths, 0, 0, graded_by, graded_at, levels, deductions, comment
+        from quiz_answers where graded_by is not null`,
+    },
+    {
+      moveRows: `insert into score_changes (id, work_id, student_id, attempt, part_id, activity_id, course_id, kind, version,
+          hundredths, chosen_levels, deductions, feedback, reason, changed_by, changed_at)
+        select past.id, answer.attempt_id, past.student_id, 1, answer.item_id, answer.quiz_id, past.course_id, 'graded',
+          past.grade_version, past.manual_hundredths, past.levels, past.deductions, past.comment, '', past.graded_by,
+          coalesce(past.graded_at, 0)
+        from quiz_grade_history as past join quiz_answers as answer on answer.id = past.answer_id`,
+    },
+    { dropIndex: "quiz_grade_history_by_course" },
+    { dropIndex: "quiz_grade_history_by_answer" },
+    { dropTable: "quiz_grade_history" },
+    ...dropColumns("quiz_answers", ["comment", "levels", "deductions", "graded_by"]),
+  ]),
 ];

@@ -2,45 +2,18 @@
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { flag, integer, json, type RowOf, real, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, real, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { ChosenLevel, regradeRequestColumns } from "#slices/assignments/api.ts";
-import { Deducted } from "#slices/grading/api.ts";
+import { regradeRequestColumns } from "#slices/assignments/api.ts";
 import { ItemResponse } from "#slices/question-bank/api.ts";
 import { Scoring } from "./attempts/schema.ts";
 import { QuizPart } from "./quiz/part-schema.ts";
 import type { QuizSettings, ReviewTime } from "./quiz/settings-schema.ts";
 import { Correction } from "./schema.ts";
 import { KeyScores } from "./stored-values.ts";
-
-/** The grade that a person gave an answer. It counts instead of the key. */
-const manualGradeColumns = {
-  manual_hundredths: integer.orNull,
-  comment: text,
-  /** The chosen levels of the rubric, or null. */
-  levels: json(z.array(ChosenLevel)).orNull,
-  graded_by: text.orNull,
-  graded_at: integer.orNull,
-  /** How often it was graded. Two graders can't overwrite each other. */
-  grade_version: integer,
-  /** Already taken off `manual_hundredths`. Null if there are none. */
-  deductions: json(Deducted).orNull,
-};
-export type ManualGradeColumns = RowOf<typeof manualGradeColumns>;
-
-/** An answer that no person has graded. */
-export const ungradedColumns: ManualGradeColumns = {
-  manual_hundredths: null,
-  comment: "",
-  levels: null,
-  graded_by: null,
-  graded_at: null,
-  grade_version: 0,
-  deductions: null,
-};
 
 export const quizzesTables = declareTables({
   /** What a quiz has beyond its activity.  `QuizSettings` explains the columns of its settings. */
@@ -147,7 +120,11 @@ export const quizzesTables = declareTables({
       fraction: real.orNull,
       /** What counts. */
       points_hundredths: integer.orNull,
-      ...manualGradeColumns,
+      /** Copies from its score in grading, so that submitting reads no scores. These points count instead of the key. */
+      manual_hundredths: integer.orNull,
+      graded_at: integer.orNull,
+      /** How often it was graded. Two graders can't overwrite each other. */
+      grade_version: integer,
       /** The newer version whose key scores the answer since a regrade, or null. */
       key_version: integer.orNull,
     },
@@ -160,19 +137,8 @@ export const quizzesTables = declareTables({
     },
     distributedBy: "attempt_id",
     leavesRoom: true,
-    personal: [
-      "student_id",
-      "manual_hundredths",
-      "comment",
-      "levels",
-      "deductions",
-      "graded_by",
-      "response",
-      "tries",
-      "key_scores",
-      "points_hundredths",
-    ],
-    person: { theirs: ["student_id"], shown: { by: "attempts" }, authored: ["graded_by"], inView: true },
+    personal: ["student_id", "manual_hundredths", "response", "tries", "key_scores", "points_hundredths"],
+    person: { theirs: ["student_id"], shown: { by: "attempts" }, inView: true },
   }),
 
   /** A file that a student uploaded as an answer. */
@@ -226,26 +192,6 @@ export const quizzesTables = declareTables({
       shown: "Regrade requests for quizzes",
       // The points of an answer may be hidden again by then.
       leaveOut: ["points_hundredths", "answered_by", "updated_by"],
-      inView: true,
-    },
-  }),
-
-  /** The grades that people gave an answer, including the current one. */
-  quiz_grade_history: table({
-    columns: {
-      id: text,
-      course_id: text,
-      answer_id: text,
-      student_id: text,
-      ...manualGradeColumns,
-    },
-    key: ["id"],
-    indexes: { quiz_grade_history_by_course: ["course_id"], quiz_grade_history_by_answer: ["answer_id"] },
-    personal: ["student_id", "manual_hundredths", "comment", "levels", "deductions", "graded_by"],
-    person: {
-      theirs: ["student_id"],
-      shown: { never: "Earlier grades are the graders' drafts." },
-      authored: ["graded_by"],
       inView: true,
     },
   }),

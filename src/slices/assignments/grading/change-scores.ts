@@ -4,14 +4,13 @@ import type { Kysely } from "kysely";
 import type { JsonObject } from "#base/json.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import type { EventType } from "#kernel/declare/event.ts";
-import type { Score, ScoredAttempt } from "#slices/grading/api.ts";
-import { saveScore, scoredAttempts, withScores } from "#slices/grading/api.ts";
+import type { Score, ScoreChange, ScoredAttempt } from "#slices/grading/api.ts";
+import { addToHistory, saveScore, scoredAttempts, withScores } from "#slices/grading/api.ts";
 import { gradeChanged } from "../events.ts";
 import { recordWork } from "../submissions/facts.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
 import { loadScores } from "./counted-grades.ts";
 import { gradeFacts } from "./grade-facts.ts";
-import type { GradeChangesTable } from "./grading-tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -25,13 +24,13 @@ export interface GradeContext {
 }
 
 export interface Change {
-  readonly kind: GradeChangesTable["kind"];
+  readonly kind: ScoreChange["kind"];
   readonly reason: string;
 }
 
 /** Adds an entry to the history of a grade. It has the points that were given, because late deductions are never stored. */
 export async function addChange(
-  { tx, now, by, newId }: Omit<GradeContext, "emit">,
+  context: Omit<GradeContext, "emit">,
   {
     submission_id,
     student_id,
@@ -48,17 +47,13 @@ export async function addChange(
   },
   { kind, reason, from }: Change & { readonly from: number | null },
 ): Promise<void> {
-  await tx
-    .insertInto("grade_changes")
-    .values({
-      ...{ id: newId(), submission_id, student_id, assignment_id, course_id, kind, attempt, reason },
-      ...{ from_hundredths: from, to_hundredths: hundredths, raw_hundredths: hundredths, late_percent: 0 },
-      levels: byGrader?.levels ?? null,
-      rubric_version: byGrader?.rubric_version ?? null,
-      feedback: byGrader?.feedback ?? "",
-      ...{ deductions, changed_by: by, changed_at: now },
-    })
-    .execute();
+  await addToHistory(context, {
+    ...{ work_id: submission_id, student_id, attempt, part_id: "", activity_id: assignment_id, course_id },
+    ...{ kind, reason, from_hundredths: from, hundredths, deductions, changed_by: context.by },
+    levels: byGrader?.levels ?? null,
+    rubric_version: byGrader?.rubric_version ?? null,
+    feedback: byGrader?.feedback ?? "",
+  });
 }
 
 /** Increases the version of these submissions, so that graders who have one open notice. */

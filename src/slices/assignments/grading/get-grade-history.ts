@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { fromHundredths, shownDeductions } from "#slices/grading/api.ts";
+import { fromHundredths, selectChanges, shownDeductions } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { gradesSubmission } from "../policy.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
@@ -15,18 +15,17 @@ async function rawBefore(
   db: Kysely<AssignmentsTables>,
   submissionId: string,
 ): Promise<ReadonlyMap<string, number>> {
-  const changes = await db
-    .selectFrom("grade_changes")
-    .select(["id", "student_id", "raw_hundredths"])
-    .where("submission_id", "=", submissionId)
+  const changes = await selectChanges(db)
+    .select(["id", "student_id", "hundredths"])
+    .where("work_id", "=", submissionId)
     .orderBy("id")
     .execute();
   const latest = new Map<string, number>();
   const before = new Map<string, number>();
-  for (const { id, student_id, raw_hundredths } of changes) {
+  for (const { id, student_id, hundredths } of changes) {
     const raw = latest.get(student_id);
     if (raw !== undefined) before.set(id, raw);
-    latest.set(student_id, raw_hundredths);
+    latest.set(student_id, hundredths ?? 0);
   }
   return before;
 }
@@ -41,31 +40,36 @@ export const getGradeHistory = operation({
   policy: gradesSubmission,
   async handle({ input, found: { row: work }, db }) {
     const { student_id: studentId, assignment_id: assignmentId } = work;
-    let select = db.selectFrom("grade_changes").selectAll().where("submission_id", "=", input.submissionId);
+    let select = selectChanges(db).selectAll().where("work_id", "=", input.submissionId);
     // One line for each member would reveal the group.
     if ((await pseudonymKeyOf(db, assignmentId)) !== null)
       select = select.where("student_id", "=", studentId);
     const page = await pageById(select, input, "newest first");
-    const [first] = page.items;
-    if (first === undefined) return { items: [], nextCursor: null };
+    if (page.items.length === 0) return { items: [], nextCursor: null };
+    const rows = page.items.map((row) => ({
+      ...row,
+      assignment_id: assignmentId,
+      hundredths: row.hundredths ?? 0,
+      changed_by: row.changed_by ?? "",
+    }));
     const people = await peopleByIds(
       db,
-      page.items.map((row) => row.changed_by),
+      rows.map((row) => row.changed_by),
     );
     const names = await nameView(
       db,
-      first.assignment_id,
-      page.items.map((row) => row.student_id),
+      assignmentId,
+      rows.map((row) => row.student_id),
     );
-    const levels = await levelReader(db, page.items);
+    const levels = await levelReader(db, rows);
     const before = names.hidesNames ? await rawBefore(db, input.submissionId) : null;
-    const seen = page.items.map((row) =>
+    const seen = rows.map((row) =>
       before === null
         ? row
         : {
             ...row,
             from_hundredths: row.from_hundredths === null ? null : (before.get(row.id) ?? null),
-            to_hundredths: row.raw_hundredths,
+            after_late_hundredths: null,
             late_percent: 0,
           },
     );
@@ -76,16 +80,15 @@ export const getGradeHistory = operation({
         studentId: names.idOf(row.student_id),
         attempt: names.attemptOf(row.attempt),
         pointsBefore: row.from_hundredths === null ? null : fromHundredths(row.from_hundredths),
-        points: fromHundredths(row.to_hundredths),
-        rawPoints: fromHundredths(row.raw_hundredths),
+        points: fromHundredths(row.after_late_hundredths ?? row.hundredths),
+        rawPoints: fromHundredths(row.hundredths),
         latePercent: row.late_percent,
         levels: levels(row),
         feedback: row.feedback,
         reason: row.reason,
         changedBy: { personId: row.changed_by, name: people.get(row.changed_by)?.name ?? "" },
         changedAt: row.changed_at,
-        deductions: shownDeductions({ hundredths: row.raw_hundredths, deductions: row.deductions })
-          .deductions,
+        deductions: shownDeductions(row).deductions,
       })),
     };
   },

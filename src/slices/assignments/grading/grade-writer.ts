@@ -167,6 +167,8 @@ function graderPart(
     replaces_tests,
     waives_lateness: waivesLateness,
     levels: grade.levels,
+    chosen_levels: null,
+    exact_shares: null,
     rubric_version: grade.rubricVersion,
     feedback: grade.feedback,
   };

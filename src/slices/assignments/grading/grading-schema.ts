@@ -4,7 +4,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
-import { AppliedDeduction, deductionFields, hasTwoDecimals } from "#slices/grading/api.ts";
+import { AppliedDeduction, ChosenLevel, deductionFields, hasTwoDecimals } from "#slices/grading/api.ts";
 
 export const criteriaMax = 30;
 export const levelsMax = 10;
@@ -99,22 +99,6 @@ export const ChosenLevelInput = z
     }),
   })
   .meta({ id: "ChosenLevelInput" });
-
-/** A level as it was when it was chosen. */
-export const ChosenLevel = z
-  .object({
-    criterionId: z.string(),
-    criterion: z.string().meta({ description: "The title of the criterion." }),
-    levelId: z.string(),
-    level: z.string().meta({ description: "The title of the level." }),
-    description: z.string(),
-    points: z.number(),
-    pointsMax: z.number().meta({ description: "The points for the best level of the criterion." }),
-    note: z.string(),
-    isBetweenLevels: z.boolean().optional().meta({ description: "True if `points` aren't the level's own." }),
-  })
-  .meta({ id: "ChosenLevel" });
-export type ChosenLevel = z.output<typeof ChosenLevel>;
 
 export const FeedbackFile = z
   .object({ feedbackFileId: z.string(), file: FileReference, addedAt: z.int() })

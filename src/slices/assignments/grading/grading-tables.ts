@@ -114,52 +114,6 @@ export const gradingTables = declareTables({
     person: { authored: ["grader_id"], inView: true },
   }),
 
-  /** The history of grades. Rows are only added, never changed. */
-  grade_changes: table({
-    columns: {
-      id: text,
-      submission_id: text,
-      student_id: text,
-      assignment_id: text,
-      course_id: text,
-      kind: text.as<"graded" | "agreed" | "rubric" | "released" | "hidden" | "lateness" | "scaled">(),
-      attempt: integer,
-      /** The attempt's points. Entries from before 0.5 have them after the late deduction, which is then in `late_percent`. */
-      from_hundredths: integer.orNull,
-      to_hundredths: integer,
-      raw_hundredths: integer,
-      late_percent: integer,
-      levels: json(z.array(Choice).readonly()).orNull,
-      rubric_version: integer.orNull,
-      feedback: text,
-      reason: text,
-      changed_by: text,
-      changed_at: integer,
-      deductions: json(Deducted).orNull,
-    },
-    key: ["id"],
-    indexes: { grade_changes_by_grade: ["submission_id", "student_id", "id"] },
-    personal: [
-      "student_id",
-      "from_hundredths",
-      "to_hundredths",
-      "raw_hundredths",
-      "levels",
-      "deductions",
-      "feedback",
-      "reason",
-      "changed_by",
-    ],
-    person: {
-      theirs: ["student_id"],
-      authored: ["changed_by"],
-      shown: {
-        never: "a grader's notes on the way to a grade. The grade itself is included once it's released",
-      },
-      inView: true,
-    },
-  }),
-
   /** Grades that were released or hidden together. */
   grade_releases: table({
     columns: {
@@ -238,7 +192,6 @@ export type GradingTables = RowsOf<typeof gradingTables>;
 export type AnnotationsTable = GradingTables["annotations"];
 export type RubricsTable = GradingTables["rubrics"];
 export type AssignmentGradingTable = GradingTables["assignment_grading"];
-export type GradeChangesTable = GradingTables["grade_changes"];
 export type GradeReleasesTable = GradingTables["grade_releases"];
 export type RegradeRequestsTable = GradingTables["regrade_requests"];
 export type FeedbackFilesTable = GradingTables["feedback_files"];

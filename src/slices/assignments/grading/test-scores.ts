@@ -49,6 +49,8 @@ export async function loadNewTestParts(
           waives_lateness: false,
           rubric_version: null,
           levels: null,
+          chosen_levels: null,
+          exact_shares: null,
           deductions: null,
         },
         ...{ feedback: "", graded_by: "", graded_at: 0 },

@@ -4,7 +4,7 @@
  */
 
 import { type EraseStep, erasedPersonId, rowErasureFor } from "#kernel/declare/person-life.ts";
-import { dropScores } from "#slices/grading/api.ts";
+import { dropChanges, dropScores } from "#slices/grading/api.ts";
 import { draftFiles } from "../drafts/drafts.ts";
 import { submissionDeleted } from "../events.ts";
 import { feedbackFiles } from "../grading/feedback-files.ts";
@@ -80,7 +80,7 @@ async function dropFiles(step: Step, id: string): Promise<boolean> {
 
 /** Feedback and decisions about the submission: a few rows for each attempt. */
 async function dropRows({ tx, count }: Step, id: string): Promise<boolean> {
-  for (const table of ["annotations", "regrade_requests", "grade_changes"] as const) {
+  for (const table of ["annotations", "regrade_requests"] as const) {
     const rows = await tx
       .selectFrom(table)
       .select("id")
@@ -99,7 +99,9 @@ async function dropRows({ tx, count }: Step, id: string): Promise<boolean> {
     count({ rows: rows.length });
     return true;
   }
-  return false;
+  const changes = await dropChanges(tx, id, rowsAtOnce);
+  count({ rows: changes });
+  return changes > 0;
 }
 
 async function dropSubmission({ tx, count, emit }: Step, id: string): Promise<boolean> {

@@ -3,7 +3,7 @@
 import type { Kysely } from "kysely";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { dropScores, saveScore, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
+import { dropScores, moveChanges, saveScore, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { addChange } from "../grading/change-scores.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
@@ -53,12 +53,7 @@ export async function mergeGrading(step: WorkStep, works: TwoWorks): Promise<voi
   const [ofOlder, ofNewer] = [await givenFor(tx, older), await givenFor(tx, newer)];
   const counting = gradeThatCounts(ofOlder, ofNewer);
   for (const [was, now] of attempts)
-    await tx
-      .updateTable("grade_changes")
-      .set({ submission_id: older.id, attempt: now })
-      .where("submission_id", "=", newer.id)
-      .where("attempt", "=", was)
-      .execute();
+    await moveChanges(tx, { work_id: newer.id, attempt: was }, { work_id: older.id, attempt: now });
   if (counting === undefined) return;
   const other = counting === ofOlder ? ofNewer : ofOlder;
   const moved = ({ attempt }: { readonly attempt: number }) => ({

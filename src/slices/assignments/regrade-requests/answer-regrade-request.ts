@@ -2,6 +2,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
+import { selectChanges } from "#slices/grading/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
 import type { GradeContext } from "../grading/change-scores.ts";
 import { loadCountedGrades } from "../grading/counted-grades.ts";
@@ -92,10 +93,9 @@ async function requireChanged(context: Looker, regradeRequest: RegradeRequestsTa
   const { tx } = context;
   const { hundredths, assignment } = await countedNow(context, regradeRequest);
   if (!assignment.hides_names && hundredths !== regradeRequest.points_hundredths) return;
-  const change = await tx
-    .selectFrom("grade_changes")
+  const change = await selectChanges(tx)
     .select("id")
-    .where("submission_id", "=", regradeRequest.submission_id)
+    .where("work_id", "=", regradeRequest.submission_id)
     .where("student_id", "=", regradeRequest.student_id)
     .where("kind", "in", ["graded", "agreed", "rubric", "lateness"])
     // Ids sort by time, so greater ones came after the regrade request.

@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
+import { selectChanges } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { RegradeRequest } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
@@ -63,17 +64,16 @@ export async function pointsBeforeLateness(
   row: RegradeRequestsTable,
   when: "opened" | "now" = "opened",
 ): Promise<number> {
-  const change = await db
-    .selectFrom("grade_changes")
-    .select("raw_hundredths")
-    .where("submission_id", "=", row.submission_id)
+  const change = await selectChanges(db)
+    .select("hundredths")
+    .where("work_id", "=", row.submission_id)
     .where("student_id", "=", row.student_id)
     // Ids sort by time.
     .$if(when === "opened", (earlier) => earlier.where("id", "<", row.id))
     .orderBy("id", "desc")
     .limit(1)
     .executeTakeFirst();
-  return change?.raw_hundredths ?? row.points_hundredths;
+  return change?.hundredths ?? row.points_hundredths;
 }
 
 async function regradeRequestsOf(

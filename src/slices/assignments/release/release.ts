@@ -5,7 +5,7 @@ import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { setHidesNames } from "#slices/activities/api.ts";
-import { scoredAttempts } from "#slices/grading/api.ts";
+import { scoredAttempts, selectChanges } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeHidden, gradeReleased, namesShown } from "../events.ts";
@@ -223,10 +223,10 @@ function releaseRow(db: Db, releaseId: string): Promise<GradeReleasesTable> {
 
 /** The number of submissions in a finished release. While names are hidden, the number of grades reveals the groups. */
 async function submissionsIn(db: Db, release: GradeReleasesTable): Promise<number> {
-  const { count } = await db
-    .selectFrom("grade_changes")
-    .select(({ fn }) => fn.count<number>("submission_id").distinct().as("count"))
-    .where("assignment_id", "=", release.assignment_id)
+  const { count } = await selectChanges(db)
+    .select(({ fn }) => fn.count<number>("work_id").distinct().as("count"))
+    .where("course_id", "=", release.course_id)
+    .where("activity_id", "=", release.assignment_id)
     .where("kind", "=", release.kind === "release" ? "released" : "hidden")
     .where("changed_at", ">=", release.made_at)
     .where("changed_at", "<=", release.finished_at)

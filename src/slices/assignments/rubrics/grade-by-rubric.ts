@@ -1,8 +1,14 @@
 /** Grades with a rubric that another slice keeps. */
 
-import { bestOf, type Choice, pointsOfChoices, toHundredths } from "#slices/grading/api.ts";
-import type { ChosenLevel, Rubric } from "../grading/grading-schema.ts";
-import { chosenLevels } from "./rubrics.ts";
+import {
+  bestOf,
+  type Choice,
+  type ChosenLevel,
+  chosenLevels,
+  pointsOfChoices,
+  toHundredths,
+} from "#slices/grading/api.ts";
+import type { Rubric } from "../grading/grading-schema.ts";
 
 /** The share of the rubric's points, and the levels as they are now. Refuses unknown, missing and duplicate choices. */
 export function gradeByRubric(

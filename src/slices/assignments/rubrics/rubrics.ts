@@ -4,9 +4,9 @@ import type { Kysely } from "kysely";
 import { cleanLine } from "#base/folding.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Choice, Criterion } from "#slices/grading/api.ts";
-import { bestOf, fromHundredths, toHundredths } from "#slices/grading/api.ts";
+import { bestOf, type ChosenLevel, chosenLevels, fromHundredths, toHundredths } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import type { ChosenLevel, CriterionInput, Rubric } from "../grading/grading-schema.ts";
+import type { CriterionInput, Rubric } from "../grading/grading-schema.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
@@ -152,27 +152,6 @@ export async function levelReader(
   }
   return (row) =>
     chosenLevels(rubrics.get(`${row.assignment_id} ${row.rubric_version}`) ?? [], choicesOf(row));
-}
-
-/** The chosen levels with their titles and points. */
-export function chosenLevels(criteria: readonly Criterion[], chosen: readonly Choice[]): ChosenLevel[] {
-  const choices = new Map(chosen.map((choice) => [choice.criterionId, choice]));
-  return criteria.flatMap(({ criterionId, title, levels }) => {
-    const choice = choices.get(criterionId);
-    const level = levels.find(({ levelId }) => levelId === choice?.levelId);
-    if (choice === undefined || level === undefined) return [];
-    return {
-      criterionId,
-      criterion: title,
-      levelId: level.levelId,
-      level: level.title,
-      description: level.description,
-      points: choice.points ?? fromHundredths(level.hundredths),
-      ...(choice.points !== undefined && { isBetweenLevels: true }),
-      pointsMax: fromHundredths(Math.max(...levels.map(({ hundredths }) => hundredths))),
-      note: choice.note,
-    };
-  });
 }
 
 /** Refuses while grades are moving to another rubric, because a new one could be missed. */

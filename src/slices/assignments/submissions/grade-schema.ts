@@ -2,8 +2,8 @@
 
 import { z } from "zod";
 import { PersonName } from "#slices/courses/api.ts";
-import { deductionFields } from "#slices/grading/api.ts";
-import { ChosenLevel, FeedbackFile } from "../grading/grading-schema.ts";
+import { ChosenLevel, deductionFields } from "#slices/grading/api.ts";
+import { FeedbackFile } from "../grading/grading-schema.ts";
 
 const AttemptGrade = z
   .object({

@@ -7,6 +7,7 @@ import { NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { fromHundredths } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
+import { gradedQuestionIds } from "../grading/scores.ts";
 import { isStaffOfExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -46,14 +47,6 @@ export const getLayout = operation({
   policy: isStaffOfExam,
   async handle({ found: { row: exam }, db }) {
     const fileOf = await fileReader(db, [exam]);
-    const graded = await db
-      .selectFrom("paper_answers")
-      .select("question_id")
-      .distinct()
-      .where("exam_id", "=", exam.id)
-      .where("graded_by", "is not", null)
-      .orderBy("question_id")
-      .execute();
     return {
       version: exam.version,
       pages: exam.pages.flatMap(({ width, height }, at) => {
@@ -71,7 +64,7 @@ export const getLayout = operation({
           correct,
         }),
       ),
-      gradedQuestionIds: graded.map((row) => row.question_id),
+      gradedQuestionIds: await gradedQuestionIds(db, exam.id),
       foundBoxes: exam.found_boxes,
       nameBox: exam.name_box,
       numberGrid: exam.number_grid,

@@ -1,9 +1,15 @@
 /** What happens to grades at once when questions get other points. `settlePaper` scales them afterward, unless they're kept. */
 
 import { Refusal } from "#kernel/declare/errors.ts";
-import { fromHundredths, scaleBetween, scaleDeductions } from "#slices/grading/api.ts";
+import {
+  fromHundredths,
+  keepQuestionPoints,
+  scaleBetween,
+  scaleDeductions,
+  scoresOfQuestion,
+} from "#slices/grading/api.ts";
+import { writeAnswer } from "../grading/scores.ts";
 import { scaledAnswer } from "../papers/scaled-answer.ts";
-import { writeAnswer } from "../papers/settle.ts";
 import type { ExamRow, QuestionRow, Writing } from "../tables.ts";
 
 interface NewPoints {
@@ -33,32 +39,33 @@ export async function changePoints(
 
 /** Only for what people have graded. Boxes that were read automatically are all or nothing. */
 async function keepPoints(step: Writing, earlier: QuestionRow, hundredths_max: number): Promise<void> {
-  const graded = step.tx
+  const scores = await scoresOfQuestion(step.tx, earlier.exam_id, earlier.id);
+  const answers = await step.tx
     .selectFrom("paper_answers")
     .selectAll()
     .where("question_id", "=", earlier.id)
-    .where("graded_by", "is not", null);
-  // An earlier change may not have reached every paper yet.
-  for (const answer of await graded.where("hundredths_max", "!=", earlier.hundredths_max).execute())
-    await writeAnswer(step, answer, scaledAnswer(answer, earlier.hundredths_max), null);
-  const above = await graded
-    .where("hundredths", ">", hundredths_max)
-    .orderBy("hundredths", "desc")
-    .limit(1)
-    .executeTakeFirst();
-  if (above !== undefined)
+    .execute();
+  let most = 0;
+  for (const answer of answers) {
+    let score = scores.get(answer.paper_id);
+    if (score === undefined) continue;
+    // An earlier change may not have reached every paper yet.
+    if (score.hundredths_max !== earlier.hundredths_max) {
+      score = scaledAnswer(score, earlier.hundredths_max);
+      await writeAnswer(step, answer, { score, kind: "scaled" });
+    }
+    most = Math.max(most, score.hundredths);
+  }
+  if (most > hundredths_max)
     throw new Refusal(
       "points_below_grade",
-      `Someone already has ${fromHundredths(above.hundredths ?? 0)} points for question ${earlier.label}. Scale the grades, or change that one first.`,
+      `Someone already has ${fromHundredths(most)} points for question ${earlier.label}. Scale the grades, or change that one first.`,
     );
+  await keepQuestionPoints(step.tx, earlier.exam_id, earlier.id, hundredths_max);
   await step.tx
     .updateTable("paper_answers")
-    .set(({ fn }) => ({
-      start_hundredths: fn.coalesce("start_hundredths", "hundredths_max"),
-      hundredths_max,
-      exact_shares: null,
-    }))
+    .set({ hundredths_max })
     .where("question_id", "=", earlier.id)
-    .where("graded_by", "is not", null)
+    .where("paper_id", "in", ["", ...scores.keys()])
     .execute();
 }

@@ -12,6 +12,7 @@ import { regradeRequestDaysMax } from "#slices/assignments/api.ts";
 import { changedBy, manages, versionField } from "#slices/courses/api.ts";
 import { hasTwoDecimals, toHundredths } from "#slices/grading/api.ts";
 import { examQuestionsChanged } from "../events.ts";
+import { gradedQuestionIds } from "../grading/scores.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { examRows, isHomework, isStaffOfExam } from "../policy.ts";
 import { cutPagesJob } from "../scans/cut-pages.ts";
@@ -117,13 +118,8 @@ function requireFitting(
 
 /** A question that people have graded can change, but can't be removed. */
 async function removeQuestions(tx: Db, removed: readonly QuestionRow[]): Promise<void> {
-  for (const { id, label } of removed) {
-    const graded = tx
-      .selectFrom("paper_answers")
-      .select("id")
-      .where("question_id", "=", id)
-      .where("graded_by", "is not", null);
-    if ((await graded.limit(1).execute()).length > 0)
+  for (const { id, exam_id, label } of removed) {
+    if ((await gradedQuestionIds(tx, exam_id)).includes(id))
       throw invalidField(
         "questions",
         `Question ${label} has grades, so you can't remove it. You can give it 0 points.`,

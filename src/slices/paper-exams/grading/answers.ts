@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Time } from "#base/time.ts";
 import type { MayRequestRegrade } from "#slices/assignments/api.ts";
 import { mayRequestRegrade } from "#slices/assignments/api.ts";
-import { deductionFields, fromHundredths, shownDeductions } from "#slices/grading/api.ts";
+import { deductionFields, fromHundredths, type Score, shownScore } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { isReturned } from "../papers/papers.ts";
 import { regionPrefix } from "../scans/cut-pages.ts";
@@ -19,10 +19,11 @@ export const gradeFields = {
   notes: z.array(PageNote),
 } as const;
 
-export function shownGrade(answer: AnswerRow | undefined) {
-  const { hundredths = null, deductions = null, comment = "", notes = [] } = answer ?? {};
+/** `score` is null unless a person has graded it. */
+export function shownGrade(answer: AnswerRow | undefined, score: Score | null) {
+  const { hundredths = null, notes = [] } = answer ?? {};
   const points = hundredths === null ? null : fromHundredths(hundredths);
-  return { points, ...shownDeductions({ hundredths: hundredths ?? 0, deductions }), comment, notes };
+  return { points, notes, ...shownScore(score), ...(score === null && { startPoints: points ?? 0 }) };
 }
 
 /** Loads the pictures of a paper's placed pages. They never include an original or a name. */

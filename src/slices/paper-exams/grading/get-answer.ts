@@ -8,7 +8,7 @@ import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
 import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { fromHundredths, historyOfAnswer, scoreOfAnswer } from "#slices/grading/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { isPlaced, isReturned, pagesOfPaper, paperById } from "../papers/papers.ts";
 import { showsAnswer } from "../papers/settle.ts";
@@ -17,6 +17,7 @@ import { answerIdField, examIdField, PaperPicture, questionIdField } from "../sc
 import type { AnswerRow, Db, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { gradeFields, pictureReader, requestsAbout, shownGrade } from "./answers.ts";
+import { placeOf } from "./scores.ts";
 
 /** A grader who walks away holds up nothing for longer. */
 const claimMs = 5 * minuteMs;
@@ -154,13 +155,8 @@ export const getAnswer = operation({
     const reading = pages
       .flatMap(({ readings }) => readings)
       .find(({ questionId }) => questionId === question.id);
-    const changes = await db
-      .selectFrom("paper_grade_changes")
-      .selectAll()
-      .where("answer_id", "=", answer.id)
-      .orderBy("version", "desc")
-      .limit(20)
-      .execute();
+    const score = await scoreOfAnswer(db, placeOf(answer));
+    const changes = await historyOfAnswer(db, placeOf(answer));
     const nameOf = await namesOf(
       db,
       changes.flatMap((row) => row.changed_by ?? []),
@@ -192,8 +188,8 @@ export const getAnswer = operation({
               isMarked: reading.marked.includes(at),
             }))
           : [],
-      ...shownGrade(answer),
-      isAutomatic: answer.hundredths !== null && answer.graded_by === null,
+      ...shownGrade(answer, score),
+      isAutomatic: answer.hundredths !== null && score === null,
       isOverridden: await loadIsOverridden({ database: db, slices, now }, exam.id, studentIds),
       isReturned: isReturned(exam, paper),
       version: answer.version,

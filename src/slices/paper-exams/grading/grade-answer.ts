@@ -26,7 +26,7 @@ import {
 } from "#slices/grading/api.ts";
 import { paperRegradeAnswered } from "../events.ts";
 import { isPlaced, pagesOfPaper, paperById, papersByStudent } from "../papers/papers.ts";
-import { answersOf, settlePaper, writeAnswer } from "../papers/settle.ts";
+import { answersOf, settlePaper } from "../papers/settle.ts";
 import { isStaffOfAnswer, isStaffOfRegradeRequest, regradeRequestRows, takesExam } from "../policy.ts";
 import { answerIdField, examIdField, questionIdField } from "../schema.ts";
 import { PageNote } from "../stored-values.ts";
@@ -34,6 +34,7 @@ import type { PaperExamsTables, Writing } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { mayRequest, requestsAbout } from "./answers.ts";
 import { questionOf } from "./get-answer.ts";
+import { writeAnswer } from "./scores.ts";
 
 type RequestRow = PaperExamsTables["paper_regrade_requests"];
 type Grading = Writing & { readonly actor: Actor };
@@ -101,17 +102,14 @@ export const gradeAnswer = operation({
       throw invalidField("notes", "A note must be on a page of this paper.");
     const grade = deduct(start, await applyDeductions(tx, { activity: exam, partId }, input.deductionIds));
     const graded_by = changedBy(actor);
-    const columns = {
-      ...grade,
-      start_hundredths: start === hundredths_max ? null : start,
-      hundredths_max,
-      comment: input.comment,
-      notes: input.notes,
-      graded_by,
-      claimed_by: null,
-      claim_ends_at: 0,
-    };
-    const { version } = await writeAnswer(context, answer, columns, graded_by);
+    const { version } = await writeAnswer(context, answer, {
+      score: {
+        ...{ source: "grader", ...grade, hundredths_max, chosen_levels: null, exact_shares: null },
+        ...{ feedback: input.comment, graded_by, graded_at: context.now },
+      },
+      columns: { notes: input.notes, claimed_by: null, claim_ends_at: 0 },
+      changed_by: graded_by,
+    });
     if (input.accepts !== undefined) {
       const request = (await requestsAbout(tx, paper)).find(
         (row) => row.id === input.accepts?.regradeRequestId && row.answer_id === answer.id,

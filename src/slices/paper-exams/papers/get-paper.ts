@@ -15,7 +15,7 @@ import {
 } from "#slices/activities/api.ts";
 import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { PersonName, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { fromHundredths, loadAnswerScores } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { questionsOf } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";
@@ -71,6 +71,7 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
   const pages = (await pagesOfPaper(db, paper)).filter(isPlaced);
   const picturesOf = await pictureReader(db, pages);
   const answers = await answersOf(db, paper);
+  const scoreOf = await loadAnswerScores(db, [paper.id]);
   const requests = await requestsAbout(db, paper);
   const threadOf = await threadReader(db, requests);
   return {
@@ -92,7 +93,7 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
         answerId: answer?.id ?? null,
         label: question.label,
         pointsMax: fromHundredths(question.hundredths_max),
-        ...shownGrade(answer),
+        ...shownGrade(answer, scoreOf({ work_id: paper.id, part_id: question.id })),
         pictures: picturesOf.answer(question),
         regradeRequests: own.map(threadOf),
         regradeEndsAt: may.may ? may.until : null,

@@ -1,13 +1,9 @@
 /** What a grade becomes when its question gets other points. Pure. */
 
-import { deduct } from "#slices/grading/api.ts";
-import type { AnswerRow } from "../tables.ts";
+import { type AnswerScore, deduct, startOf } from "#slices/grading/api.ts";
 
-/** The columns of an answer that depend on its question's points. */
-export type AnswerPoints = Pick<
-  AnswerRow,
-  "hundredths" | "hundredths_max" | "start_hundredths" | "deductions" | "exact_shares"
->;
+/** What depends on the question's points in a score. */
+export type AnswerPoints = Pick<AnswerScore, "hundredths" | "hundredths_max" | "deductions" | "exact_shares">;
 
 // The tiny addend keeps an exact half from rounding down.
 const pointsAt = (share: number, hundredthsMax: number) => Math.round(share * hundredthsMax + 1e-9);
@@ -16,8 +12,8 @@ const pointsAt = (share: number, hundredthsMax: number) => Math.round(share * hu
  * The grader's points and each deduction keep their share of the maximum. The shares are stored unrounded, so changing
  * the points back loses nothing, even from 0.
  */
-export function scaledAnswer(answer: AnswerPoints, hundredths_max: number): AnswerPoints {
-  const { hundredths_max: earlierMax, start_hundredths } = answer;
+export function scaledAnswer<Given extends AnswerPoints>(answer: Given, hundredths_max: number): Given {
+  const earlierMax = answer.hundredths_max;
   const exact_shares: Record<string, number> = {};
 
   /** Null if it was given out of 0 points, which have no shares. */
@@ -31,17 +27,13 @@ export function scaledAnswer(answer: AnswerPoints, hundredths_max: number): Answ
     return pointsAt(share, hundredths_max);
   }
 
+  // Version 0.4 kept no shares. For a question of 0 points, the update has put what was given before in `unscaled`.
   const start =
-    scaled("start", Math.min(start_hundredths ?? earlierMax, earlierMax)) ??
-    Math.min(start_hundredths ?? hundredths_max, hundredths_max);
+    scaled("start", Math.min(startOf(answer), earlierMax)) ??
+    Math.min(answer.exact_shares?.unscaled ?? hundredths_max, hundredths_max);
   const applied = (answer.deductions?.applied ?? []).map((each) => ({
     ...each,
     hundredths: scaled(each.deductionId, each.hundredths) ?? each.hundredths,
   }));
-  return {
-    ...deduct(start, applied),
-    hundredths_max,
-    start_hundredths: start === hundredths_max ? null : start,
-    exact_shares,
-  };
+  return { ...answer, ...deduct(start, applied), hundredths_max, exact_shares };
 }

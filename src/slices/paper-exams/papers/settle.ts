@@ -3,9 +3,11 @@
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
 import { recordFacts } from "#slices/activities/api.ts";
+import { dropAnswerScores, loadAnswerScores } from "#slices/grading/api.ts";
 import { paperChanged } from "../events.ts";
 import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
+import { placeOf, writeAnswer } from "../grading/scores.ts";
 import { isHomework } from "../policy.ts";
 import type { AnswerRow, Db, PageRow, PaperRow, QuestionRow, Writing } from "../tables.ts";
 import { isIncomplete, isPlaced, pagesOfPaper, paperById, paperFacts, setPaper } from "./papers.ts";
@@ -19,37 +21,7 @@ export function answersOf(db: Db, { id }: Pick<PaperRow, "id">): Promise<AnswerR
   return db.selectFrom("paper_answers").selectAll().where("paper_id", "=", id).execute();
 }
 
-/** Saves the next version of an answer, and adds its points to the history. `by` is null for what Lyceum does. */
-export async function writeAnswer(
-  { tx, now }: Writing,
-  row: AnswerRow,
-  changes: Partial<AnswerRow>,
-  by: string | null,
-): Promise<AnswerRow> {
-  const version = row.version + 1;
-  const saved = { ...row, ...changes, version };
-  await tx
-    .updateTable("paper_answers")
-    .set({ ...changes, version })
-    .where("id", "=", row.id)
-    .execute();
-  const { id: answer_id, course_id, paper_id, hundredths } = saved;
-  await tx
-    .insertInto("paper_grade_changes")
-    .values({ answer_id, version, course_id, paper_id, hundredths, changed_by: by, changed_at: now })
-    .execute();
-  return saved;
-}
-
-const ungraded = {
-  hundredths: null,
-  start_hundredths: null,
-  deductions: null,
-  exact_shares: null,
-  comment: "",
-  notes: [],
-  graded_by: null,
-} satisfies Partial<AnswerRow>;
+const ungraded = { hundredths: null, notes: [] } satisfies Partial<AnswerRow>;
 
 /** Its student doesn't see it anymore, until it's returned again. */
 async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
@@ -78,7 +50,8 @@ export async function reopenAnswers(step: Writing, paperId: string, page: PageRo
     showsAnswer(page, question),
   );
   for (const answer of graded)
-    if (shown.some(({ id }) => id === answer.question_id)) await writeAnswer(step, answer, ungraded, null);
+    if (shown.some(({ id }) => id === answer.question_id))
+      await writeAnswer(step, answer, { score: null, columns: ungraded });
 }
 
 /** What the boxes earn. Null if a person has to look. */
@@ -106,12 +79,14 @@ async function settleAnswers(
 ): Promise<(number | null)[]> {
   const { tx, newId } = step;
   const stale = new Map((await answersOf(tx, paper)).map((row) => [row.question_id, row]));
+  const scoreOf = await loadAnswerScores(tx, [paper.id]);
   const points: (number | null)[] = [];
   for (const question of await questionsOf(tx, { id: paper.exam_id })) {
     const { id: question_id, course_id, exam_id, hundredths_max } = question;
     const hundredths = automaticPoints(question, pages);
     let answer = stale.get(question_id);
     stale.delete(question_id);
+    const score = answer && scoreOf(placeOf(answer));
     if (answer === undefined) {
       const ids = { id: newId(), course_id, exam_id, question_id, paper_id: paper.id };
       answer = {
@@ -124,16 +99,23 @@ async function settleAnswers(
         version: 1,
       };
       await tx.insertInto("paper_answers").values(answer).execute();
-    } else if (answer.graded_by !== null) {
-      if (answer.hundredths_max !== hundredths_max)
-        answer = await writeAnswer(step, answer, scaledAnswer(answer, hundredths_max), null);
+    } else if (score) {
+      if (score.hundredths_max !== hundredths_max)
+        answer = await writeAnswer(step, answer, {
+          score: scaledAnswer(score, hundredths_max),
+          kind: "scaled",
+        });
     } else if (answer.hundredths !== hundredths || answer.hundredths_max !== hundredths_max)
-      answer = await writeAnswer(step, answer, { hundredths, hundredths_max }, null);
+      answer = await writeAnswer(step, answer, { score: null, columns: { hundredths, hundredths_max } });
     points.push(answer.hundredths);
   }
-  for (const { id } of stale.values()) {
-    for (const table of ["paper_grade_changes", "paper_regrade_requests"] as const)
-      await tx.deleteFrom(table).where("paper_id", "=", paper.id).where("answer_id", "=", id).execute();
+  for (const { id, question_id } of stale.values()) {
+    await dropAnswerScores(tx, paper.id, question_id);
+    await tx
+      .deleteFrom("paper_regrade_requests")
+      .where("paper_id", "=", paper.id)
+      .where("answer_id", "=", id)
+      .execute();
     await tx.deleteFrom("paper_answers").where("id", "=", id).execute();
   }
   return points;

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { Annotation, ChosenLevel } from "#slices/assignments/api.ts";
+import { Annotation } from "#slices/assignments/api.ts";
 import { visibleStudents } from "#slices/courses/api.ts";
+import { ChosenLevel } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadWork } from "../files/files.ts";
 import { readerOf, seesReview } from "../policy.ts";

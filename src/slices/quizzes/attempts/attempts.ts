@@ -3,6 +3,7 @@ import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
+import type { AnswerPlace } from "#slices/grading/api.ts";
 import { type ItemContent, itemVersions, withCorrectedKey } from "#slices/question-bank/api.ts";
 import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 
@@ -72,4 +73,12 @@ export const keyVersionOf = (answer: Pinned): number => answer.key_version ?? an
 /** `contentsOf` for one answer. */
 export async function contentOf(db: Db, answer: Pinned): Promise<ItemContent> {
   return present((await contentsOf(db, [answer]))[0], "versions of items are kept");
+}
+
+/** Where grading keeps what a person gave for an answer. */
+export function placeOf(
+  answer: Pick<QuizAnswersTable, "attempt_id" | "student_id" | "item_id" | "quiz_id" | "course_id">,
+): AnswerPlace {
+  const { attempt_id: work_id, student_id, item_id: part_id, quiz_id: activity_id, course_id } = answer;
+  return { work_id, student_id, part_id, activity_id, course_id };
 }

@@ -1,9 +1,15 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
-import { ChosenLevel, RegradeThread, threadReader } from "#slices/assignments/api.ts";
+import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
-import { deductionFields, fromHundredths, shownDeductions } from "#slices/grading/api.ts";
+import {
+  ChosenLevel,
+  deductionFields,
+  fromHundredths,
+  loadAnswerScores,
+  shownScore,
+} from "#slices/grading/api.ts";
 import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
@@ -13,6 +19,7 @@ import { mayRequestFor, requestsOf } from "../regrade-requests/requests.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
+import { placeOf } from "./attempts.ts";
 import { isRunning } from "./holder.ts";
 import { keyScoresOf } from "./key-scores.ts";
 import { type FoundAttempt, seesAttempt } from "./policy.ts";
@@ -89,17 +96,16 @@ export const reviewAttempt = operation({
       const decision = mayRequestFor(answer, { quiz, attempt, rules, requests, now });
       return decision.may && review.answers && !teaches(found.access) ? decision.until : null;
     };
+    const scoreOf = await loadAnswerScores(db, [attempt.id]);
     const all = await answeredQuestions(db, found, (answer, content) => ({
       result:
         attempt.submitted_at === null ? null : resultOf(answer, content, review.solutions ? keys : null),
       answerId: answer.id,
       correction: corrections.get(answer.item_id) ?? null,
-      comment: answer.comment,
-      levels: answer.levels ?? [],
-      ...shownDeductions({ hundredths: answer.manual_hundredths ?? 0, deductions: answer.deductions }),
+      ...shownScore(scoreOf(placeOf(answer))),
       regradeRequests: requests.filter((row) => row.answer_id === answer.id).map(threadOf),
       regradeRequestUntil: requestUntil(answer),
-      graderId: answer.manual_hundredths === null ? null : answer.graded_by,
+      graderId: answer.manual_hundredths === null ? null : (scoreOf(placeOf(answer))?.graded_by ?? null),
     }));
     const shown = review.answers ? all : [];
     const nameOf = await (teaches(found.access) ? namesForStaff : namesOf)(db, [

@@ -8,7 +8,7 @@ import { loadRules, type QuizRules, windowAt } from "../accommodations/rules.ts"
 import { settingsOf } from "../quiz/quizzes.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
-import { operation, type QuizzesTable, type QuizzesTables, ungradedColumns } from "../tables.ts";
+import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
 import { drawItems, drawRefusals } from "./draw.ts";
 import { recordAttempts } from "./facts.ts";
@@ -99,7 +99,9 @@ export const startAttempt = operation({
       .execute();
     const blank = {
       ...shared,
-      ...ungradedColumns,
+      manual_hundredths: null,
+      graded_at: null,
+      grade_version: 0,
       attempt_id: attemptId,
       flagged: false,
       sequence: 0,

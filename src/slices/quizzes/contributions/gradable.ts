@@ -5,7 +5,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { fromHundredths, requireNoDetails } from "#slices/grading/api.ts";
+import { fromHundredths, requireNoDetails, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import {
   criteriaOf,
@@ -16,6 +16,7 @@ import {
   variantOf,
 } from "#slices/question-bank/api.ts";
 import { answerFiles } from "../attempts/answer-files.ts";
+import { placeOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, loadReview } from "../quiz/review.ts";
 import { submittedAnswers } from "../results/answers.ts";
@@ -61,16 +62,7 @@ export async function gradableQuestion(
 
     async answers(ids) {
       const rows = await submitted
-        .select([
-          "id",
-          "student_id",
-          "sequence",
-          "grade_version",
-          "manual_hundredths",
-          "levels",
-          "comment",
-          "deductions",
-        ])
+        .select(["id", "attempt_id", "student_id", "sequence", "grade_version"])
         .where("response", "is not", null)
         // What the key accepts needs no second look.
         .where((row) =>
@@ -86,6 +78,7 @@ export async function gradableQuestion(
         db,
         rows.map((row) => row.student_id),
       );
+      const scores = await scoresOfQuestion(db, workId, itemId);
       return rows.map((row) => ({
         id: row.id,
         authorIds: [row.student_id],
@@ -94,7 +87,7 @@ export async function gradableQuestion(
         edition: editionOf(row),
         // Versions in the API start at 1.
         version: row.grade_version + 1,
-        grade: givenIn(row),
+        grade: givenIn(scores.get(row.attempt_id) ?? null),
       }));
     },
 
@@ -110,7 +103,8 @@ export async function gradableQuestion(
 
     async grade(deciding, { id, version }, grade) {
       const answer = await answerOf(id).executeTakeFirstOrThrow();
-      requireNoDetails(givenIn(answer));
+      const earlier = await scoreOfAnswer(db, placeOf(answer));
+      requireNoDetails(givenIn(earlier));
       const { feedback } = grade;
       await writeAnswerGrade(
         { ...deciding, tx: db },
@@ -121,7 +115,8 @@ export async function gradableQuestion(
           version: version - 1,
           ...inputOf(grade),
           // The person hasn't seen a comment that came without points.
-          comment: answer.manual_hundredths === null ? `${answer.comment}\n\n${feedback}`.trim() : feedback,
+          comment:
+            earlier?.source === "grader" ? feedback : `${earlier?.feedback ?? ""}\n\n${feedback}`.trim(),
         },
       );
     },
@@ -135,11 +130,12 @@ export async function gradableQuestion(
       const answer = await answerOf(id).executeTakeFirst();
       if (answer === undefined || !isPerson(actor, answer.student_id)) return null;
       const seen = await quizSubject.seenBy({ actor, now, database }, [workId]);
+      const score = await scoreOfAnswer(db, placeOf(answer));
       const grade =
         seen.has(workId) && (await loadOwnReview(db, quiz, { studentId: answer.student_id, now })).grade
-          ? givenIn(answer)
+          ? givenIn(score)
           : null;
-      return grade && { ...grade, edition: editionOf(answer), by: answer.graded_by ?? "" };
+      return grade && { ...grade, edition: editionOf(answer), by: score?.graded_by ?? "" };
     },
   };
 }

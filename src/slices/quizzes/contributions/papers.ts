@@ -1,11 +1,20 @@
 /** The answers to a question as papers, for deductions and the grading report. */
+
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { withActivities } from "#slices/activities/api.ts";
-import { afterChange, type GradedPart, gradedPapers } from "#slices/grading/api.ts";
+import {
+  afterChange,
+  type GradedPart,
+  gradedPapers,
+  scoreOfAnswer,
+  scoresOfQuestion,
+} from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
+import { placeOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadReview } from "../quiz/review.ts";
-import { writeDeductions } from "../results/write-answer-grade.ts";
+import { rescore } from "../results/rescore.ts";
+import { putScore } from "../results/write-answer-grade.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
@@ -14,6 +23,16 @@ function answersTo(database: Database, { activity, partId }: GradedPart) {
     .selectFrom("quiz_answers")
     .where("quiz_id", "=", activity.id)
     .where("item_id", "=", partId);
+}
+
+/** The answers that a person gave points, each as its score with the answer's id. */
+async function gradedAnswers(database: Database, part: GradedPart) {
+  const scores = await scoresOfQuestion(database, part.activity.id, part.partId);
+  const rows = await answersTo(database, part).select(["id", "attempt_id"]).orderBy("id").execute();
+  return rows.flatMap(({ id, attempt_id }) => {
+    const score = scores.get(attempt_id);
+    return score?.source === "grader" ? { ...score, id } : [];
+  });
 }
 
 export const answerPapers = gradedPapers({
@@ -28,49 +47,42 @@ export const answerPapers = gradedPapers({
 
   async graded(database, part, now) {
     const db = tablesOf<QuizzesTables>(database);
-    const rows = await answersTo(db, part)
-      .select(["id", "student_id", "manual_hundredths", "points_max_hundredths", "deductions", "graded_by"])
-      .where("manual_hundredths", "is not", null)
-      .orderBy("id")
-      .execute();
+    const rows = await gradedAnswers(db, part);
     const [quiz] = await quizzesByIds(db, [part.activity.id]);
     const isReleased = quiz !== undefined && (await loadReview(db, quiz, now)).grade;
     const nameOf = await namesForStaff(
       db,
       rows.map((row) => row.student_id),
     );
-    return rows.map(({ id, deductions, ...row }) => {
-      const hundredths = row.manual_hundredths ?? 0;
-      return {
-        id,
-        label: nameOf(row.student_id),
-        hundredths,
-        deductions,
-        hundredthsMax: row.points_max_hundredths,
-        isReleased,
-        givenBy: [{ graderId: row.graded_by ?? "", hundredths }],
-      };
-    });
+    return rows.map(({ id, hundredths, deductions, ...score }) => ({
+      ...{ id, hundredths, deductions, isReleased },
+      label: nameOf(score.student_id),
+      hundredthsMax: score.hundredths_max,
+      givenBy: [{ graderId: score.graded_by, hundredths }],
+    }));
   },
 
-  deducted: (database, part) =>
-    answersTo(database, part)
-      .select(["id", "deductions"])
-      .where("deductions", "is not", null)
-      .orderBy("id")
-      .execute(),
+  deducted: async (database, part) =>
+    (await gradedAnswers(database, part)).filter(({ deductions }) => deductions !== null),
 
   async update(step, id, change) {
     const tx = tablesOf<QuizzesTables>(step.tx);
     const answer = await tx.selectFrom("quiz_answers").selectAll().where("id", "=", id).executeTakeFirst();
     // Its student may have been erased since.
     if (answer === undefined) return;
-    const before = { hundredths: answer.manual_hundredths ?? 0, deductions: answer.deductions };
-    const after = afterChange(before, change, answer.points_max_hundredths);
+    const score = await scoreOfAnswer(tx, placeOf(answer));
+    const after = score && afterChange(score, change, score.hundredths_max);
     // Also in the trash, or a restored quiz would have outdated grades.
     const rows = await tx.selectFrom("quizzes").selectAll().where("id", "=", answer.quiz_id).execute();
     const [quiz] = await withActivities(tx, rows, { inTrash: true });
-    if (after !== null && quiz !== undefined)
-      await writeDeductions({ ...step, tx }, { quiz, answer, by: change.by }, after);
+    if (score === null || after === null || quiz === undefined) return;
+    // The history names who changed the deduction, and the score keeps its grader.
+    await putScore(
+      { ...step, tx },
+      answer,
+      { ...score, ...after },
+      { kind: "rubric", changed_by: change.by },
+    );
+    await rescore({ ...step, tx }, quiz, answer);
   },
 });

@@ -4,8 +4,9 @@ import { present } from "#base/assert.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import { loadVisibility } from "#slices/activities/api.ts";
-import { shownDeductions } from "#slices/grading/api.ts";
+import { loadAnswerScores, shownScore } from "#slices/grading/api.ts";
 import { variantOf } from "#slices/question-bank/api.ts";
+import { placeOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review } from "../quiz/review.ts";
 import type { QuizzesTables } from "../tables.ts";
@@ -48,6 +49,7 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
       .orderBy("id")
       .execute();
     const contentOf = await loadContents(db, answers);
+    const scoreOf = await loadAnswerScores(db, ids);
     const byAttempt = Map.groupBy(answers, (row) => row.attempt_id);
     const rows = attempts.map((attempt) => {
       const quiz = present(
@@ -66,12 +68,13 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
           // The texts of chosen options are part of the question.
           if (!review?.answers) return { answer: row.response };
           const item = variantOf(contentOf(row), row.seed);
+          const { comment, deductions } = shownScore(scoreOf(placeOf(row)));
           return {
             question: item.text,
             answer: responseText(item, response),
             points: pointsOf(row.points_hundredths),
-            comment: row.comment,
-            deductions: shownDeductions({ hundredths: 0, deductions: row.deductions }).deductions,
+            comment,
+            deductions,
           };
         }),
       };

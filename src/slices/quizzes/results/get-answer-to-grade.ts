@@ -3,9 +3,15 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { ChosenLevel, RegradeThread, RubricCriterion, threadReader } from "#slices/assignments/api.ts";
+import { RegradeThread, RubricCriterion, threadReader } from "#slices/assignments/api.ts";
 import { changedBy, idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
-import { deductionFields, fromHundredths, shownDeductions } from "#slices/grading/api.ts";
+import {
+  ChosenLevel,
+  deductionFields,
+  fromHundredths,
+  historyOfAnswer,
+  shownScore,
+} from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import {
   criteriaOf,
@@ -18,6 +24,7 @@ import {
   staffKeys,
   variantOf,
 } from "#slices/question-bank/api.ts";
+import { placeOf } from "../attempts/attempts.ts";
 import { isStaffOfQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { openRegradeRequests, requestsOf } from "../regrade-requests/requests.ts";
@@ -115,12 +122,7 @@ export const getAnswerToGrade = operation({
       .selectAll()
       .where("id", "=", id)
       .executeTakeFirstOrThrow();
-    const grades = await db
-      .selectFrom("quiz_grade_history")
-      .selectAll()
-      .where("answer_id", "=", id)
-      .orderBy("grade_version", "desc")
-      .execute();
+    const grades = await historyOfAnswer(db, placeOf(answer));
     const files = await db
       .selectFrom("quiz_answer_files")
       .selectAll()
@@ -129,7 +131,7 @@ export const getAnswerToGrade = operation({
       .execute();
     const nameOf = await namesForStaff(db, [
       answer.student_id,
-      ...grades.flatMap((row) => row.graded_by ?? []),
+      ...grades.flatMap((row) => row.changed_by ?? []),
     ]);
     const { modelAnswer, graderNotes } = newest.content;
     const contentOf = await loadContents(db, [answer]);
@@ -166,13 +168,11 @@ export const getAnswerToGrade = operation({
       isOverridden: await loadIsOverridden({ database: db, slices, now }, quizId, [answer.student_id]),
       correction: correctionsOf(quiz).get(itemId) ?? null,
       grades: grades.map((row) => ({
-        version: row.grade_version,
-        points: pointsOf(row.manual_hundredths),
-        levels: z.array(ChosenLevel).parse(row.levels ?? []),
-        comment: row.comment,
-        graderName: nameOf(row.graded_by ?? ""),
-        gradedAt: row.graded_at ?? 0,
-        ...shownDeductions({ hundredths: row.manual_hundredths ?? 0, deductions: row.deductions }),
+        version: row.version ?? 0,
+        points: pointsOf(row.hundredths),
+        graderName: nameOf(row.changed_by ?? ""),
+        gradedAt: row.changed_at,
+        ...shownScore(row),
       })),
       place: at + 1,
       count: ids.length,

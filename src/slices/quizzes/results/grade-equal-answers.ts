@@ -11,6 +11,8 @@ import {
   versionField,
   visibleStudents,
 } from "#slices/courses/api.ts";
+import { scoreOfAnswer } from "#slices/grading/api.ts";
+import { placeOf } from "../attempts/attempts.ts";
 import { gradesAnswer } from "../policy.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { loadSeenVersions, submittedAnswers } from "./answers.ts";
@@ -70,7 +72,7 @@ export const gradeEqualAnswers = operation({
   refusals: answerGradeRefusals,
   async handle(context) {
     const { input, found, actor, tx } = context;
-    const grade = givenIn(found.row);
+    const grade = givenIn(await scoreOfAnswer(tx, placeOf(found.row)));
     if (grade === null || found.row.grade_version !== input.version)
       throw new Refusal("stale_version", "This answer has no grade, or it has changed. Look at it again.");
     const by = changedBy(actor);

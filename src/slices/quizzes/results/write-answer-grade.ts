@@ -1,4 +1,5 @@
 /** The only place that stores a person's grade for an answer, whether they typed it or accepted a proposal. */
+
 import { z } from "zod";
 import type { GivenGrade } from "#contributions/gradable.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
@@ -6,22 +7,23 @@ import type { Step } from "#kernel/declare/step.ts";
 import { ChosenLevelInput, criteriaMax, gradeByRubric } from "#slices/assignments/api.ts";
 import { requireVersion } from "#slices/courses/api.ts";
 import {
+  type AnswerChange,
+  type AnswerScore,
   applyDeductions,
-  type DeductedPoints,
   deduct,
   deductionIdsField,
   detailsOf,
   fromHundredths,
   hasTwoDecimals,
+  saveAnswerScore,
+  scoreOfAnswer,
   toHundredths,
 } from "#slices/grading/api.ts";
 import { criteriaOf } from "#slices/question-bank/api.ts";
-import type { ManualGradeColumns, QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import { placeOf } from "../attempts/attempts.ts";
+import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { requireAsked } from "./answers.ts";
 import { rescore } from "./rescore.ts";
-
-/** Grades that are kept per answer. */
-const historyMax = 50;
 
 export const AnswerGradeInput = z.strictObject({
   version: z.int().min(0).meta({ description: "The version of the grade that you saw. 0 if it had none." }),
@@ -66,66 +68,31 @@ export async function writeAnswerGrade(
     .executeTakeFirst();
   if (attempt?.submitted_at == null)
     throw new Refusal("attempt_open", "You can grade this answer once the attempt is submitted.");
-  const latest = { version, updated_by: answer.graded_by ?? "", updated_at: answer.graded_at ?? now };
+  const earlier = await scoreOfAnswer(tx, placeOf(answer));
+  const latest = { version, updated_by: earlier?.graded_by ?? "", updated_at: earlier?.graded_at ?? now };
   await requireVersion(tx, "this grade", latest, given.version);
   const { content } = await requireAsked(tx, quiz, answer.item_id);
   const applied = await applyDeductions(tx, { activity: quiz, partId: answer.item_id }, given.deductionIds);
   const { start, levels } = startFor(given, criteriaOf(content), answer.points_max_hundredths);
-  const points = start === null ? null : deduct(start, applied);
-  const columns: ManualGradeColumns = {
-    manual_hundredths: points?.hundredths ?? null,
-    levels,
-    deductions: points?.deductions ?? null,
-    comment: given.comment,
-    graded_by: by,
-    graded_at: now,
-    grade_version: version + 1,
+  const score: AnswerScore = {
+    ...commentOnly(answer),
+    ...(start !== null && { source: "grader", ...deduct(start, applied), chosen_levels: levels }),
+    ...{ feedback: given.comment, graded_by: by, graded_at: now },
   };
-  await putColumns(step, answer, columns);
+  await putScore(step, answer, score, { kind: "graded", changed_by: by });
   await rescore(step, quiz, answer);
-  return columns.grade_version;
+  return version + 1;
 }
 
 /** Changes only the comment, so that the points stay even if the rubric has changed. */
-export function writeAnswerComment(
+export async function writeAnswerComment(
   step: Pick<Step<QuizzesTables>, "tx" | "now" | "newId">,
   { answer, by, comment }: { answer: QuizAnswersTable; by: string; comment: string },
 ): Promise<void> {
   requireNotOwn(answer, by);
-  const { manual_hundredths, levels, deductions, grade_version: version } = answer;
-  return putColumns(step, answer, {
-    manual_hundredths,
-    levels,
-    deductions,
-    comment,
-    graded_by: by,
-    graded_at: step.now,
-    grade_version: version + 1,
-  });
-}
-
-/** Stores what a changed deduction does to a grade. The history names who changed it, and the answer keeps its grader. */
-export async function writeDeductions(
-  step: Pick<Step<QuizzesTables>, "tx" | "now" | "newId" | "emit">,
-  { quiz, answer, by }: { quiz: QuizzesTable; answer: QuizAnswersTable; by: string },
-  { hundredths, deductions }: DeductedPoints,
-): Promise<void> {
-  const { levels, comment, graded_by, graded_at, grade_version: version } = answer;
-  await putColumns(
-    step,
-    answer,
-    {
-      manual_hundredths: hundredths,
-      deductions,
-      levels,
-      comment,
-      graded_by,
-      graded_at,
-      grade_version: version + 1,
-    },
-    { graded_by: by, graded_at: step.now },
-  );
-  await rescore(step, quiz, answer);
+  const earlier = (await scoreOfAnswer(step.tx, placeOf(answer))) ?? commentOnly(answer);
+  const score = { ...earlier, feedback: comment, graded_by: by, graded_at: step.now };
+  await putScore(step, answer, score, { kind: "graded", changed_by: by });
 }
 
 /** Refuses graders who were students of the course when they answered. */
@@ -133,26 +100,32 @@ export function requireNotOwn({ student_id }: Pick<QuizAnswersTable, "student_id
   if (by === student_id) throw new Refusal("forbidden", "You can't grade your own work.");
 }
 
-async function putColumns(
-  { tx, newId }: Pick<Step<QuizzesTables>, "tx" | "newId">,
-  { id, attempt_id, course_id, student_id }: QuizAnswersTable,
-  columns: ManualGradeColumns,
-  inHistory: Partial<ManualGradeColumns> = {},
+/** A score that leaves the points to the key. */
+const commentOnly = ({ points_max_hundredths: hundredths_max }: QuizAnswersTable) =>
+  ({
+    source: "comment",
+    hundredths: 0,
+    hundredths_max,
+    deductions: null,
+    chosen_levels: null,
+    exact_shares: null,
+  }) as const;
+
+/** Stores a score, and its copy in the answer's row. If its points have changed, call `rescore` afterward. */
+export async function putScore(
+  step: Pick<Step<QuizzesTables>, "tx" | "now" | "newId">,
+  answer: QuizAnswersTable,
+  score: AnswerScore,
+  change: Pick<AnswerChange, "kind" | "changed_by">,
 ): Promise<void> {
-  await tx
+  const hundredths = score.source === "grader" ? score.hundredths : null;
+  const version = answer.grade_version + 1;
+  await saveAnswerScore(step, placeOf(answer), score, { ...change, version, hundredths });
+  await step.tx
     .updateTable("quiz_answers")
-    .set(columns)
-    .where("attempt_id", "=", attempt_id)
-    .where("id", "=", id)
-    .execute();
-  await tx
-    .insertInto("quiz_grade_history")
-    .values({ ...columns, ...inHistory, id: newId(), answer_id: id, course_id, student_id })
-    .execute();
-  await tx
-    .deleteFrom("quiz_grade_history")
-    .where("answer_id", "=", id)
-    .where("grade_version", "<=", columns.grade_version - historyMax)
+    .set({ manual_hundredths: hundredths, graded_at: score.graded_at, grade_version: version })
+    .where("attempt_id", "=", answer.attempt_id)
+    .where("id", "=", answer.id)
     .execute();
 }
 
@@ -175,21 +148,21 @@ function startFor(
 }
 
 /** The grade that a person gave, as it would be given again. Null if they left the points to the key. */
-export function givenIn(
-  row: Pick<ManualGradeColumns, "manual_hundredths" | "levels" | "comment" | "deductions">,
-): GivenGrade | null {
-  if (row.manual_hundredths === null) return null;
-  const levels = (row.levels ?? []).map(({ criterionId, levelId, note, points, isBetweenLevels }) => ({
-    criterionId,
-    levelId,
-    note,
-    ...(isBetweenLevels && { points }),
-  }));
+export function givenIn(score: AnswerScore | null): GivenGrade | null {
+  if (score?.source !== "grader") return null;
+  const levels = (score.chosen_levels ?? []).map(
+    ({ criterionId, levelId, note, points, isBetweenLevels }) => ({
+      criterionId,
+      levelId,
+      note,
+      ...(isBetweenLevels && { points }),
+    }),
+  );
   return {
-    points: fromHundredths(row.manual_hundredths),
+    points: fromHundredths(score.hundredths),
     levels,
-    feedback: row.comment,
-    ...detailsOf({ hundredths: row.manual_hundredths, deductions: row.deductions }, levels),
+    feedback: score.feedback,
+    ...detailsOf(score, levels),
   };
 }
 

@@ -1,0 +1,45 @@
+/** Where an answer on paper meets its score in grading. */
+
+import type { AnswerChange, AnswerPlace, AnswerScore } from "#slices/grading/api.ts";
+import { saveAnswerScore, selectScores } from "#slices/grading/api.ts";
+import type { AnswerRow, Db, Writing } from "../tables.ts";
+
+/** It names no student, so nothing changes when a paper is matched. */
+export function placeOf({ paper_id, question_id, exam_id, course_id }: AnswerRow): AnswerPlace {
+  return { work_id: paper_id, student_id: "", part_id: question_id, activity_id: exam_id, course_id };
+}
+
+interface Written extends Partial<Pick<AnswerChange, "kind" | "changed_by">> {
+  /** Null if no person has graded it. */
+  readonly score: AnswerScore | null;
+  /** Its points are those of the score, if it has one. */
+  readonly columns?: Partial<AnswerRow>;
+}
+
+/** Saves the next version of an answer with its score and history. Without `changed_by`, Lyceum did it. */
+export async function writeAnswer(
+  step: Writing,
+  row: AnswerRow,
+  { score, columns, kind = "graded", changed_by = null }: Written,
+): Promise<AnswerRow> {
+  const points = score && { hundredths: score.hundredths, hundredths_max: score.hundredths_max };
+  const changes = { ...columns, ...points, version: row.version + 1 };
+  await step.tx.updateTable("paper_answers").set(changes).where("id", "=", row.id).execute();
+  const saved = { ...row, ...changes };
+  const { version, hundredths } = saved;
+  await saveAnswerScore(step, placeOf(row), score, { kind, changed_by, version, hundredths });
+  return saved;
+}
+
+/** The questions of an exam that people have graded. */
+export async function gradedQuestionIds(db: Db, examId: string): Promise<string[]> {
+  const rows = await selectScores(db)
+    .clearSelect()
+    .clearOrderBy()
+    .select("part_id")
+    .distinct()
+    .where("activity_id", "=", examId)
+    .orderBy("part_id")
+    .execute();
+  return rows.map((row) => row.part_id);
+}
