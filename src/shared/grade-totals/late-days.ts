@@ -55,7 +55,7 @@ export function spendLateDays(
 function daysTaken({ attempts, latePolicy, counts }: Work, available: number): number {
   const only = counts === "latest" ? attempts.at(-1)?.attempt : counts;
   const needs = attempts
-    .filter(({ attempt }) => counts === "best" || attempt === only)
+    .filter(({ attempt }) => counts === "best" || counts === "mean" || attempt === only)
     .map(({ daysLate }) => {
       const days = Math.min(available, daysLate);
       return percentForDays(latePolicy, daysLate - days) < percentForDays(latePolicy, daysLate) ? days : 0;

@@ -25,8 +25,8 @@ export interface Work {
   /** Oldest first. */
   readonly attempts: readonly Attempt[];
   readonly latePolicy: LatePolicy;
-  /** A number is the attempt that staff have chosen. It must have points. */
-  readonly counts: "best" | "latest" | number;
+  /** A number is one attempt, such as the one that staff have chosen. While that has no points, there is no grade. */
+  readonly counts: "best" | "latest" | "mean" | number;
 }
 
 export interface GradedAttempt extends Attempt {
@@ -39,7 +39,7 @@ export interface GradedAttempt extends Attempt {
 /** A grade with the steps that lead to it. */
 export interface WorkGrade {
   readonly attempts: readonly GradedAttempt[];
-  /** The attempt that counts, and its points. Both are null while none has points. */
+  /** The attempt that counts, and its points. Both are null while none has points. A mean has no such attempt. */
   readonly countedAttempt: number | null;
   readonly hundredths: number | null;
 }
@@ -64,6 +64,15 @@ export function gradeOfWork({ attempts: given, latePolicy, counts }: Work, lateD
       each.givenHundredths === null ? null : afterDeduction(each.givenHundredths, latePercent);
     return { ...each, latePercent, hundredths };
   });
+  if (counts === "mean") {
+    const known = attempts.flatMap(({ hundredths }) => hundredths ?? []);
+    const sum = known.reduce((total, each) => total + each, 0);
+    return {
+      attempts,
+      countedAttempt: null,
+      hundredths: known.length === 0 ? null : Math.round(sum / known.length),
+    };
+  }
   const best = Math.max(...attempts.map(({ hundredths }) => hundredths ?? 0));
   const counted = attempts.findLast(({ attempt, hundredths }) => {
     if (counts === "best") return hundredths === best;

@@ -1,4 +1,5 @@
 /** A student's grade for a quiz. It's calculated from their attempts each time, and never stored. */
+import { gradeOfWork } from "#shared/grade-totals/work-grade.ts";
 import { fromHundredths } from "#slices/grading/api.ts";
 import type { QuizAttemptsTable, QuizzesTable } from "../tables.ts";
 
@@ -22,16 +23,16 @@ export function gradeOfAttempt(quiz: GradedQuiz, attempt: ScoredAttempt): number
 
 /** The hundredths that count, given all attempts of one student. Null until one that counts is fully graded. */
 export function gradeOf(quiz: GradedQuiz, attempts: readonly ScoredAttempt[]): number | null {
-  const grades = attempts
+  const submitted = attempts
     .filter(({ submitted_at }) => submitted_at !== null)
     .toSorted((one, other) => one.started_at - other.started_at)
-    .map((attempt) => gradeOfAttempt(quiz, attempt));
-  if (quiz.grade_method === "first") return grades[0] ?? null;
-  if (quiz.grade_method === "latest") return grades.at(-1) ?? null;
-  const known = grades.filter((grade) => grade !== null);
-  if (known.length === 0) return null;
-  if (quiz.grade_method === "highest") return Math.max(...known);
-  return Math.round(known.reduce((sum, grade) => sum + grade, 0) / known.length);
+    .map((each, at) => ({ attempt: at + 1, daysLate: 0, givenHundredths: gradeOfAttempt(quiz, each) }));
+  // While the latest attempt waits for a grader, an earlier one doesn't stand in for it.
+  const counts = ({ highest: "best", average: "mean", first: 1, latest: submitted.length } as const)[
+    quiz.grade_method
+  ];
+  const latePolicy = { kind: "none", percent: 0, floorPercent: 0 } as const;
+  return gradeOfWork({ attempts: submitted, latePolicy, counts }, 0).hundredths;
 }
 
 /** Hundredths as points, if there are any. */
