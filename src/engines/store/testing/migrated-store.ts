@@ -39,9 +39,14 @@ async function templateFor(migrations: readonly Migration[]): Promise<Template> 
   const closest = templates.find((each) => isPartOf(each.parts, parts));
   if (closest?.parts.size === parts.size) return closest;
   templatesFolder ??= folderUntilExit();
-  const template = { folder: join(templatesFolder, randomUUID()), parts };
-  const store = await openCopy(closest, template.folder, new ManualClock(), migrations);
-  await store.close();
+  const parent = templatesFolder;
+  async function startFrom(original: Template | undefined): Promise<Template> {
+    const folder = join(parent, randomUUID());
+    await (await openCopy(original, folder, new ManualClock(), migrations)).close();
+    return { folder, parts };
+  }
+  // A slice's migrations can move rows from a column that the smaller template has already dropped.
+  const template = await startFrom(closest).catch(() => startFrom(undefined));
   templates.push(template);
   templates.sort((one, other) => other.parts.size - one.parts.size);
   return template;
@@ -55,7 +60,12 @@ async function openCopy(
 ): Promise<Store> {
   if (original !== undefined) cpSync(original.folder, folder, { recursive: true });
   const store = await openSqliteStore({ folder, clock, limits });
-  await store.migrate(migrations);
+  try {
+    await store.migrate(migrations);
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
   return store;
 }
 
