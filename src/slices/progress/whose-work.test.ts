@@ -198,7 +198,12 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
             .execute();
         for (const student_id of graded?.members ?? [])
           await saveScore(tx, {
-            ...{ work_id: submissionId, student_id, attempt: attempts.indexOf(graded ?? last) + 1, part_id: "" },
+            ...{
+              work_id: submissionId,
+              student_id,
+              attempt: attempts.indexOf(graded ?? last) + 1,
+              part_id: "",
+            },
             ...{ activity_id: assignmentId, course_id: place.course_id, source: "grader" },
             ...{
               hundredths: points * 100,
@@ -206,7 +211,14 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
               replaces_tests: true,
               waives_lateness: false,
             },
-            ...{ levels: null, rubric_version: null, deductions: null, feedback: "" },
+            ...{
+              levels: null,
+              chosen_levels: null,
+              exact_shares: null,
+              rubric_version: null,
+              deductions: null,
+              feedback: "",
+            },
             ...{ graded_by: people.instructor.id, graded_at: receivedAt },
           });
       });
