@@ -57,7 +57,7 @@ export {
   samePoints,
   threadReader,
 } from "./regrade-requests/regrade-rules.ts";
-export { gradeByRubric } from "./rubrics/grade-by-rubric.ts";
+export { criteriaOf } from "./rubrics/rubrics.ts";
 export { assignmentIdField } from "./schema.ts";
 export { assignmentSubject } from "./subjects.ts";
 export { safeName } from "./submissions/archive-names.ts";

@@ -13,7 +13,7 @@ export {
   scoresOfQuestion,
   shownScore,
 } from "./answer-scores.ts";
-export { ChosenLevel, chosenLevels } from "./chosen-levels.ts";
+export { ChosenLevel, chosenLevels, gradeByRubric, shownCriteria, startOfAnswer } from "./chosen-levels.ts";
 export { compareGraders } from "./deductions/compare-graders.ts";
 export {
   type Applied,

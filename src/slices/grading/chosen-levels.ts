@@ -1,7 +1,8 @@
-/** The levels of a grade as people read them, with their titles and points. */
+/** Rubrics and chosen levels as people read them, with their titles and points. */
 import { z } from "zod";
-import { fromHundredths } from "./points.ts";
-import type { Choice, Criterion } from "./rubric.ts";
+import { invalidField } from "#kernel/declare/errors.ts";
+import { fromHundredths, toHundredths } from "./points.ts";
+import { bestOf, type Choice, type Criterion, pointsOfChoices } from "./rubric.ts";
 
 /** A level as it was when it was chosen. */
 export const ChosenLevel = z
@@ -38,4 +39,46 @@ export function chosenLevels(criteria: readonly Criterion[], chosen: readonly Ch
       note: choice.note,
     };
   });
+}
+/** Criteria for the API, with points. */
+export function shownCriteria(criteria: readonly Criterion[]) {
+  return criteria.map(({ levels, ...criterion }) => ({
+    ...criterion,
+    levels: levels.map(({ hundredths, ...level }) => ({ ...level, points: fromHundredths(hundredths) })),
+  }));
+}
+type ShownCriteria = Readonly<ReturnType<typeof shownCriteria>>;
+
+/** The share of the rubric's points, and the levels as they are now. Refuses unknown, missing and duplicate choices. */
+export function gradeByRubric(
+  rubric: ShownCriteria,
+  choices: readonly Choice[],
+): { readonly share: number; readonly chosen: ChosenLevel[] } {
+  const criteria = rubric.map((criterion) => ({
+    ...criterion,
+    levels: criterion.levels.map((level) => ({ ...level, hundredths: toHundredths(level.points) })),
+  }));
+  return {
+    share: pointsOfChoices(criteria, choices) / (bestOf(criteria) || 1),
+    chosen: chosenLevels(criteria, choices),
+  };
+}
+
+/**
+ * An answer's hundredths before deductions, from points or from levels. Null if the grader gave neither. A rubric is scaled to its
+ * question's points, so it stays as it is when those change.
+ */
+export function startOfAnswer(
+  { points, levels }: { readonly points: number | null; readonly levels: readonly Choice[] },
+  rubric: ShownCriteria,
+  hundredthsMax: number,
+): { readonly start: number | null; readonly chosen_levels: ChosenLevel[] | null } {
+  if (levels.length > 0) {
+    if (points !== null) throw invalidField("points", "Give either points or levels of the rubric.");
+    const { share, chosen } = gradeByRubric(rubric, levels);
+    return { start: Math.round(share * hundredthsMax), chosen_levels: chosen };
+  }
+  if (toHundredths(points ?? 0) > hundredthsMax)
+    throw invalidField("points", `Enter ${fromHundredths(hundredthsMax)} or less.`);
+  return { start: points === null ? null : toHundredths(points), chosen_levels: null };
 }

@@ -1,4 +1,4 @@
-/** A copy of an exam has its blank, its questions and its deductions. Printed copies and papers are never copied. */
+/** A copy of an exam has its blank, its questions, and their rubrics and deductions. Printed copies and papers are never copied. */
 
 import { z } from "zod";
 import { BlankPage, NumberGrid } from "#engines/documents/scans/sheet.ts";
@@ -8,6 +8,7 @@ import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor, copiedIds } from "#slices/activities/api.ts";
 import { deductionsPart } from "#slices/grading/api.ts";
 import { isPrint } from "./exam/print-copies.ts";
+import { portableCriteria } from "./exam/question-rubric.ts";
 import { GivenArea, GivenBox } from "./exam/save-questions.ts";
 import { paperFiles } from "./files.ts";
 import { examSubject, homeworkSubject, isHomework } from "./policy.ts";
@@ -74,6 +75,7 @@ const questions = part({
       areas: z.array(GivenArea).max(areasMax),
       boxes: z.array(GivenBox).max(boxesMax),
       correct: z.array(z.int().min(0)).max(boxesMax),
+      criteria: portableCriteria,
     }).refine(
       ({ correct, boxes }) => correct.every((index) => index < boxes.length),
       "A question has no such box.",

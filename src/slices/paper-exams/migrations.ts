@@ -232,4 +232,5 @@ export const migrations = [
     { dropTable: "paper_grade_changes" },
     ...dropColumns("paper_answers", ["start_hundredths", "deductions", "comment", "graded_by"]),
   ]),
+  migration("paper-exams/0004-add-rubrics", [{ addColumn: "criteria", to: "paper_questions", as: "json" }]),
 ];

@@ -84,10 +84,11 @@ const papersSection = personSectionFor<PaperExamsTables>()({
         });
       }
       const { questions = [] } = isShown ? await loadPaper(db, exam, paper, now) : {};
-      const grades = questions.map(({ label, points, pointsMax, deductions, comment, notes }) => ({
+      const grades = questions.map(({ label, points, pointsMax, levels, deductions, comment, notes }) => ({
         label,
         points,
         pointsMax,
+        levels,
         deductions,
         comment,
         notes,

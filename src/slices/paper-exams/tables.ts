@@ -14,6 +14,7 @@ import type { RowsOf } from "#kernel/declare/table.ts";
 import { declareTables, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { regradeRequestColumns } from "#slices/assignments/api.ts";
+import { Criterion } from "#slices/grading/api.ts";
 import type { PageState, UnplacedReason } from "./schema.ts";
 import { CutPicture, PageNote, Reading } from "./stored-values.ts";
 
@@ -63,6 +64,8 @@ export const paperExamsTables = declareTables({
       boxes: json(z.array(Box)),
       /** Indexes of the right boxes. Without any, the question is graded by hand. */
       correct: json(z.array(z.int())),
+      /** Its rubric, which is scaled to its points. Null if it has none. */
+      criteria: json(z.array(Criterion)).orNull,
     },
     key: ["id"],
     indexes: { paper_questions_by_exam: ["exam_id"], paper_questions_by_course: ["course_id"] },

@@ -115,6 +115,16 @@ export async function fillEveryPart(
       partId: questions[0]?.questionId ?? "",
     });
     taskIds.push(String(questions[0]?.questionId));
+    const layout = await call<{ version: number; questions: JsonObject[] }>(
+      "paper-exams.getPaperExamLayout",
+      { examId },
+    );
+    const rubric = { criteria: [{ title: "Method", levels: [{ title: "Sound", points: 4 }] }] };
+    await call("paper-exams.savePaperQuestions", {
+      examId,
+      version: layout.version,
+      questions: layout.questions.map((question) => ({ ...question, rubric })),
+    });
   }
   for (const taskId of taskIds)
     await call("skills.setTaskSkill", { ...inputOf("skills.setTaskSkill"), taskId });

@@ -4,7 +4,14 @@ import type { Kysely } from "kysely";
 import { cleanLine } from "#base/folding.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Choice, Criterion } from "#slices/grading/api.ts";
-import { bestOf, type ChosenLevel, chosenLevels, fromHundredths, toHundredths } from "#slices/grading/api.ts";
+import {
+  bestOf,
+  type ChosenLevel,
+  chosenLevels,
+  fromHundredths,
+  shownCriteria,
+  toHundredths,
+} from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { CriterionInput, Rubric } from "../grading/grading-schema.ts";
 import type { RubricsTable } from "../grading/grading-tables.ts";
@@ -105,10 +112,7 @@ export async function rubricOf(db: Db, { row, criteria }: StoredRubric): Promise
     assignmentId: row.assignment_id,
     version: row.version,
     state: row.state,
-    criteria: criteria.map(({ levels, ...criterion }) => ({
-      ...criterion,
-      levels: levels.map(({ hundredths, ...level }) => ({ ...level, points: fromHundredths(hundredths) })),
-    })),
+    criteria: shownCriteria(criteria),
     pointsMax: fromHundredths(row.points_max_hundredths),
     testPoints: criteria.length === 0 ? 0 : fromHundredths(row.points_max_hundredths - bestOf(criteria)),
     grades: row.grades,

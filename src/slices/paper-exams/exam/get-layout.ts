@@ -5,7 +5,8 @@ import { PageArea } from "#engines/documents/cutting/cut.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { RubricCriterion } from "#slices/assignments/api.ts";
+import { fromHundredths, shownCriteria } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { gradedQuestionIds } from "../grading/scores.ts";
 import { isStaffOfExam } from "../policy.ts";
@@ -35,6 +36,9 @@ export const getLayout = operation({
           areas: z.array(PageArea),
           boxes: z.array(Box),
           correct: z.array(z.int()),
+          rubric: z
+            .object({ criteria: z.array(RubricCriterion).meta({ description: "Empty if it has none." }) })
+            .meta({ id: "PaperRubric" }),
         })
         .meta({ id: "PaperQuestion" }),
     ),
@@ -54,7 +58,7 @@ export const getLayout = operation({
         return file === null ? [] : { width, height, file };
       }),
       questions: (await questionsOf(db, exam)).map(
-        ({ id, label, text, hundredths_max, areas, boxes, correct }) => ({
+        ({ id, label, text, hundredths_max, areas, boxes, correct, criteria }) => ({
           questionId: id,
           label,
           text,
@@ -62,6 +66,7 @@ export const getLayout = operation({
           areas,
           boxes,
           correct,
+          rubric: { criteria: shownCriteria(criteria ?? []) },
         }),
       ),
       gradedQuestionIds: await gradedQuestionIds(db, exam.id),

@@ -21,6 +21,7 @@ import type { Db, ExamRow, QuestionRow } from "../tables.ts";
 import { job, operation } from "../tables.ts";
 import { hasScans, questionsOf } from "./exams.ts";
 import { changePoints } from "./new-points.ts";
+import { criteriaAfter, rubricField } from "./question-rubric.ts";
 
 const coordinate = z.number().min(0).max(1_300);
 const sides = { left: coordinate, top: coordinate, right: coordinate, bottom: coordinate };
@@ -54,6 +55,7 @@ const Question = z
       description:
         "Indexes of the right boxes. With any, the question is graded automatically: all or nothing.",
     }),
+    rubric: rubricField,
   })
   .meta({ id: "PaperQuestionInput" });
 
@@ -174,7 +176,7 @@ export const saveQuestions = operation({
       earlier.filter(({ id }) => !ids.includes(id)),
     );
     const rows = input.questions.map(
-      ({ questionId, points, correct, ...given }, position): QuestionRow => ({
+      ({ questionId, points, correct, rubric, ...given }, position): QuestionRow => ({
         ...given,
         id: questionId ?? newId(),
         course_id: exam.course_id,
@@ -182,6 +184,11 @@ export const saveQuestions = operation({
         position,
         hundredths_max: toHundredths(points),
         correct: [...new Set(correct)].sort((one, other) => one - other),
+        criteria: criteriaAfter(
+          rubric,
+          earlier.find(({ id }) => id === questionId),
+          newId,
+        ),
       }),
     );
     for (const question of earlier) {

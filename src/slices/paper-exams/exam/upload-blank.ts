@@ -106,7 +106,7 @@ export const readBlank = job<Order, Read | { failure: string }>({
     for (const [position, question] of questions.entries())
       await tx
         .insertInto("paper_questions")
-        .values({ ...question, ...places, ...ids, id: newId(), position, correct: [] })
+        .values({ ...question, ...places, ...ids, id: newId(), position, correct: [], criteria: null })
         .execute();
     await setExam(tx, exam.id, { name_box: isHomework(exam) ? null : name_box, number_grid: null });
     await setActivity(tx, exam.id, {

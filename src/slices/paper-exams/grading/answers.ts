@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Time } from "#base/time.ts";
 import type { MayRequestRegrade } from "#slices/assignments/api.ts";
 import { mayRequestRegrade } from "#slices/assignments/api.ts";
-import { deductionFields, fromHundredths, type Score, shownScore } from "#slices/grading/api.ts";
+import { ChosenLevel, deductionFields, fromHundredths, type Score, shownScore } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { isReturned } from "../papers/papers.ts";
 import { regionPrefix } from "../scans/cut-pages.ts";
@@ -17,6 +17,9 @@ export const gradeFields = {
   ...deductionFields,
   comment: z.string().meta({ description: "Markdown." }),
   notes: z.array(PageNote),
+  levels: z
+    .array(ChosenLevel)
+    .meta({ description: "What the grader chose in the rubric, before it's scaled." }),
 } as const;
 
 /** `score` is null unless a person has graded it. */

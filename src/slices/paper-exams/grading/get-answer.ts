@@ -6,9 +6,9 @@ import { minuteMs } from "#base/time-units.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
+import { RegradeThread, RubricCriterion, threadReader } from "#slices/assignments/api.ts";
 import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths, historyOfAnswer, scoreOfAnswer } from "#slices/grading/api.ts";
+import { fromHundredths, historyOfAnswer, scoreOfAnswer, shownCriteria } from "#slices/grading/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { isPlaced, isReturned, pagesOfPaper, paperById } from "../papers/papers.ts";
 import { showsAnswer } from "../papers/settle.ts";
@@ -134,6 +134,7 @@ export const getAnswer = operation({
       )
       .meta({ description: "Of a choice question, in the first picture." }),
     ...gradeFields,
+    criteria: z.array(RubricCriterion).meta({ description: "Empty if the question has no rubric." }),
     isAutomatic: z.boolean(),
     isOverridden: isOverriddenField,
     isReturned: z.boolean(),
@@ -189,6 +190,7 @@ export const getAnswer = operation({
             }))
           : [],
       ...shownGrade(answer, score),
+      criteria: shownCriteria(question.criteria ?? []),
       isAutomatic: answer.hundredths !== null && score === null,
       isOverridden: await loadIsOverridden({ database: db, slices, now }, exam.id, studentIds),
       isReturned: isReturned(exam, paper),

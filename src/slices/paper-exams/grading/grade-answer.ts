@@ -8,6 +8,8 @@ import { denyForbidden, personOf, refusalOfDecision } from "#kernel/declare/poli
 import {
   acceptsField,
   answeredRequest,
+  ChosenLevelInput,
+  criteriaMax,
   openedRequest,
   openRequestRefusals,
   pointsField,
@@ -22,7 +24,9 @@ import {
   deduct,
   deductionIdsField,
   fromHundredths,
-  toHundredths,
+  scoreOfAnswer,
+  shownCriteria,
+  startOfAnswer,
 } from "#slices/grading/api.ts";
 import { paperRegradeAnswered } from "../events.ts";
 import { isPlaced, pagesOfPaper, paperById, papersByStudent } from "../papers/papers.ts";
@@ -34,7 +38,7 @@ import type { PaperExamsTables, Writing } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { mayRequest, requestsAbout } from "./answers.ts";
 import { questionOf } from "./get-answer.ts";
-import { writeAnswer } from "./scores.ts";
+import { keptStart, placeOf, writeAnswer } from "./scores.ts";
 
 type RequestRow = PaperExamsTables["paper_regrade_requests"];
 type Grading = Writing & { readonly actor: Actor };
@@ -66,7 +70,12 @@ export const gradeAnswer = operation({
     points: pointsField
       .nullable()
       .default(null)
-      .meta({ description: "Before the deductions. Null for full points." }),
+      .meta({ description: "Before the deductions. Null for full points, or with `levels`." }),
+    levels: z
+      .array(ChosenLevelInput)
+      .max(criteriaMax)
+      .default([])
+      .meta({ description: "Instead of points: a level for each criterion of the question's rubric." }),
     deductionIds: deductionIdsField,
     comment: z.string().trim().max(4_000).default("").meta({ description: "For the student, in Markdown." }),
     notes: z.array(PageNote).max(20).default([]),
@@ -88,15 +97,19 @@ export const gradeAnswer = operation({
       found: { row: answer, parent: exam },
     } = context;
     const paper = present(await paperById(tx, answer.paper_id), "an answer has a paper");
-    const { id: partId, hundredths_max } = await questionOf(tx, answer);
+    const { id: partId, hundredths_max, criteria } = await questionOf(tx, answer);
     requireOthers(context, paper);
     if (answer.version !== input.version)
       throw new Refusal("stale_version", "This answer has changed since you opened it. Check it again.");
     if (!paper.is_ready)
       throw new Refusal("paper_not_ready", "The pages of this paper are being changed. Grade it later.");
-    const start = input.points === null ? hundredths_max : toHundredths(input.points);
-    if (start > hundredths_max)
-      throw invalidField("points", `Enter ${fromHundredths(hundredths_max)} or less.`);
+    const { start: given, chosen_levels } = startOfAnswer(
+      input,
+      shownCriteria(criteria ?? []),
+      hundredths_max,
+    );
+    const kept = keptStart(await scoreOfAnswer(tx, placeOf(answer)), chosen_levels, hundredths_max);
+    const start = kept ?? given ?? hundredths_max;
     const pageIds = (await pagesOfPaper(tx, paper)).filter(isPlaced).map(({ id }) => id);
     if (input.notes.some(({ pageId }) => !pageIds.includes(pageId)))
       throw invalidField("notes", "A note must be on a page of this paper.");
@@ -104,7 +117,7 @@ export const gradeAnswer = operation({
     const graded_by = changedBy(actor);
     const { version } = await writeAnswer(context, answer, {
       score: {
-        ...{ source: "grader", ...grade, hundredths_max, chosen_levels: null, exact_shares: null },
+        ...{ source: "grader", ...grade, hundredths_max, chosen_levels, exact_shares: null },
         ...{ feedback: input.comment, graded_by, graded_at: context.now },
       },
       columns: { notes: input.notes, claimed_by: null, claim_ends_at: 0 },

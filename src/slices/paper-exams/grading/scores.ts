@@ -1,7 +1,8 @@
 /** Where an answer on paper meets its score in grading. */
 
-import type { AnswerChange, AnswerPlace, AnswerScore } from "#slices/grading/api.ts";
-import { saveAnswerScore, selectScores } from "#slices/grading/api.ts";
+import { isSameJson } from "#base/json.ts";
+import type { AnswerChange, AnswerPlace, AnswerScore, ChosenLevel } from "#slices/grading/api.ts";
+import { saveAnswerScore, selectScores, startOf } from "#slices/grading/api.ts";
 import type { AnswerRow, Db, Writing } from "../tables.ts";
 
 /** It names no student, so nothing changes when a paper is matched. */
@@ -42,4 +43,15 @@ export async function gradedQuestionIds(db: Db, examId: string): Promise<string[
     .orderBy("part_id")
     .execute();
   return rows.map((row) => row.part_id);
+}
+
+/** The same levels keep what they gave, so that a new comment doesn't scale points that were kept. Null for other levels. */
+export function keptStart(
+  earlier: AnswerScore | null,
+  levels: readonly ChosenLevel[] | null,
+  hundredthsMax: number,
+): number | null {
+  if (levels === null || earlier?.hundredths_max !== hundredthsMax) return null;
+  const worth = (all: readonly ChosenLevel[]) => all.map(({ points, pointsMax }) => [points, pointsMax]);
+  return isSameJson(worth(levels), worth(earlier.chosen_levels ?? [])) ? startOf(earlier) : null;
 }

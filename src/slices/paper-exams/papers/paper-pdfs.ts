@@ -56,9 +56,13 @@ async function markedPaper(
     lines: [
       { text: `${title}  ·  #${number}`, isBold: true },
       { text: `${name}  ${points ?? "–"} / ${pointsMax}`.trim(), isBold: true },
-      ...questions.flatMap(({ label, points, pointsMax, deductions, comment, notes }) => [
+      ...questions.flatMap(({ label, points, pointsMax, levels, deductions, comment, notes }) => [
         { text: `${label}:  ${points ?? "–"} / ${pointsMax}`, isBold: true },
         ...[
+          ...levels.flatMap((each) => [
+            `${each.criterion}: ${each.level}  ${each.points} / ${each.pointsMax}`,
+            ...each.note.split("\n"),
+          ]),
           ...deductions.map((each) => `−${each.points}  ${each.title}`),
           ...notes.map(({ text }, at) => `[${label}.${at + 1}]  ${text}`),
           ...comment.split("\n"),

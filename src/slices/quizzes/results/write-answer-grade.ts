@@ -2,9 +2,9 @@
 
 import { z } from "zod";
 import type { GivenGrade } from "#contributions/gradable.ts";
-import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { ChosenLevelInput, criteriaMax, gradeByRubric } from "#slices/assignments/api.ts";
+import { ChosenLevelInput, criteriaMax } from "#slices/assignments/api.ts";
 import { requireVersion } from "#slices/courses/api.ts";
 import {
   type AnswerChange,
@@ -17,7 +17,7 @@ import {
   hasTwoDecimals,
   saveAnswerScore,
   scoreOfAnswer,
-  toHundredths,
+  startOfAnswer,
 } from "#slices/grading/api.ts";
 import { criteriaOf } from "#slices/question-bank/api.ts";
 import { placeOf } from "../attempts/attempts.ts";
@@ -73,10 +73,12 @@ export async function writeAnswerGrade(
   await requireVersion(tx, "this grade", latest, given.version);
   const { content } = await requireAsked(tx, quiz, answer.item_id);
   const applied = await applyDeductions(tx, { activity: quiz, partId: answer.item_id }, given.deductionIds);
-  const { start, levels } = startFor(given, criteriaOf(content), answer.points_max_hundredths);
+  const { points_max_hundredths: max } = answer;
+  const { start, chosen_levels } = startOfAnswer(given, criteriaOf(content), max);
+  const hasPoints = start !== null || applied.length > 0;
   const score: AnswerScore = {
     ...commentOnly(answer),
-    ...(start !== null && { source: "grader", ...deduct(start, applied), chosen_levels: levels }),
+    ...(hasPoints && { source: "grader", ...deduct(start ?? max, applied), chosen_levels }),
     ...{ feedback: given.comment, graded_by: by, graded_at: now },
   };
   await putScore(step, answer, score, { kind: "graded", changed_by: by });
@@ -127,24 +129,6 @@ export async function putScore(
     .where("attempt_id", "=", answer.attempt_id)
     .where("id", "=", answer.id)
     .execute();
-}
-
-/** The points before deductions, or null if the key decides. */
-function startFor(
-  { points, levels, deductionIds }: Given,
-  criteria: ReturnType<typeof criteriaOf>,
-  hundredthsMax: number,
-) {
-  if (levels.length > 0) {
-    if (points !== null) throw invalidField("points", "Give either points or levels of the rubric.");
-    // A question can be worth different points in each quiz, so its rubric is scaled.
-    const { share, chosen } = gradeByRubric(criteria, levels);
-    return { start: Math.round(share * hundredthsMax), levels: chosen };
-  }
-  if (toHundredths(points ?? 0) > hundredthsMax)
-    throw invalidField("points", `Enter ${fromHundredths(hundredthsMax)} or less.`);
-  if (points !== null) return { start: toHundredths(points), levels: null };
-  return { start: deductionIds.length > 0 ? hundredthsMax : null, levels: null };
 }
 
 /** The grade that a person gave, as it would be given again. Null if they left the points to the key. */

@@ -1,6 +1,7 @@
 /** The questions and regions of an exam while they are edited. Pure. */
 import type { ReadOutput } from "../../../client/contract.ts";
 import { pointsOf } from "../../../shared/grading/chosen-levels.ts";
+import { type CriterionDraft, inputOf as criteriaInput } from "../../../shared/grading/rubric-draft.ts";
 import type { Box } from "../exam-page.tsx";
 
 export type Layout = ReadOutput<"paper-exams.getPaperExamLayout">;
@@ -8,17 +9,19 @@ type Saved = Layout["questions"][number];
 export type Area = Saved["areas"][number];
 
 /** `key` is its id, or a temporary one. `points` is what was typed. */
-export type Question = Omit<Saved, "questionId" | "points"> & {
+export type Question = Omit<Saved, "questionId" | "points" | "rubric"> & {
   readonly key: string;
   readonly isNew: boolean;
   readonly points: string;
+  /** Only once it was edited. */
+  readonly rubric?: readonly CriterionDraft[];
 };
 export type Edited = Pick<Layout, "nameBox" | "numberGrid" | "regradeRequestDays"> & {
   readonly questions: readonly Question[];
 };
 
 export function editedOf({ questions, nameBox, numberGrid, regradeRequestDays }: Layout): Edited {
-  const edited = questions.map(({ questionId, points, ...rest }) => ({
+  const edited = questions.map(({ questionId, points, rubric: _, ...rest }) => ({
     ...rest,
     key: questionId,
     isNew: false,
@@ -31,8 +34,13 @@ export const pointsIn = ({ points }: Question) => (points.trim() === "" ? 0 : po
 
 export function inputOf({ questions, ...rest }: Edited) {
   const given = questions.map((question) => {
-    const { key, isNew, ...fields } = question;
-    return { ...fields, ...(!isNew && { questionId: key }), points: pointsIn(question) ?? -1 };
+    const { key, isNew, rubric, ...fields } = question;
+    return {
+      ...fields,
+      ...(!isNew && { questionId: key }),
+      ...(rubric && { rubric: { criteria: criteriaInput(rubric) } }),
+      points: pointsIn(question) ?? -1,
+    };
   });
   return { ...rest, questions: given };
 }

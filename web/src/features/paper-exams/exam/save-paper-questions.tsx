@@ -7,30 +7,19 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { draftsOf } from "../../../shared/grading/rubric-draft.ts";
 import { canScale, ScaleChoice } from "../../../shared/grading/scale-choice.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
-import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
-import { NumberField } from "../../../ui/forms/number-field.tsx";
-import { Menu } from "../../../ui/menu.tsx";
+import { Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { StepHead, useExam } from "../exam-page.tsx";
 import { BlankPage } from "./blank-page.tsx";
-import type { Area, Edited, Layout, Question } from "./layout.ts";
-import {
-  boxesFor,
-  editedOf,
-  inputOf,
-  letterOfBox,
-  nextBox,
-  pointsIn,
-  withNewQuestion,
-  withQuestion,
-} from "./layout.ts";
+import type { Edited, Layout } from "./layout.ts";
+import { editedOf, inputOf, pointsIn, withNewQuestion, withQuestion } from "./layout.ts";
+import { QuestionFields } from "./question-fields.tsx";
 
 export function QuestionsPage() {
   const { examId, found } = useExam();
@@ -76,6 +65,9 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
     return saved.gradedQuestionIds.includes(questionId) && canScale(before, typed) ? { before, typed } : [];
   });
 
+  const savedRubric = (key: string) =>
+    draftsOf(saved.questions.find(({ questionId }) => questionId === key)?.rubric ?? { criteria: [] });
+
   function show(next: readonly Edited[]) {
     setHistory(next);
     if (next.length > 0) keepField(draft, "edited", next.at(-1));
@@ -118,6 +110,7 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
               <QuestionFields
                 key={question.key}
                 question={question}
+                rubric={question.rubric ?? savedRubric(question.key)}
                 foundBoxes={isHomework ? null : saved.foundBoxes}
                 isSelected={question === selected}
                 onSelect={() => select(question.key)}
@@ -195,99 +188,5 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
         </div>
       </IfOpen>
     </>
-  );
-}
-
-interface QuestionFieldsProps {
-  readonly question: Question;
-  /** Null for homework, which has no choice questions. */
-  readonly foundBoxes: readonly Area[] | null;
-  readonly isSelected: boolean;
-  readonly onSelect: () => void;
-  readonly onChange: (changes: Partial<Question>) => void;
-  readonly onRemove: () => void;
-}
-
-function QuestionFields({
-  question,
-  foundBoxes,
-  isSelected,
-  onSelect,
-  onChange,
-  onRemove,
-}: QuestionFieldsProps) {
-  const { label, points, areas, boxes, correct } = question;
-  const [last] = boxes.slice(-1);
-  const actions = [
-    foundBoxes !== null &&
-      last === undefined && {
-        id: "choice",
-        label: text("paper.makeChoice"),
-        run: () => onChange({ boxes: boxesFor(question, foundBoxes) }),
-      },
-    last &&
-      boxes.length < 12 && {
-        id: "box",
-        label: text("paper.addBox"),
-        run: () => onChange({ boxes: [...boxes, nextBox(last)] }),
-      },
-    last && { id: "hand", label: text("paper.removeBoxes"), run: () => onChange({ boxes: [], correct: [] }) },
-    areas.length > 1 && {
-      id: "region",
-      label: text("paper.removeRegion"),
-      run: () => onChange({ areas: areas.slice(0, -1) }),
-    },
-    { id: "remove", label: text("paper.removeQuestion"), isDangerous: true, run: onRemove },
-  ].flatMap((each) => each || []);
-  return (
-    <li className="stack-tight" {...(isSelected && { "data-selected": "" })} onFocus={onSelect}>
-      <fieldset className="bare paper-question" aria-label={text("paper.question", { label })}>
-        <TextField
-          label={text("paper.label")}
-          maxLength={limitOf("paper-exams.savePaperQuestions", "questions.label")}
-          isKept={false}
-          isRequired
-          value={label}
-          onChange={(next) => onChange({ label: next })}
-        />
-        <NumberField
-          label={text("grading.points")}
-          min={0}
-          max={limitOf("paper-exams.savePaperQuestions", "questions.points")}
-          step={0.01}
-          isKept={false}
-          isRequired
-          value={points}
-          onChange={(next) => onChange({ points: next })}
-        />
-        <Menu label={text("paper.questionMenu", { label })} actions={actions} />
-      </fieldset>
-      {foundBoxes === null && (
-        <TextField
-          label={text("paper.topic")}
-          maxLength={limitOf("paper-exams.savePaperQuestions", "questions.text")}
-          isKept={false}
-          value={question.text}
-          onChange={(next) => onChange({ text: next })}
-        />
-      )}
-      {last !== undefined && (
-        <fieldset className="bare row" aria-label={text("paper.rightBoxes")}>
-          <span className="faint">{text("paper.rightBoxes")}</span>
-          {boxes.map((_, at) => (
-            <Checkbox
-              key={letterOfBox(at)}
-              isKept={false}
-              isSelected={correct.includes(at)}
-              onChange={(isRight) =>
-                onChange({ correct: isRight ? [...correct, at] : correct.filter((each) => each !== at) })
-              }
-            >
-              {letterOfBox(at)}
-            </Checkbox>
-          ))}
-        </fieldset>
-      )}
-    </li>
   );
 }

@@ -1,4 +1,4 @@
-/** The grade of one answer. Enter gives full points, and a letter before it applies a deduction. */
+/** The grade of one answer. Without a rubric, Enter gives full points, and a letter before it applies a deduction. */
 
 import { useEffect, useRef, useState } from "react";
 import { CallError, command } from "../../../client/client.ts";
@@ -7,10 +7,12 @@ import { queryClient, readQuery, refresh, runCommand } from "../../../client/dat
 import { forgetDraft } from "../../../client/drafts.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
-import { pointsOf } from "../../../shared/grading/chosen-levels.ts";
+import { useAnswerLevels } from "../../../shared/grading/answer-levels.ts";
+import { levelsInput, pointsFor, pointsOf, rangeOf } from "../../../shared/grading/chosen-levels.ts";
 import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
 import { Deductions, useChosenDeductions } from "../../../shared/grading/deductions.tsx";
 import { GradeActions } from "../../../shared/grading/grade-actions.tsx";
+import { GraderRubric } from "../../../shared/grading/grader-rubric.tsx";
 import { useGradeKeys } from "../../../shared/grading/keys.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RequestsToAnswer, useRegradeReply } from "../../../shared/grading/regrade-requests.tsx";
@@ -47,7 +49,7 @@ export function GradeAnswer(props: GradeAnswerProps) {
 }
 
 function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonly onReset: () => void }) {
-  const { answerId, pointsMax, version } = answer;
+  const { answerId, criteria, pointsMax, version } = answer;
   const part = { activityId: examId, partId: answer.questionId };
   const draft = `paper-grade:${answerId}`;
   const savedIds = answer.deductions.map(({ deductionId }) => deductionId);
@@ -70,6 +72,18 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
     initial: answer.notes,
     parse: textRows<Note>(["pageId", "text"]),
   });
+  const rubric = useAnswerLevels(kept, {
+    criteria,
+    pointsMax,
+    saved: answer.levels,
+    isGraded: answer.points !== null,
+  });
+  const { chosen, usesRubric } = rubric;
+  // As on the server, the same levels keep what they gave.
+  const hasSameWorth =
+    JSON.stringify(criteria.map((each) => [pointsFor(each, chosen), rangeOf(each).max])) ===
+    JSON.stringify(answer.levels.map((level) => [level.points, level.pointsMax]));
+  const byLevels = hasSameWorth ? answer.startPoints : rubric.rubricPoints;
   const [newNote, setNewNote] = useState(-1);
   const { deductionIds, deducted } = useChosenDeductions(part, chosenIds);
   const [keepsMine, setKeepsMine] = useState(false);
@@ -80,14 +94,16 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
 
   const isUnchanged =
     answer.points !== null &&
+    rubric.hasSameLevels &&
+    (!usesRubric || hasSameWorth) &&
     JSON.stringify([pointsOf(typed, pointsMax), deductionIds, notes, comment]) ===
       JSON.stringify([answer.startPoints, savedIds, answer.notes, answer.comment]);
 
   const place = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
-    const points = place.current?.querySelector<HTMLInputElement>("[name=points]");
-    points?.focus({ preventScroll: true });
-    points?.select();
+    const first = place.current?.querySelector<HTMLInputElement>("[type=radio], [name=points]");
+    first?.focus({ preventScroll: true });
+    first?.select();
   }, []);
   useGradeKeys(place, () => pressSubmit(place.current));
 
@@ -98,7 +114,8 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
   }
 
   async function save({ points = null }: ValuesOf<typeof form>, key: string) {
-    const input = { answerId, version, points, deductionIds, comment, notes: [...notes], ...reply.accepts };
+    const given = usesRubric ? { levels: levelsInput(criteria, chosen) } : { points };
+    const input = { answerId, version, ...given, deductionIds, comment, notes: [...notes], ...reply.accepts };
     try {
       if (!isUnchanged || open) await command("paper-exams.gradePaperAnswer", input, key);
     } catch (error) {
@@ -154,14 +171,27 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
                   reply={reply}
                   onReopen={(request) => orToast(runCommand("paper-exams.reopenPaperRegrade", request))}
                 />
-                <NumberField
-                  {...form.field("points")}
-                  label={text("paper.startPoints", { max: pointsText(pointsMax) })}
-                  max={pointsMax}
-                  value={typed}
-                  onChange={setTyped}
-                  isRequired
-                />
+                {criteria.length > 0 && (
+                  <GraderRubric
+                    rubric={{ criteria, pointsMax: rubric.rubricMax }}
+                    chosen={chosen}
+                    isRequired={usesRubric}
+                    onChange={rubric.choose}
+                  />
+                )}
+                {usesRubric && Math.abs(rubric.rubricMax - pointsMax) > 0.001 && (
+                  <p className="faint">{text("paper.rubricScaled", { count: pointsMax })}</p>
+                )}
+                {!usesRubric && (
+                  <NumberField
+                    {...form.field("points")}
+                    label={text("paper.startPoints", { max: pointsText(pointsMax) })}
+                    max={pointsMax}
+                    value={typed}
+                    onChange={setTyped}
+                    isRequired
+                  />
+                )}
                 <Deductions
                   part={part}
                   chosenIds={deductionIds}
@@ -198,11 +228,11 @@ function Desk({ examId, answer, onSaved, onReset }: GradeAnswerProps & { readonl
                   onAdd={(saved) => setComment(`${comment}\n${saved}`.trim())}
                 />
                 <GradeActions
-                  startPoints={pointsOf(typed, pointsMax)}
+                  startPoints={usesRubric ? byLevels : pointsOf(typed, pointsMax)}
                   deducted={deducted}
                   pointsMax={pointsMax}
                   isOverridden={answer.isOverridden}
-                  hasRubric={false}
+                  hasRubric={criteria.length > 0}
                   status={
                     <span className="faint">
                       {text(

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { useState } from "react";
 import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
@@ -55,8 +56,8 @@ export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
   const [isLarge, setLarge] = useState(false);
   return (
     <div className="stack" {...(isLarge && { "data-large": "" })}>
-      <div className="row">
-        <div className="grow">
+      <div className="row row-apart">
+        <div>
           <p className="paper-total number">{pointsOfText(paper)}</p>
           {paper.lateDeduction && (
             <p className="soft">
@@ -107,6 +108,7 @@ export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
                 {pictures.length === 0 && <p className="soft">{text("paper.noPicture")}</p>}
               </div>
               <div className="stack">
+                {question.levels.length > 0 && <Levels question={question} />}
                 <DeductionList deductions={deductions} {...(startPoints !== pointsMax && { startPoints })} />
                 {notes.map((note) => (
                   <p key={note.label}>
@@ -121,5 +123,17 @@ export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
         })
       )}
     </div>
+  );
+}
+
+/** The levels of an answer, and what they count as if the rubric has another total than the question. */
+function Levels({ question: { levels, startPoints } }: { readonly question: Question }) {
+  const raw = pointsText(levels.reduce((sum, { points }) => sum + points, 0));
+  const points = pointsText(startPoints);
+  return (
+    <>
+      <RubricResult levels={levels} />
+      {raw !== points && <p className="faint">{text("paper.levelsScaled", { raw, points })}</p>}
+    </>
   );
 }

@@ -7,15 +7,8 @@ import { refresh, useCommand } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
-import {
-  type ChosenLevel,
-  type ChosenLevels,
-  chosenIn,
-  levelsInput,
-  pointsOf,
-  rangeOf,
-  sumOf,
-} from "../../../shared/grading/chosen-levels.ts";
+import { useAnswerLevels } from "../../../shared/grading/answer-levels.ts";
+import { levelsInput, pointsOf } from "../../../shared/grading/chosen-levels.ts";
 import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
 import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
 import type { Part } from "../../../shared/grading/deductions.tsx";
@@ -30,7 +23,7 @@ import { Button } from "../../../ui/button.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
-import { textRows, useKeptState } from "../../../ui/forms/draft.tsx";
+import { useKeptState } from "../../../ui/forms/draft.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
@@ -43,11 +36,6 @@ const form = formFor("quizzes.gradeAnswer", ["points", "comment"]);
 
 export type Answer = ReadOutput<"quizzes.getAnswerToGrade">;
 type Grade = Answer["grades"][number];
-type Level = ChosenLevel & { readonly criterionId: string };
-
-const listOf = (chosen: ChosenLevels): Level[] =>
-  Object.entries(chosen).map(([criterionId, level]) => ({ ...level, criterionId }));
-
 interface Props {
   readonly answer: Answer;
   readonly part: Part;
@@ -80,7 +68,6 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
   const draft = `answer-grade:${answerId}`;
   const isOpenCourse = useIsOpen();
   const [comment, setComment] = useState(latest?.comment ?? "");
-  const savedLevels = listOf(chosenIn(latest?.levels ?? []));
   const savedIds = (latest?.deductions ?? []).map(({ deductionId }) => deductionId);
   const savedPoints = latest?.points == null ? null : latest.startPoints;
   const [typed, setTyped] = useState(String(savedPoints ?? ""));
@@ -96,20 +83,14 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
   const reply = useRegradeReply(answer.regradeRequests);
   const decline = useCommand("quizzes.declineAnswerRegrade");
   const reopen = useCommand("quizzes.reopenAnswerRegrade");
-  const [levels, setLevels, draftVersion] = useKeptState<readonly Level[]>({
-    name: draft,
-    version,
-    field: "levels",
-    initial: savedLevels,
-    parse: textRows<Level>(["criterionId", "levelId", "note"]),
-  });
+  const { chosen, choose, draftVersion, hasSameLevels, usesRubric, rubricMax, rubricPoints } =
+    useAnswerLevels(
+      { name: draft, version },
+      { criteria, pointsMax, saved: latest?.levels ?? [], isGraded: latest?.points != null },
+    );
   const [keepsMine, setKeepsMine] = useState(false);
   const isContested = draftVersion !== version && !keepsMine;
   const isDisabled = !isOpenCourse || isContested;
-  const chosen = Object.fromEntries(levels.map((level) => [level.criterionId, level]));
-  // A grade that was given before the rubric was written stays as points, until someone chooses a level.
-  const usesRubric = criteria.length > 0 && (levels.length > 0 || latest?.points == null);
-  const rubricMax = criteria.reduce((sum, criterion) => sum + rangeOf(criterion).max, 0);
   const byPoints = typed.trim() === "" && deductionIds.length > 0 ? pointsMax : pointsOf(typed, pointsMax);
   const hasKey = answer.item.type !== "essay" && answer.item.type !== "file_upload";
   const place = useRef<HTMLFieldSetElement>(null);
@@ -125,7 +106,8 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
     const given = usesRubric ? { levels: levelsInput(criteria, chosen) } : { points };
     const isUnchanged =
       points === (usesRubric ? null : savedPoints) &&
-      JSON.stringify([levels, deductionIds]) === JSON.stringify([savedLevels, savedIds]) &&
+      hasSameLevels &&
+      JSON.stringify(deductionIds) === JSON.stringify(savedIds) &&
       comment === (latest?.comment ?? "");
     const input = { answerId, version, comment, deductionIds, ...given, ...reply.accepts };
     try {
@@ -179,7 +161,7 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
                   rubric={{ criteria, pointsMax: rubricMax }}
                   chosen={chosen}
                   isRequired={usesRubric && answer.response !== null}
-                  onChange={(next) => setLevels(listOf(next))}
+                  onChange={choose}
                 />
                 {rubricMax !== pointsMax && (
                   <p className="faint">{text("grader.scaled", { count: pointsMax })}</p>
@@ -218,7 +200,7 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
               </Checkbox>
             )}
             <GradeActions
-              startPoints={usesRubric ? (sumOf(criteria, chosen) * pointsMax) / (rubricMax || 1) : byPoints}
+              startPoints={usesRubric ? rubricPoints : byPoints}
               deducted={deducted}
               pointsMax={pointsMax}
               isOverridden={answer.isOverridden}
