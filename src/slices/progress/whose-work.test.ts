@@ -211,7 +211,14 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
               replaces_tests: true,
               waives_lateness: false,
             },
-            ...{ levels: null, rubric_version: null, deductions: null, feedback: "" },
+            ...{
+              levels: null,
+              chosen_levels: null,
+              exact_shares: null,
+              rubric_version: null,
+              deductions: null,
+              feedback: "",
+            },
             ...{ graded_by: people.instructor.id, graded_at: receivedAt },
           });
       });

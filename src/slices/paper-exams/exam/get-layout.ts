@@ -5,8 +5,10 @@ import { PageArea } from "#engines/documents/cutting/cut.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { RubricCriterion } from "#slices/assignments/api.ts";
+import { fromHundredths, shownCriteria } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
+import { gradedQuestionIds } from "../grading/scores.ts";
 import { isStaffOfExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -34,6 +36,9 @@ export const getLayout = operation({
           areas: z.array(PageArea),
           boxes: z.array(Box),
           correct: z.array(z.int()),
+          rubric: z
+            .object({ criteria: z.array(RubricCriterion).meta({ description: "Empty if it has none." }) })
+            .meta({ id: "PaperRubric" }),
         })
         .meta({ id: "PaperQuestion" }),
     ),
@@ -46,14 +51,6 @@ export const getLayout = operation({
   policy: isStaffOfExam,
   async handle({ found: { row: exam }, db }) {
     const fileOf = await fileReader(db, [exam]);
-    const graded = await db
-      .selectFrom("paper_answers")
-      .select("question_id")
-      .distinct()
-      .where("exam_id", "=", exam.id)
-      .where("graded_by", "is not", null)
-      .orderBy("question_id")
-      .execute();
     return {
       version: exam.version,
       pages: exam.pages.flatMap(({ width, height }, at) => {
@@ -61,7 +58,7 @@ export const getLayout = operation({
         return file === null ? [] : { width, height, file };
       }),
       questions: (await questionsOf(db, exam)).map(
-        ({ id, label, text, hundredths_max, areas, boxes, correct }) => ({
+        ({ id, label, text, hundredths_max, areas, boxes, correct, criteria }) => ({
           questionId: id,
           label,
           text,
@@ -69,9 +66,10 @@ export const getLayout = operation({
           areas,
           boxes,
           correct,
+          rubric: { criteria: shownCriteria(criteria ?? []) },
         }),
       ),
-      gradedQuestionIds: graded.map((row) => row.question_id),
+      gradedQuestionIds: await gradedQuestionIds(db, exam.id),
       foundBoxes: exam.found_boxes,
       nameBox: exam.name_box,
       numberGrid: exam.number_grid,

@@ -13,6 +13,7 @@ import { regradeRequestDaysMax } from "#slices/assignments/api.ts";
 import { changedBy, manages, versionField } from "#slices/courses/api.ts";
 import { hasTwoDecimals, toHundredths } from "#slices/grading/api.ts";
 import { examQuestionsChanged } from "../events.ts";
+import { gradedQuestionIds } from "../grading/scores.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { examRows, isHomework, isStaffOfExam } from "../policy.ts";
 import { cutPagesJob } from "../scans/cut-pages.ts";
@@ -21,6 +22,7 @@ import type { Db, ExamRow, QuestionRow } from "../tables.ts";
 import { job, operation } from "../tables.ts";
 import { hasScans, questionsOf } from "./exams.ts";
 import { changePoints } from "./new-points.ts";
+import { criteriaAfter, rubricField } from "./question-rubric.ts";
 
 const coordinate = z.number().min(0).max(1_300);
 const sides = { left: coordinate, top: coordinate, right: coordinate, bottom: coordinate };
@@ -54,6 +56,7 @@ const Question = z
       description:
         "Indexes of the right boxes. With any, the question is graded automatically: all or nothing.",
     }),
+    rubric: rubricField,
   })
   .meta({ id: "PaperQuestionInput" });
 
@@ -118,13 +121,8 @@ function requireFitting(
 
 /** A question that people have graded can change, but can't be removed. */
 async function removeQuestions(tx: Db, removed: readonly QuestionRow[]): Promise<void> {
-  for (const { id, label } of removed) {
-    const graded = tx
-      .selectFrom("paper_answers")
-      .select("id")
-      .where("question_id", "=", id)
-      .where("graded_by", "is not", null);
-    if ((await graded.limit(1).execute()).length > 0)
+  for (const { id, exam_id, label } of removed) {
+    if ((await gradedQuestionIds(tx, exam_id)).includes(id))
       throw invalidField(
         "questions",
         `Question ${label} has grades, so you can't remove it. You can give it 0 points.`,
@@ -180,7 +178,7 @@ export const saveQuestions = operation({
       earlier.filter(({ id }) => !ids.includes(id)),
     );
     const rows = input.questions.map(
-      ({ questionId, points, correct, ...given }, position): QuestionRow => ({
+      ({ questionId, points, correct, rubric, ...given }, position): QuestionRow => ({
         ...given,
         id: questionId ?? newId(),
         course_id: exam.course_id,
@@ -188,6 +186,11 @@ export const saveQuestions = operation({
         position,
         hundredths_max: toHundredths(points),
         correct: [...new Set(correct)].sort((one, other) => one - other),
+        criteria: criteriaAfter(
+          rubric,
+          earlier.find(({ id }) => id === questionId),
+          newId,
+        ),
       }),
     );
     for (const question of earlier) {
