@@ -66,6 +66,7 @@ export {
 } from "./extensions/extensions.ts";
 export { affectedWork, idsWithReleasedGrades, idsWithWork } from "./grade-changes/affected-work.ts";
 export { announceGradeChanges } from "./grade-changes/announce.ts";
+export { anyActivity } from "./grade-changes/notification.ts";
 export {
   gradesIn,
   gradesOfActivity,

@@ -24,16 +24,7 @@ export {
 } from "./events.ts";
 export { attemptForGraders } from "./grading/counted-grades.ts";
 export { gradableAssignment } from "./grading/gradable.ts";
-export {
-  acceptsField,
-  ChosenLevelInput,
-  CriterionInput,
-  criteriaMax,
-  RegradeThread,
-  RubricCriterion,
-  reasonField,
-  regradeRequestDaysMax,
-} from "./grading/grading-schema.ts";
+export { ChosenLevelInput, CriterionInput, criteriaMax, RubricCriterion } from "./grading/grading-schema.ts";
 export { testScores } from "./grading/test-scores.ts";
 export {
   applyTestScores,
@@ -45,18 +36,6 @@ export {
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
 export { isStaffOfAssignment, seesAssignment, seesSubmission } from "./policy.ts";
 export { signerOf } from "./receipts/signing.ts";
-export { regradeRequestColumns } from "./regrade-requests/regrade-request-columns.ts";
-export {
-  answeredRequest,
-  type MayRequestRegrade,
-  mayRequestRegrade,
-  openedRequest,
-  openRequestRefusals,
-  regradeRequestRefused,
-  requireAnswered,
-  samePoints,
-  threadReader,
-} from "./regrade-requests/regrade-rules.ts";
 export { criteriaOf } from "./rubrics/rubrics.ts";
 export { assignmentIdField } from "./schema.ts";
 export { assignmentSubject } from "./subjects.ts";

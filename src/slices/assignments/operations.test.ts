@@ -307,7 +307,16 @@ const scenarios: readonly Row[] = [
           countedAttempt: 1,
           isChosen: false,
         },
-        attempts: [{ attempt: 1, rawPoints: 8.5, latePercent: 0, latePoints: null, points: 8.5, feedback: "Measure twice." }],
+        attempts: [
+          {
+            attempt: 1,
+            rawPoints: 8.5,
+            latePercent: 0,
+            latePoints: null,
+            points: 8.5,
+            feedback: "Measure twice.",
+          },
+        ],
       });
     },
   },

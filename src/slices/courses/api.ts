@@ -162,6 +162,7 @@ export {
   onlyAmong,
   sectionIdsByPerson,
   sectionsOf,
+  staffOfStudent,
   visibleStudents,
 } from "./sections/sections-of-people.ts";
 export { requireStorage } from "./storage/storage.ts";

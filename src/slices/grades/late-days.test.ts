@@ -162,9 +162,21 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
     await grade(works[1], 10);
     const desk = deskOf(built(), works[0]);
     const otherWork = [
-      { activityId: works[1].assignmentId, title: "Second", latePercentBefore: 0, latePercent: 20, latePointsBefore: null, latePoints: null },
+      {
+        activityId: works[1].assignmentId,
+        title: "Second",
+        latePercentBefore: 0,
+        latePercent: 20,
+        latePointsBefore: null,
+        latePoints: null,
+      },
     ];
-    assert.deepEqual((await desk.mine()).terms.lateCost, { latePercent: 0, latePoints: null, lateDays: 2, otherWork });
+    assert.deepEqual((await desk.mine()).terms.lateCost, {
+      latePercent: 0,
+      latePoints: null,
+      lateDays: 2,
+      otherWork,
+    });
     const { version } = await desk.write("Peat is wet.", 0);
     assert.match(
       await desk.code("submitDraft", { version, seenLatePercent: 0, seenLateDays: 1 }),

@@ -63,6 +63,27 @@ export {
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
 export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
+export { regradeRequestColumns } from "./regrade-requests/columns.ts";
+export { answerRegradeRequested } from "./regrade-requests/notification.ts";
+export {
+  answeredRequest,
+  type MayRequestRegrade,
+  mayRequestRegrade,
+  openedRequest,
+  openRequestRefusals,
+  regradeRequestRefused,
+  requireAnswered,
+  samePoints,
+  threadReader,
+} from "./regrade-requests/rules.ts";
+export {
+  acceptsField,
+  RegradeRequestOutcome,
+  RegradeThread,
+  reasonField,
+  regradeRequestDaysMax,
+  regradeRequestDaysUsual,
+} from "./regrade-requests/schema.ts";
 export {
   bestOf,
   Choice,

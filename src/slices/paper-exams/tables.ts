@@ -13,8 +13,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { RowsOf } from "#kernel/declare/table.ts";
 import { declareTables, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { regradeRequestColumns } from "#slices/assignments/api.ts";
-import { Criterion } from "#slices/grading/api.ts";
+import { Criterion, regradeRequestColumns } from "#slices/grading/api.ts";
 import type { PageState, UnplacedReason } from "./schema.ts";
 import { CutPicture, PageNote, Reading } from "./stored-values.ts";
 

@@ -7,7 +7,7 @@ import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { regradeRequestColumns } from "#slices/assignments/api.ts";
+import { regradeRequestColumns } from "#slices/grading/api.ts";
 import { ItemResponse } from "#slices/question-bank/api.ts";
 import { Scoring } from "./attempts/schema.ts";
 import { QuizPart } from "./quiz/part-schema.ts";

@@ -12,7 +12,7 @@ import { eachCourse } from "#slices/courses/testing.ts";
 import { sendFile } from "#slices/materials/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
-const used = ["materials", "assignments", "question-bank", "quizzes", "progress"];
+const used = ["materials", "assignments", "question-bank", "quizzes", "progress", "notifications"];
 const usedSlices = slices.filter(({ name }) => used.includes(name));
 
 eachCourse("grading as a team", usedSlices, (built) => {
@@ -120,6 +120,9 @@ eachCourse("grading as a team", usedSlices, (built) => {
     await call("quizzes.gradeAnswer", { answerId, version: 0, points: 5 });
     await assert.rejects(ask("classmate"), /doesn't exist/);
     const first = (await ask()).regradeRequestId;
+    await built().test.kernel.settle();
+    const { items } = await call("notifications.listNotifications", {}, "assistant");
+    assert(items.some(({ kind }) => kind === "answer_regrade_requested"));
     assert.match((await today("assistant")).regradeRequests[0]?.path ?? "", new RegExp(`answer=${answerId}`));
     await call("quizzes.declineAnswerRegrade", { regradeRequestId: first, version: 1, answer: "Why blue?" });
     await assert.rejects(ask(), /was answered/);

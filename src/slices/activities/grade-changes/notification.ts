@@ -9,7 +9,7 @@ import { activityGradeChanged } from "../events.ts";
 import { activityKind, kindOf, pathsOf, type StudentsGrade } from "../kind.ts";
 
 /** Work of any kind whose grades students see. */
-const anyActivity: Subject = {
+export const anyActivity: Subject = {
   kind: "activity",
   keepsTitle: true,
   path: ({ courseId }) => `/courses/${courseId}/grades`,

@@ -6,7 +6,7 @@ import { present } from "#base/assert.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
-import { deductionIdsField } from "#slices/grading/api.ts";
+import { acceptsField, deductionIdsField, reasonField } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { acceptRequest } from "../regrade-requests/answer-regrade-request.ts";
 import { attemptRows } from "../submissions/attempts.ts";
@@ -29,14 +29,7 @@ import {
   putGrades,
   requireGradable,
 } from "./grade-writer.ts";
-import {
-  acceptsField,
-  adjustmentsMax,
-  ChosenLevelInput,
-  criteriaMax,
-  type GradingWorkflow,
-  reasonField,
-} from "./grading-schema.ts";
+import { adjustmentsMax, ChosenLevelInput, criteriaMax, type GradingWorkflow } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
 import { type NameView, nameView } from "./pseudonyms.ts";
 

@@ -4,14 +4,13 @@ import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activitiesByIds, copiedIds, withActivities } from "#slices/activities/api.ts";
-import { bestOf, Criterion, Level, requireSound } from "#slices/grading/api.ts";
+import { bestOf, Criterion, Level, regradeRequestDaysMax, requireSound } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { assignmentsTables } from "../tables.ts";
 import {
   criteriaMax,
   GradingWorkflow,
   levelsMax,
-  regradeRequestDaysMax,
   rubricTextLengthMax,
   rubricTitleLengthMax,
 } from "./grading-schema.ts";

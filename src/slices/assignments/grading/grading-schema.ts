@@ -4,14 +4,19 @@ import { minuteMs } from "#base/time-units.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
-import { AppliedDeduction, ChosenLevel, deductionFields, hasTwoDecimals } from "#slices/grading/api.ts";
+import {
+  AppliedDeduction,
+  ChosenLevel,
+  deductionFields,
+  hasTwoDecimals,
+  RegradeThread,
+} from "#slices/grading/api.ts";
 
 export const criteriaMax = 30;
 export const levelsMax = 10;
 export const rubricTitleLengthMax = 200;
 export const rubricTextLengthMax = 2_000;
 const noteLengthMax = 2_000;
-const reasonLengthMax = 2_000;
 /** Feedback files per submission. */
 export const feedbackFilesMax = 10;
 /** First or second graders of an assignment. */
@@ -19,7 +24,6 @@ export const gradersMax = 50;
 /** Comments that one grader can save. */
 export const commentsMax = 300;
 export const commentLengthMax = 2_000;
-export const regradeRequestDaysMax = 365;
 /** Group members with different points, in one call. */
 export const adjustmentsMax = 50;
 /** How long a release can be undone without a reason. */
@@ -167,26 +171,6 @@ export const GradeRelease = z
   .meta({ id: "GradeRelease" });
 export type GradeRelease = z.output<typeof GradeRelease>;
 
-export const RegradeRequestOutcome = z.enum(["changed", "unchanged"]).meta({ id: "RegradeRequestOutcome" });
-
-/** A regrade request with its answer, whatever kind of work it's about. */
-export const RegradeThread = z
-  .object({
-    regradeRequestId: z.string(),
-    state: z.enum(["open", "answered"]).meta({ id: "RegradeRequestState" }),
-    points: z.number().meta({ description: "The points when the regrade was requested." }),
-    reason: z.string(),
-    openedAt: z.int().meta({ description: "Milliseconds UTC." }),
-    outcome: RegradeRequestOutcome.nullable(),
-    answer: z.string(),
-    answeredBy: PersonName.nullable(),
-    answeredAt: z.int().nullable(),
-    isReopened: z.boolean().meta({ description: "Whether the student can request a regrade again." }),
-    version: z.int(),
-  })
-  .meta({ id: "RegradeThread" });
-export type RegradeThread = z.output<typeof RegradeThread>;
-
 export const RegradeRequest = RegradeThread.extend({
   submissionId: z.string(),
   studentId: z.string(),
@@ -213,18 +197,3 @@ export type GradingSettings = z.output<typeof GradingSettings>;
 export const GradingComment = z
   .object({ commentId: z.string(), text: z.string() })
   .meta({ id: "GradingComment" });
-
-export const reasonField = z
-  .string()
-  .trim()
-  .max(reasonLengthMax)
-  .meta({ description: "The reason, for the history." });
-
-/** For the operations that give a grade. */
-export const acceptsField = z
-  .strictObject({
-    regradeRequestId: idField("the regrade request"),
-    answer: reasonField.default("").meta({ description: "For the student." }),
-  })
-  .meta({ id: "AcceptedRegradeRequest", description: "An open regrade request that the new grade accepts." })
-  .optional();

@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import { setHidesNames } from "#slices/activities/api.ts";
 import { nextVersion } from "#slices/courses/api.ts";
+import { regradeRequestDaysUsual } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import type { GradingSettings } from "./grading-schema.ts";
@@ -10,8 +11,6 @@ import type { AssignmentGradingTable } from "./grading-tables.ts";
 import { newPseudonymKey } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
-
-const regradeRequestDaysUsual = 14;
 
 /** The row of the assignment, or the defaults with version 0. */
 export async function gradingRow(

@@ -4,9 +4,8 @@ import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
 import { integer, json, text, textList } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { Choice, Criterion, Deducted } from "#slices/grading/api.ts";
+import { Choice, Criterion, Deducted, regradeRequestColumns } from "#slices/grading/api.ts";
 import { AnnotationShape } from "../annotations/annotation-schema.ts";
-import { regradeRequestColumns } from "../regrade-requests/regrade-request-columns.ts";
 
 export const gradingTables = declareTables({
   /** A grader's highlight, comment or drawing on a submitted file or text. */

@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, nextVersion } from "#slices/courses/api.ts";
+import { reasonField } from "#slices/grading/api.ts";
 import { namesShown } from "../events.ts";
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { GradingSettings, reasonField } from "./grading-schema.ts";
+import { GradingSettings } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf, hidesNames, putGradingRow } from "./grading-settings.ts";
 
 /** Shows names to graders, permanently. Who did it and why is recorded. */

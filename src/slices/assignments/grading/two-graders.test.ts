@@ -1,8 +1,9 @@
 /** Who grades first and who second, and what they see of each other. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { mayRequestRegrade } from "../regrade-requests/regrade-rules.ts";
+import { mayRequestRegrade } from "#slices/grading/api.ts";
 import { placeFor, placesSeenBy, type TakenPlace } from "./two-graders.ts";
 
 const anyone = { first: [], second: [] };

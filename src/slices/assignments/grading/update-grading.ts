@@ -2,10 +2,11 @@ import { z } from "zod";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, courseStaff, nextVersion, requireVersion } from "#slices/courses/api.ts";
+import { regradeRequestDaysMax } from "#slices/grading/api.ts";
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { GradingSettings, GradingWorkflow, gradersMax, regradeRequestDaysMax } from "./grading-schema.ts";
+import { GradingSettings, GradingWorkflow, gradersMax } from "./grading-schema.ts";
 import { gradingRow, gradingSettingsOf, putGradingRow } from "./grading-settings.ts";
 
 const gradersField = (what: string) =>

@@ -2,7 +2,13 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
-import { selectChanges } from "#slices/grading/api.ts";
+import {
+  answeredRequest,
+  RegradeRequestOutcome,
+  reasonField,
+  samePoints,
+  selectChanges,
+} from "#slices/grading/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
 import type { GradeContext } from "../grading/change-scores.ts";
 import { loadCountedGrades } from "../grading/counted-grades.ts";
@@ -13,11 +19,10 @@ import {
   regradeRequestIdField,
   regradeRequestRows,
 } from "../grading/grading-policy.ts";
-import { RegradeRequest, RegradeRequestOutcome, reasonField } from "../grading/grading-schema.ts";
+import { RegradeRequest } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
 import { operation, type SubmissionsTable } from "../tables.ts";
 import { pointsBeforeLateness, regradeRequestsForGraders } from "./regrade-request.ts";
-import { answeredRequest, samePoints } from "./regrade-rules.ts";
 
 /** Answers a regrade request. If the outcome is a changed grade, change the grade first, or do both with `gradeSubmission`. */
 export const answerRegradeRequest = operation({

@@ -1,22 +1,23 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import {
+  mayRequestRegrade,
+  openedRequest,
+  openRequestRefusals,
+  reasonField,
+  regradeRequestRefused,
+} from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { regradeRequestOpened } from "../events.ts";
 import { loadCountedGrades } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import { ownsGrade } from "../grading/grading-policy.ts";
-import { RegradeRequest, reasonField } from "../grading/grading-schema.ts";
+import { RegradeRequest } from "../grading/grading-schema.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
 import { latestRegradeRequest, regradeRequestsForStudent } from "./regrade-request.ts";
-import {
-  mayRequestRegrade,
-  openedRequest,
-  openRequestRefusals,
-  regradeRequestRefused,
-} from "./regrade-rules.ts";
 
 /** Opens a regrade request for your own released grade: once per release, within the allowed days. */
 export const openRegradeRequest = operation({

@@ -3,14 +3,13 @@
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
-import { selectChanges } from "#slices/grading/api.ts";
+import { selectChanges, threadReader } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { RegradeRequest } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
 import { type NameView, nameView, openNames } from "../grading/pseudonyms.ts";
 import { submissionSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { threadReader } from "./regrade-rules.ts";
 
 /** The latest regrade request for a grade, or null. */
 export async function latestRegradeRequest(

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { versionField } from "#slices/courses/api.ts";
+import { requireAnswered } from "#slices/grading/api.ts";
 import {
   gradesRegradeRequest,
   regradeRequestIdField,
@@ -9,7 +10,6 @@ import {
 import { RegradeRequest } from "../grading/grading-schema.ts";
 import { operation } from "../tables.ts";
 import { regradeRequestsForGraders } from "./regrade-request.ts";
-import { requireAnswered } from "./regrade-rules.ts";
 
 /** Lets a student request a regrade again for the same release, even after the deadline. */
 export const reopenRegradeRequest = operation({

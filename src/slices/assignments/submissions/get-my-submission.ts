@@ -7,6 +7,7 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Standing } from "#slices/activities/api.ts";
 import { lateCostOf, ownReader, ownStandings } from "#slices/activities/api.ts";
+import { mayRequestRegrade } from "#slices/grading/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
@@ -15,7 +16,6 @@ import { gradingRow } from "../grading/grading-settings.ts";
 import { loadShownGrades } from "../grading/shown-grades.ts";
 import { submitsAssignment } from "../policy.ts";
 import { regradeRequestsForStudent } from "../regrade-requests/regrade-request.ts";
-import { mayRequestRegrade } from "../regrade-requests/regrade-rules.ts";
 import { assignmentIdField } from "../schema.ts";
 import {
   type AssignmentsTable,

@@ -4,6 +4,7 @@ import { type Expression, expressionBuilder, type SqlBool } from "kysely";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLimited } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
+import { staffRoles } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 import type { SectionName } from "./section-schema.ts";
 
@@ -52,6 +53,32 @@ export async function visibleStudents(
   const ownIds = isLimited(access) ? (byPerson.get(access.limitedId) ?? []) : undefined;
   const isShown = (id: string) => (sectionId ?? id) === id && (ownIds?.includes(id) ?? true);
   return new Set([...byPerson].flatMap(([personId, ids]) => (ids.some(isShown) ? [personId] : [])));
+}
+
+/** The other way around: the instructors and teaching assistants who may see this student's work. */
+export async function staffOfStudent(
+  database: Database,
+  courseId: string,
+  studentId: string,
+): Promise<string[]> {
+  const staff = await tablesOf<CoursesTables>(database)
+    .selectFrom("enrollments")
+    .select(["person_id", "role", "limited"])
+    .where("course_id", "=", courseId)
+    .where("role", "in", staffRoles)
+    .where("ended_at", "is", null)
+    .orderBy("id")
+    .execute();
+  const sections = await sectionIdsByPerson(
+    database,
+    [courseId],
+    [studentId, ...staff.map((row) => row.person_id)],
+  );
+  const sharesSection = (id: string) =>
+    sections.get(id)?.some((each) => sections.get(studentId)?.includes(each));
+  return staff
+    .filter((row) => row.role === "instructor" || !row.limited || sharesSection(row.person_id))
+    .map((row) => row.person_id);
 }
 
 /** Those of `ids` that are in `among`, as `visibleStudents` returns it. */

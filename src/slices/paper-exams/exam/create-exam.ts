@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { categoryIdField, newActivity, saveCategory } from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff, titleField } from "#slices/courses/api.ts";
+import { regradeRequestDaysUsual } from "#slices/grading/api.ts";
 import { examRows, examSubject, homeworkSubject } from "../policy.ts";
 import { operation } from "../tables.ts";
 
@@ -32,7 +33,7 @@ export const createExam = operation({
       last_number: 0,
       job_token: null,
       failure: "",
-      regrade_request_days: 7,
+      regrade_request_days: regradeRequestDaysUsual,
     });
     await examRows.insert(tx, row);
     await saveCategory(context, row, input.categoryId);

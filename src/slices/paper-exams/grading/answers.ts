@@ -2,9 +2,15 @@
 
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
-import type { MayRequestRegrade } from "#slices/assignments/api.ts";
-import { mayRequestRegrade } from "#slices/assignments/api.ts";
-import { ChosenLevel, deductionFields, fromHundredths, type Score, shownScore } from "#slices/grading/api.ts";
+import {
+  ChosenLevel,
+  deductionFields,
+  fromHundredths,
+  type MayRequestRegrade,
+  mayRequestRegrade,
+  type Score,
+  shownScore,
+} from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { isReturned } from "../papers/papers.ts";
 import { regionPrefix } from "../scans/cut-pages.ts";

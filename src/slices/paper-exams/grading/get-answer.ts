@@ -6,9 +6,16 @@ import { minuteMs } from "#base/time-units.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { RegradeThread, RubricCriterion, threadReader } from "#slices/assignments/api.ts";
+import { RubricCriterion } from "#slices/assignments/api.ts";
 import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths, historyOfAnswer, scoreOfAnswer, shownCriteria } from "#slices/grading/api.ts";
+import {
+  fromHundredths,
+  historyOfAnswer,
+  RegradeThread,
+  scoreOfAnswer,
+  shownCriteria,
+  threadReader,
+} from "#slices/grading/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
 import { isPlaced, isReturned, pagesOfPaper, paperById } from "../papers/papers.ts";
 import { showsAnswer } from "../papers/settle.ts";

@@ -7,25 +7,22 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { denyForbidden, personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { gradesIn } from "#slices/activities/api.ts";
+import { ChosenLevelInput, criteriaMax, pointsField } from "#slices/assignments/api.ts";
+import { changedBy, idField, versionField } from "#slices/courses/api.ts";
 import {
   acceptsField,
   answeredRequest,
-  ChosenLevelInput,
-  criteriaMax,
-  openedRequest,
-  openRequestRefusals,
-  pointsField,
-  reasonField,
-  regradeRequestRefused,
-  requireAnswered,
-  samePoints,
-} from "#slices/assignments/api.ts";
-import { changedBy, idField, versionField } from "#slices/courses/api.ts";
-import {
+  answerRegradeRequested,
   applyDeductions,
   deduct,
   deductionIdsField,
   fromHundredths,
+  openedRequest,
+  openRequestRefusals,
+  reasonField,
+  regradeRequestRefused,
+  requireAnswered,
+  samePoints,
   scoreOfAnswer,
   shownCriteria,
   startOfAnswer,
@@ -89,7 +86,7 @@ export const gradeAnswer = operation({
     stale_version: "conflict",
     paper_not_ready: "failed_precondition",
     grade_unchanged: "failed_precondition",
-    regrade_request_answered: "conflict",
+    regrade_request_answered: "failed_precondition",
   },
   announcesGrades: async ({ database, found: { row, parent } }) => {
     const paper = await paperById(tablesOf(database), row.paper_id);
@@ -156,7 +153,7 @@ export const requestRegrade = operation({
   output: z.object({ regradeRequestId: z.string() }),
   policy: takesExam,
   refusals: openRequestRefusals,
-  async handle({ input, tx, actor, now, newId, found: { row: exam } }) {
+  async handle({ input, tx, actor, now, newId, emit, found: { row: exam } }) {
     const { personId: studentId } = personOf(actor);
     const paper = (await papersByStudent(tx, exam.id, [studentId])).get(studentId);
     const answer = paper && (await answersOf(tx, paper)).find((row) => row.question_id === input.questionId);
@@ -185,6 +182,7 @@ export const requestRegrade = operation({
       .insertInto("paper_regrade_requests")
       .values({ ...ids, ...openedRequest(about, { studentId, now }) })
       .execute();
+    emit(answerRegradeRequested, { courseId: exam.course_id, activityId: exam.id, studentId });
     return { regradeRequestId: ids.id };
   },
 });
@@ -205,7 +203,7 @@ export const declineRegrade = operation({
   }),
   output: z.object({}),
   policy: isStaffOfRegradeRequest,
-  refusals: { stale_version: "conflict", regrade_request_answered: "conflict" },
+  refusals: { stale_version: "conflict", regrade_request_answered: "failed_precondition" },
   async handle(context) {
     const {
       input,

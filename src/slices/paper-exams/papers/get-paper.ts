@@ -15,9 +15,8 @@ import {
   type Standing,
   shownDeduction,
 } from "#slices/activities/api.ts";
-import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { PersonName, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths, loadAnswerScores } from "#slices/grading/api.ts";
+import { fromHundredths, loadAnswerScores, RegradeThread, threadReader } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { questionsOf } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";

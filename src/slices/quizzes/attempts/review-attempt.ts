@@ -1,14 +1,15 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
-import { RegradeThread, threadReader } from "#slices/assignments/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
   deductionFields,
   fromHundredths,
   loadAnswerScores,
+  RegradeThread,
   shownScore,
+  threadReader,
 } from "#slices/grading/api.ts";
 import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";

@@ -4,7 +4,7 @@ import { z } from "zod";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { minutesMax } from "#slices/activities/api.ts";
-import { regradeRequestDaysMax } from "#slices/assignments/api.ts";
+import { regradeRequestDaysMax, regradeRequestDaysUsual } from "#slices/grading/api.ts";
 
 /** Attempts per student and quiz, whatever the quiz allows. */
 export const attemptsMax = 100;
@@ -86,5 +86,5 @@ export const defaultSettings: Omit<QuizSettings, "title"> = {
   reviewGrade: "after_submit",
   reviewAnswers: "after_submit",
   reviewSolutions: "after_close",
-  regradeRequestDays: 14,
+  regradeRequestDays: regradeRequestDaysUsual,
 };

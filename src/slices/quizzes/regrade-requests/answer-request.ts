@@ -1,10 +1,11 @@
 /** How graders answer a regrade request. They accept it with the new grade, in `gradeAnswer`. */
+
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { answeredRequest, reasonField, requireAnswered, samePoints } from "#slices/assignments/api.ts";
 import { changedBy, idField, teaches, versionField } from "#slices/courses/api.ts";
+import { answeredRequest, reasonField, requireAnswered, samePoints } from "#slices/grading/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
 import { quizRows } from "../policy.ts";
 import { requireNotOwn } from "../results/write-answer-grade.ts";

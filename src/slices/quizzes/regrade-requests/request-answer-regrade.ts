@@ -1,12 +1,13 @@
 import { z } from "zod";
 import { allow, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
+import { idField, studies, teaches } from "#slices/courses/api.ts";
 import {
+  answerRegradeRequested,
   openedRequest,
   openRequestRefusals,
   reasonField,
   regradeRequestRefused,
-} from "#slices/assignments/api.ts";
-import { idField, studies, teaches } from "#slices/courses/api.ts";
+} from "#slices/grading/api.ts";
 import { loadKeys } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { keysWanted } from "../attempts/questions.ts";
@@ -32,7 +33,7 @@ export const requestAnswerRegrade = operation({
   output: z.object({ regradeRequestId: z.string() }),
   policy: ownsAnswer,
   refusals: openRequestRefusals,
-  async handle({ input: { reason }, found, actor, tx, slices, now, newId }) {
+  async handle({ input: { reason }, found, actor, tx, slices, now, newId, emit }) {
     const { row: answer, parent: quiz } = found;
     const { course_id, quiz_id, item_id, attempt_id, student_id: studentId } = answer;
     const attempt = await tx
@@ -70,6 +71,7 @@ export const requestAnswerRegrade = operation({
         ...openedRequest(about, { studentId, now }),
       })
       .execute();
+    emit(answerRegradeRequested, { courseId: course_id, activityId: quiz_id, studentId });
     return { regradeRequestId: id };
   },
 });

@@ -1,10 +1,10 @@
-/** Regrade requests for single answers. Their rules are those of assignments. */
+/** Regrade requests for single answers. Their rules are in the grading slice. */
 
 import type { Kysely } from "kysely";
 import type { Time } from "#base/time.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
-import { type MayRequestRegrade, mayRequestRegrade } from "#slices/assignments/api.ts";
+import { type MayRequestRegrade, mayRequestRegrade } from "#slices/grading/api.ts";
 import type { ClassRules } from "../accommodations/rules.ts";
 import { answersShownFrom } from "../quiz/review.ts";
 import { quizSubject } from "../subjects.ts";

@@ -3,14 +3,16 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { RegradeThread, RubricCriterion, threadReader } from "#slices/assignments/api.ts";
+import { RubricCriterion } from "#slices/assignments/api.ts";
 import { changedBy, idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
   deductionFields,
   fromHundredths,
   historyOfAnswer,
+  RegradeThread,
   shownScore,
+  threadReader,
 } from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import {

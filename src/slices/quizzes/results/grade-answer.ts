@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { acceptsField } from "#slices/assignments/api.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
+import { acceptsField } from "#slices/grading/api.ts";
 import { gradesAnswer } from "../policy.ts";
 import { acceptRequest } from "../regrade-requests/answer-request.ts";
 import { operation } from "../tables.ts";

@@ -17,6 +17,7 @@ export const feature: Feature = {
     extension_granted: { icon: "clock", role: "student" },
     grade_changed: { icon: "grade", role: "student" },
     regrade_request_opened: { icon: "grade", role: "teacher" },
+    answer_regrade_requested: { icon: "grade", role: "teacher" },
     regrade_request_answered: { icon: "grade", role: "student" },
   },
 };

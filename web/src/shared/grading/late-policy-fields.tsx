@@ -7,9 +7,13 @@ import { text } from "../../ui/text.ts";
 import type { LateSettings } from "./late-rule.ts";
 import "./late-messages.ts";
 
-const form = formFor("assignments.createAssignment", ["latePolicy", "lateUnit", "latePercent", "latePoints"], {
-  latePercentMax: "number",
-});
+const form = formFor(
+  "assignments.createAssignment",
+  ["latePolicy", "lateUnit", "latePercent", "latePoints"],
+  {
+    latePercentMax: "number",
+  },
+);
 
 /** The surrounding form must have the same fields as the one above. */
 export function LatePolicyFields({ saved }: { readonly saved: LateSettings | undefined }) {

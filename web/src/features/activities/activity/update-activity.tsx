@@ -16,7 +16,18 @@ import "../staff-messages.ts";
 
 const form = formFor(
   "activities.updateActivity",
-  ["title", "opensAt", "dueAt", "closesAt", "categoryId", "countsInTotal", "latePolicy", "lateUnit", "latePercent", "latePoints"],
+  [
+    "title",
+    "opensAt",
+    "dueAt",
+    "closesAt",
+    "categoryId",
+    "countsInTotal",
+    "latePolicy",
+    "lateUnit",
+    "latePercent",
+    "latePoints",
+  ],
   { latePercentMax: "number" },
 );
 

@@ -4,10 +4,10 @@ import { dayMs } from "#base/time-units.ts";
 import type { Database } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { nextVersion } from "#slices/courses/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
-import type { RegradeThread } from "../grading/grading-schema.ts";
-import type { RegradeRequestColumns } from "./regrade-request-columns.ts";
+import { fromHundredths } from "../points.ts";
+import type { RegradeRequestColumns } from "./columns.ts";
+import type { RegradeThread } from "./schema.ts";
 
 export type MayRequestRegrade =
   | { readonly may: true; readonly until: number }
