@@ -346,6 +346,6 @@ test("an assistant can give their section more time for started work, but not le
   await assert.rejects(change(also(section(late, { dueAt: day(8) }))), /only an instructor/);
   await assert.rejects(change(onlyFor(section(late, { dueAt: day(9) }))), /limited to your sections/);
   await assert.rejects(change(also(section(early, { dueAt: day(8) }))), /isn't in the course/);
-  await change(also(section(late, { dueAt: day(10) })));
+  await change({ ...also(section(late, { dueAt: day(10) })), seenGradeChanges: "none" });
   assert.deepEqual(await dueDates(assignmentId), [day(2), day(10), day(5)]);
 });

@@ -31,7 +31,7 @@ export function gradesOfRemoval({ found: { row } }: Finding<ActivityRow>): Grade
   return { ...gradesIn(row), withTotals: row.graded && row.published };
 }
 
-const withoutEffect = new Set(["version", "title", "description", "instructions"]);
+const withoutEffect = new Set(["version", "scalesGrades", "title", "description", "instructions"]);
 
 interface Settings {
   readonly categoryId?: string | null | undefined;

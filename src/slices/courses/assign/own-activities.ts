@@ -22,6 +22,9 @@ export async function ownActivityIds(database: Database, found: InCourse): Promi
   );
 }
 
+/** Fields that change nothing themselves. */
+const aboutTheCall = new Set(["version", "seenGradeChanges", "scalesGrades"]);
+
 /**
  * Whether a command leaves other sections alone. Of an activity that they share with others, an assistant can only change
  * their own part of "Assign to". Without `activityId`, the command creates one.
@@ -36,7 +39,9 @@ export async function staysWithinSections(
   if (activityId === undefined) return assignTo?.everyoneElse === false;
   if ((await ownActivityIds(database, found)).includes(activityId)) return !assignTo?.everyoneElse;
   const saved = await assignToOf(database, courseId, activityId);
-  const fields = Object.entries(rest).filter(([field, value]) => field !== "version" && value !== undefined);
+  const fields = Object.entries(rest).filter(
+    ([field, value]) => !aboutTheCall.has(field) && value !== undefined,
+  );
   const hasOnlyId = fields.length === 1;
   return (
     hasOnlyId &&
