@@ -79,9 +79,11 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
   async function returnPapers() {
     play.tell(`${title}: staff return the papers`);
     await play.teach("paper-exams.returnPapers", { examId });
-    work.isHidden = false;
     for (const submission of work.submissions)
-      if (answersOf(submission).every(({ byHand }) => byHand)) submission.releasedAt ??= play.now();
+      if (submission.releasedAt === null && answersOf(submission).every(({ byHand }) => byHand)) {
+        submission.releasedAt = play.now();
+        work.isHidden = false;
+      }
   }
 
   async function changePoints() {
