@@ -28,9 +28,12 @@ const followers = [
   "tutor",
   "webhooks",
 ];
-const quietSlices = slices.map((slice: Slice) =>
-  followers.includes(slice.name) ? { ...slice, subscribers: [], schedules: [] } : slice,
-);
+const quietSlices = slices.map((slice: Slice) => ({
+  ...slice,
+  ...(followers.includes(slice.name) && { subscribers: [], schedules: [] }),
+  // Starting a process for each term's exports would cost twice as much as the term.
+  operations: slice.operations.map((operation) => ({ ...operation, heavy: false })),
+}));
 
 export async function* simulate(first: number, last: number): AsyncGenerator<Outcome> {
   const token = randomUUID();
