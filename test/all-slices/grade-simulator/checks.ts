@@ -79,8 +79,14 @@ export function checkWhatWasTold(
   before: Standing,
 ): void {
   const told = `${work.title}, ${student.name} was told`;
-  const { latestPercentOff, lateDays } = play.gradeOf(student, "student", work);
-  play.compare(`${told} the late deduction`, latePercentNow, latestPercentOff);
+  const { latestAmountOff, lateDays } = play.gradeOf(student, "student", work);
+  if (work.latePolicy.unit === "points")
+    play.compare(
+      `${told} the late points`,
+      lateCost?.latePoints ?? 0,
+      Math.min(latestAmountOff, work.maximum),
+    );
+  else play.compare(`${told} the late deduction`, latePercentNow, latestAmountOff);
   if (!lateCost) return;
   play.compare(`${told} the late days`, lateCost.lateDays, lateDays);
   for (const other of before.grades.filter((grade) => grade.work !== work && !grade.work.isHidden)) {

@@ -1,25 +1,36 @@
 /** Due dates, extensions and late policies, with the law that leniency never lowers a grade. */
 import { dayMs, hourMs } from "#base/time-units.ts";
-import { dueDateOf, percentOff } from "./calculation/lateness.ts";
+import { amountOff, dueDateOf } from "./calculation/lateness.ts";
 import type { LatePolicy, Work } from "./calculation/record.ts";
 import type { Action, Play } from "./play.ts";
 import { describePolicy, noLatePolicy } from "./recording.ts";
 
 export function somePolicy({ chance }: Play): LatePolicy {
   if (chance.oneIn(6)) return noLatePolicy;
-  if (chance.oneIn(3)) return { kind: "fixed", percent: chance.pick([15, 50, 100]), floorPercent: 0 };
-  return {
-    kind: "per_day",
-    percent: chance.pick([7, 10, 25, 100]),
-    floorPercent: chance.pick([0, 0, 60, 80]),
-  };
+  const unit = chance.pick(["percent_of_grade", "percent_of_grade", "percent_of_maximum", "points"] as const);
+  const amount = chance.pick(unit === "points" ? [0.75, 2, 5, 30] : [7, 10, 25, 50, 100]);
+  if (chance.oneIn(3)) return { kind: "fixed", unit, amount, floorPercent: 0 };
+  return { kind: "per_day", unit, amount, floorPercent: chance.pick([0, 0, 60, 80]) };
 }
 
-export const policyInput = ({ kind, percent, floorPercent }: LatePolicy) => ({
+export const policyInput = ({ kind, unit, amount, floorPercent }: LatePolicy) => ({
   latePolicy: kind,
-  latePercent: percent,
+  lateUnit: unit,
+  [unit === "points" ? "latePoints" : "latePercent"]: amount,
   lateFloorPercent: floorPercent,
 });
+
+export async function giveLateDays(play: Play): Promise<void> {
+  if (play.record.scheme.lateDays === 0) return;
+  const [student, extraLateDays] = [play.chance.pick(play.enrolled()), play.chance.between(1, 3)];
+  play.tell(`${student.name} now has ${extraLateDays} more late days than the others`);
+  await play.teach("activities.setExtension", {
+    courseId: play.course.courseId,
+    studentId: play.personId(student),
+    extraLateDays,
+  });
+  student.extraLateDays = extraLateDays;
+}
 
 /** Compares Lyceum with itself, so this holds whatever the independent calculation says. */
 async function neverLowering(play: Play, work: Work, change: Action): Promise<void> {
@@ -46,9 +57,11 @@ async function neverLowering(play: Play, work: Work, change: Action): Promise<vo
 export async function changePolicy(play: Play, work: Work): Promise<void> {
   const policy = somePolicy(play);
   play.tell(`${work.title}: now deducts ${describePolicy(policy)}`);
-  const isMilder = [1, 2, 3, 4, 5, 100].every(
-    (days) => percentOff(policy, days) <= percentOff(work.latePolicy, days),
-  );
+  const isMilder =
+    (policy.kind === "none" || policy.unit === work.latePolicy.unit) &&
+    [1, 2, 3, 4, 5, 100].every(
+      (days) => amountOff({ ...work, latePolicy: policy }, days) <= amountOff(work, days),
+    );
   async function change() {
     await play.teach("activities.updateActivity", { activityId: play.idOf(work), ...policyInput(policy) });
     work.latePolicy = policy;

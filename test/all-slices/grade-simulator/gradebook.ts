@@ -20,25 +20,31 @@ export async function changeScheme(play: Play): Promise<void> {
       name,
       weight: weights[at] ?? 0,
       drops: chance.pick([0, 0, 1, 2]),
+      rankWeights: chance.pick([[], [], [], [25, 20, 10], [3, 1, 0]]),
     })),
     defaultCategory: categoryNames[defaultCategoryIndex] ?? null,
     lateDays: chance.pick([0, 1, 2, 3, 5]),
     lateDaysPerWork: chance.pick([null, null, 1, 2]),
+    absences: chance.oneIn(2)
+      ? null
+      : { allowed: chance.below(2), deductionEach: 2.5, deductionMax: chance.pick([null, 4]) },
   };
   play.tell(`The scheme is ${JSON.stringify(scheme)}`);
   const { categories } = await schemeIn(play);
   await play.course.setScheme({
     method: scheme.isWeighted ? "weighted" : "points",
     missing: scheme.countsMissingAsZero ? "zero" : "ignored",
-    categories: scheme.categories.map(({ name, weight, drops }, at) => ({
+    categories: scheme.categories.map(({ name, weight, drops, rankWeights }, at) => ({
       ...(categories[at] && { categoryId: categories[at].categoryId }),
       title: name,
       weight,
       dropLowest: drops,
+      rankWeights,
     })),
     ...(scheme.isWeighted && { defaultCategoryIndex }),
     lateDays: scheme.lateDays,
     lateDaysEach: scheme.lateDaysPerWork,
+    absences: scheme.absences && { ...scheme.absences },
   });
   play.record.scheme = scheme;
 }
@@ -121,6 +127,23 @@ export function columnActions(play: Play, work: Work): Action[] {
     work.isHidden = !posted;
   }
   return [enter, enter, enter, curve, changeColumn, () => categorize(play, work)];
+}
+
+/** Lets one of the works be a make-up, or replace a lower grade. Lyceum allows no chains of make-ups. */
+export async function replaceWork(play: Play, works: readonly Work[]): Promise<void> {
+  const { chance } = play;
+  const work = chance.pick(works);
+  const isMakeUp = chance.oneIn(2) && !works.some(({ replaces }) => replaces?.works.includes(work));
+  const others = chance
+    .shuffled(works.filter((other) => other !== work && !other.replaces?.isMakeUp))
+    .slice(0, isMakeUp ? 1 : chance.between(1, 3));
+  const titles = others.map(({ title }) => title).join(", ");
+  play.tell(`${work.title}: ${isMakeUp ? "is a make-up for" : "replaces a lower grade of"} ${titles}`);
+  await play.teach("activities.updateActivity", {
+    activityId: play.idOf(work),
+    replaces: { rule: isMakeUp ? "make_up" : "if_better", activityIds: others.map(play.idOf) },
+  });
+  work.replaces = { isMakeUp, works: others };
 }
 
 export async function changeTeam(play: Play): Promise<void> {

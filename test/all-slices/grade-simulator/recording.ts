@@ -2,7 +2,12 @@
 import type { Attempt, HandGrade, LatePolicy, Student, Submission, Work } from "./calculation/record.ts";
 import type { Play } from "./play.ts";
 
-export const noLatePolicy: LatePolicy = { kind: "none", percent: 0, floorPercent: 0 };
+export const noLatePolicy: LatePolicy = {
+  kind: "none",
+  unit: "percent_of_grade",
+  amount: 0,
+  floorPercent: 0,
+};
 
 export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & Partial<Work>): Work {
   const work: Work = {
@@ -25,6 +30,7 @@ export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & 
       showsGrades: "at_once",
       category: null,
       curve: null,
+      replaces: null,
       isCounted: true,
       isHidden: false,
       isDeleted: false,
@@ -39,9 +45,9 @@ export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & 
   return work;
 }
 
-export function describePolicy({ kind, percent, floorPercent }: LatePolicy): string {
+export function describePolicy({ kind, unit, amount, floorPercent }: LatePolicy): string {
   if (kind === "none") return "nothing";
-  return kind === "fixed" ? `${percent}%` : `${percent}% a day down to ${floorPercent}%`;
+  return `${amount} ${unit}${kind === "fixed" ? "" : ` a day down to ${floorPercent}%`}`;
 }
 
 /** An attempt that arrives now. For team work, it's by everyone who is in the team at this moment. */

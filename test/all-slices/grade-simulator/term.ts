@@ -6,6 +6,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { type Chance, chanceOf } from "../../../nemesis/chance.ts";
 import type { Term } from "./calculation/record.ts";
 import { checkFiles, checkGrades, checkPages } from "./checks.ts";
+import { giveLateDays } from "./dates.ts";
 import {
   categorize,
   changeScheme,
@@ -14,6 +15,7 @@ import {
   comeBack,
   joinLate,
   leave,
+  replaceWork,
 } from "./gradebook.ts";
 import { addAssignment } from "./kinds/assignment.ts";
 import { addGame, addLesson, addSurvey, addToolGrade } from "./kinds/automatic.ts";
@@ -98,7 +100,13 @@ async function beginPlay(school: School, seed: number, chance: Chance): Promise<
   const players = names.map((name, at): Player => {
     const joinsLate = at > 2 && chance.oneIn(4);
     const timesAway = [{ from: 0, until: joinsLate ? Number.POSITIVE_INFINITY : now }];
-    return { name, timesAway, hasLeft: joinsLate, team: joinsLate ? null : (teams[at % 2] ?? null) };
+    return {
+      name,
+      timesAway,
+      extraLateDays: 0,
+      hasLeft: joinsLate,
+      team: joinsLate ? null : (teams[at % 2] ?? null),
+    };
   });
   const members = teams.map((team) =>
     players.filter((student) => student.team === team).map(({ name }) => name),
@@ -117,6 +125,7 @@ async function beginPlay(school: School, seed: number, chance: Chance): Promise<
     defaultCategory: null,
     lateDays: 0,
     lateDaysPerWork: null,
+    absences: null,
   };
   const record: Term = { timeZone, students: players, works: [], scheme };
   const play = playIn(course, chance, record, players, teams);
@@ -178,6 +187,19 @@ function stepsOf(play: Play, pieces: readonly Piece[]): Step[] {
     ]),
     ...some(chance.below(3), [() => changeScheme(play)], 1, 10),
     ...some(chance.below(3), [() => changeTeam(play)], 1, 7),
+    ...some(chance.below(3), [() => giveLateDays(play)], 1, 10),
+    ...some(
+      chance.below(3),
+      [
+        () =>
+          replaceWork(
+            play,
+            pieces.map(({ work }) => work),
+          ),
+      ],
+      1,
+      10,
+    ),
     ...play.players
       .filter(({ hasLeft }) => hasLeft)
       .map((student) => sometime(() => joinLate(play, student), 1, 5)),

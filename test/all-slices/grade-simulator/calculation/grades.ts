@@ -1,7 +1,8 @@
-import { daysLate, dueDateOf, lateDaysTaken, percentOff } from "./lateness.ts";
+import { afterDeduction, amountOff, daysLate, dueDateOf, lateDaysTaken } from "./lateness.ts";
 import { attendancePointsOf, curved, pointsOf, rounded, sum } from "./points.ts";
 import type { Attempt, Category, Reader, Student, Submission, Term, Work } from "./record.ts";
-import { totalOf } from "./total.ts";
+import { choicesOfBetterGrades, inPlaceOf, originalOf, placesOf } from "./replacing.ts";
+import { lessAbsences, totalOf } from "./total.ts";
 
 /** Whose grades, who reads them, and when. */
 export interface View {
@@ -16,8 +17,8 @@ interface OwnGrade {
   /** After the late deduction. */
   readonly ownPoints: number | null;
   readonly lateDays: number;
-  /** The late deduction of the latest attempt. */
-  readonly latestPercentOff: number;
+  /** The late deduction of the latest attempt, in the policy's unit. */
+  readonly latestAmountOff: number;
 }
 
 export interface Grade extends OwnGrade {
@@ -27,6 +28,7 @@ export interface Grade extends OwnGrade {
   readonly curvedPoints: number | null;
   readonly isExcused: boolean;
   readonly isMissing: boolean;
+  readonly isSubmitted: boolean;
 }
 
 export interface Standing {
@@ -40,21 +42,33 @@ export function standingOf(view: View): Standing {
   const { term, student, reader } = view;
   const dueAt = (work: Work) => work.dueAt ?? Number.MAX_SAFE_INTEGER;
   const byDueDate = term.works.filter((work) => !work.isDeleted).sort((a, b) => dueAt(a) - dueAt(b));
+  const isVisible = (work: Work) => reader === "staff" || !work.isHidden;
+  const places = placesOf(term.works, (makeUp) => {
+    const { isSubmitted, isExcused, points } = gradeOf(view, makeUp, 0);
+    return !isExcused && (isSubmitted || (points !== null && isVisible(makeUp)));
+  });
   const grades: Grade[] = [];
-  let lateDaysLeft = term.scheme.lateDays;
+  let lateDaysLeft = term.scheme.lateDays > 0 ? term.scheme.lateDays + student.extraLateDays : 0;
   for (const work of byDueDate) {
-    const canMatter = isInTotal(term, work) && work.maximum > 0 && !work.entered.has(student);
+    const place = places.get(work);
+    const canMatter = place && isInTotal(term, place) && work.maximum > 0 && !work.entered.has(student);
     const available = Math.min(lateDaysLeft, term.scheme.lateDaysPerWork ?? lateDaysLeft);
     const grade = gradeOf(view, work, canMatter ? available : 0);
     lateDaysLeft -= grade.lateDays;
-    grades.push(grade);
+    grades.push({ ...grade, isMissing: grade.isMissing && place !== undefined && !originalOf(work) });
   }
-  const counted = grades.flatMap(({ work, curvedPoints, isMissing }) => {
-    if (!isInTotal(term, work) || (reader === "student" && work.isHidden)) return [];
+  const placed = grades.flatMap(({ work, curvedPoints, isMissing }) => {
+    const place = places.get(work);
     const earned = curvedPoints ?? (isMissing && term.scheme.countsMissingAsZero ? 0 : null);
-    return earned === null ? [] : [{ earned, possible: work.maximum, category: categoryOf(term, work) }];
+    if (!place || !isVisible(work) || earned === null) return [];
+    return [{ ...inPlaceOf(place, work, earned), category: categoryOf(term, place), place, isMissing }];
   });
-  return { grades, lateDaysLeft, percent: totalOf(counted, term.scheme.isWeighted) };
+  const totals = choicesOfBetterGrades(placed).flatMap((choice) => {
+    const counted = choice.filter(({ place }) => isInTotal(term, place));
+    return totalOf(counted, term.scheme.isWeighted) ?? [];
+  });
+  const percent = totals.length === 0 ? null : lessAbsences(Math.max(...totals), term, student);
+  return { grades, lateDaysLeft, percent };
 }
 
 function categoryOf({ scheme }: Term, work: Work): Category | null {
@@ -102,7 +116,7 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
 
   const own = submission
     ? ownGradeOf(view, work, submission, lateDaysAvailable)
-    : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestPercentOff: 0 };
+    : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestAmountOff: 0 };
   const entered = work.entered.get(student);
   const isExcused = entered === "excused";
   const points = isExcused ? null : (entered ?? own.ownPoints);
@@ -114,6 +128,7 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
     curvedPoints: points === null ? null : curved(work, points),
     isExcused,
     isMissing,
+    isSubmitted: submission !== null,
   };
 }
 
@@ -134,16 +149,15 @@ function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvai
 
   const couldCount = chosen ? [chosen] : work.countedAttempt === "latest" ? attempts.slice(-1) : attempts;
   const lateDays = Math.max(
-    ...couldCount.map((attempt) => lateDaysTaken(work.latePolicy, daysOf(attempt), lateDaysAvailable)),
+    ...couldCount.map((attempt) => lateDaysTaken(work, daysOf(attempt), lateDaysAvailable)),
   );
-  const percentOf = (attempt: Attempt) => percentOff(work.latePolicy, daysOf(attempt) - lateDays);
 
   const results = (chosen ? [chosen] : attempts).flatMap((attempt) => {
     const points = pointsOf(work, submission, attempt, student);
-    return points === null ? [] : [rounded(points * (1 - percentOf(attempt) / 100))];
+    return points === null ? [] : [afterDeduction(work, daysOf(attempt) - lateDays, points)];
   });
-  const latestPercentOff = attempts.map(percentOf).at(-1) ?? 0;
-  return { ownPoints: isSeen ? countedResult(work, results) : null, lateDays, latestPercentOff };
+  const latestAmountOff = attempts.map((attempt) => amountOff(work, daysOf(attempt) - lateDays)).at(-1) ?? 0;
+  return { ownPoints: isSeen ? countedResult(work, results) : null, lateDays, latestAmountOff };
 }
 
 function countedResult(work: Work, results: readonly number[]): number | null {

@@ -1,4 +1,5 @@
-import type { LatePolicy, Owner, Work } from "./record.ts";
+import { rounded } from "./points.ts";
+import type { Owner, Work } from "./record.ts";
 
 const DAY = 86_400_000;
 const formats = new Map<string, Intl.DateTimeFormat>();
@@ -24,15 +25,23 @@ export function daysLate(arrivedAt: number, dueAt: number | null, timeZone: stri
   return Math.max(1, Math.ceil((wallClock(arrivedAt, timeZone) - wallClock(dueAt, timeZone)) / DAY));
 }
 
-export function percentOff(policy: LatePolicy, days: number): number {
-  if (days <= 0 || policy.kind === "none") return 0;
-  return policy.kind === "fixed"
-    ? policy.percent
-    : Math.min(days * policy.percent, 100 - policy.floorPercent);
+type Rules = Pick<Work, "latePolicy" | "maximum">;
+
+/** In the policy's unit. */
+export function amountOff({ latePolicy, maximum }: Rules, days: number): number {
+  const { kind, unit, amount, floorPercent } = latePolicy;
+  if (days <= 0 || kind === "none") return 0;
+  const most = unit === "points" ? ((100 - floorPercent) * maximum) / 100 : 100 - floorPercent;
+  return kind === "fixed" ? amount : Math.min(days * amount, most);
+}
+
+export function afterDeduction(work: Rules, days: number, points: number): number {
+  const one = { percent_of_grade: points / 100, percent_of_maximum: work.maximum / 100, points: 1 };
+  return Math.max(0, rounded(points - amountOff(work, days) * one[work.latePolicy.unit]));
 }
 
 /** "Work takes as many as it's late, or as many as it can get, but none if those wouldn't make its deduction smaller." */
-export function lateDaysTaken(policy: LatePolicy, days: number, available: number): number {
+export function lateDaysTaken(work: Rules, days: number, available: number): number {
   const taken = Math.min(days, available);
-  return percentOff(policy, days - taken) < percentOff(policy, days) ? taken : 0;
+  return amountOff(work, days - taken) < amountOff(work, days) ? taken : 0;
 }

@@ -19,6 +19,7 @@ export interface Student {
   readonly timesAway: Period[];
   hasLeft: boolean;
   team: Team | null;
+  extraLateDays: number;
 }
 
 export interface Period {
@@ -41,18 +42,29 @@ export interface Scheme {
   readonly defaultCategory: string | null;
   readonly lateDays: number;
   readonly lateDaysPerWork: number | null;
+  readonly absences: AbsenceRule | null;
+}
+
+/** The deductions are in percentage points. */
+export interface AbsenceRule {
+  readonly allowed: number;
+  readonly deductionEach: number;
+  readonly deductionMax: number | null;
 }
 
 export interface Category {
   readonly name: string;
   readonly weight: number;
   readonly drops: number;
+  /** From the best grade down. Empty if grades aren't weighted by rank. */
+  readonly rankWeights: readonly number[];
 }
 
 export interface LatePolicy {
   readonly kind: "none" | "per_day" | "fixed";
-  readonly percent: number;
-  /** The share of the points that always remains, with a percentage per day. */
+  readonly unit: "percent_of_grade" | "percent_of_maximum" | "points";
+  readonly amount: number;
+  /** With a deduction per day, the rest of 100% is the most that is deducted. */
   readonly floorPercent: number;
 }
 
@@ -75,6 +87,7 @@ export interface Work {
   /** When students see their grades. With `on_release`, each submission is released by itself. */
   showsGrades: "on_release" | "at_once" | "after_close";
   curve: Curve | null;
+  replaces: Replacement | null;
   maximum: number;
   dueAt: number | null;
   latePolicy: LatePolicy;
@@ -83,6 +96,12 @@ export interface Work {
   isCounted: boolean;
   isHidden: boolean;
   isDeleted: boolean;
+}
+
+export interface Replacement {
+  readonly isMakeUp: boolean;
+  /** A make-up's original, or the work of which a better grade replaces one. */
+  readonly works: readonly Work[];
 }
 
 export interface Curve {

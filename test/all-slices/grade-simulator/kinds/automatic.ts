@@ -51,7 +51,7 @@ export async function addLesson(play: Play, title: string): Promise<Piece> {
     const pointsMax = work.maximum === 10 ? 30 : 10;
     play.tell(`${title}: now has ${pointsMax} points`);
     const { version } = await play.read("grace", "activities.getActivity", { activityId: packageId });
-    await play.teach("scorm.updateScormPackage", { packageId, version, pointsMax });
+    await play.teach("scorm.updateScormPackage", { packageId, version, pointsMax, isGraded: work.isCounted });
     for (const attempt of work.submissions.flatMap(({ attempts }) => attempts))
       attempt.score = rounded(((attempt.score ?? 0) * pointsMax) / work.maximum);
     await followMaximum(play, work, pointsMax, true);
