@@ -303,6 +303,28 @@ test("applying scores ends no one's attempts, and says who has more time than th
   assert.equal((await opened(work)).grade?.points, 7);
 });
 
+test("a group's work that no longer counts for anyone doesn't keep the scores from being applied", async () => {
+  const { courseId } = built.course;
+  const teach = <Output>(name: string, input: JsonObject) =>
+    built.test.must<Output>(built.people.instructor.token, name, input);
+  const set = { courseId, name: "Pairs", groupCount: 2 };
+  const { groupSetId } = await teach<{ groupSetId: string }>("courses.createGroupSet", set);
+  const assignment = await tested();
+  const { assignmentId } = assignment;
+  await teach("assignments.updateAssignment", { assignmentId, version: 1, groupSetId });
+  const groups = await teach<{ items: { groupId: string }[] }>("courses.listGroups", { groupSetId });
+  for (const { groupId } of groups.items) {
+    await teach("courses.setGroupOfPerson", { groupSetId, personId: built.people.student.id, groupId });
+    await assignment.submit("INPUT");
+  }
+  await settle();
+  await applyAll(assignment);
+  assert.deepEqual(
+    (await assignment.scores()).map(({ grade, newGrade }) => [grade, newGrade]),
+    [[7, null]],
+  );
+});
+
 test("a total that was typed on top of an old score is refused, and a zero in spite of passed tests stays", async () => {
   const { assignmentId, submit, scores } = await tested();
   const work = await submit("1");

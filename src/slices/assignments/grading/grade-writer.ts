@@ -186,7 +186,8 @@ export async function putGrades(
   if (attempt === work.attempt) authors.add(work.student_id);
   // Other members of a group only get the scores of their own attempts.
   const members = authors.union(new Set(await countedFor(tx, work)));
-  if (authors.size === 0) throw invalidField("attempt", "This attempt no longer counts for anyone.");
+  if (decision !== null && authors.size === 0)
+    throw invalidField("attempt", "This attempt no longer counts for anyone.");
   const grades = await gradesOf(tx, submissionId);
   const scores = Map.groupBy(await scoresOfWork(tx, [submissionId]), (each) => each.student_id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);

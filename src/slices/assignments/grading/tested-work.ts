@@ -13,6 +13,7 @@ import { datesOfWork } from "../deadlines/extensions.ts";
 import { assignmentRows } from "../policy.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 import { hadPartIn } from "../submissions/owners.ts";
+import { countsForAnyone } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { type CountedGrade, loadWorkToCount } from "./counted-grades.ts";
 import { allowedWork, latestAttempts } from "./gradable.ts";
@@ -75,14 +76,17 @@ export async function attemptsAfter(
 /** The points that the deductions of the attempt to show are taken from. */
 const startOfGrade = ({ shown }: CountedGrade) => (shown === undefined ? null : startOf(shown));
 
-/** What applying today's test scores would do to the submissions of an assignment that aren't withdrawn, or to those with these ids. */
+/** What applying today's test scores would do to the submissions of an assignment that count for someone, or to those with these ids. */
 export async function loadTestedWork(
   looking: Looking,
   assignment: AssignmentsTable,
   ids?: readonly string[],
 ) {
   const db = tablesOf<AssignmentsTables>(looking.database);
-  const works = await latestAttempts(db, assignment.id, ids).selectAll("work").execute();
+  const works = await latestAttempts(db, assignment.id, ids)
+    .where(countsForAnyone(db, assignment.id, "work"))
+    .selectAll("work")
+    .execute();
   const toCount = await loadWorkToCount(looking, assignment, works);
   const names = await nameView(
     db,
