@@ -73,6 +73,26 @@ eachCourse("work that replaces other work", used, (built) => {
     await trash(copy);
   });
 
+  test("a student with a make-up for a peer review doesn't owe the review", async () => {
+    const { assignmentId } = await setting(built(), { dueAt: built().test.clock.now() + hourMs });
+    const round = {
+      assignmentId,
+      title: "Review",
+      version: 0,
+      reviewsEach: 1,
+      days: 7,
+      anonymous: true,
+      points: 5,
+    };
+    const { roundId: review } = await call<{ roundId: string }>("reviews.setReviewRound", round);
+    const oral = await column("Oral review");
+    await update(oral, makeUpFor(review));
+    await enter(oral, "student", 10);
+    assert.equal((await standingIn(built(), review, "student")).isDone, true);
+    assert.equal((await standingIn(built(), review, "classmate")).isDone, false);
+    await trash(oral, assignmentId);
+  });
+
   test("a make-up for everyone only counts for those who take it, and no one misses it", async () => {
     const exam = await column("Exam", 100);
     const { assignmentId: retake } = await setting(built(), { dueAt: built().test.clock.now() + hourMs });

@@ -65,7 +65,7 @@ export async function loadMakeUps(
     ({ original }) => original.id,
   );
   const byId = new Map(makeUps.map((each) => [each.row.id, each]));
-  // A peer review goes with the work that it follows.
+  // A peer review goes with the work that it follows, and can have a make-up of its own.
   const followedIds = new Map(
     activities.map((row) => [row.id, row.due_after_ms === null ? row.id : topIdOf(row)]),
   );
@@ -83,9 +83,10 @@ export async function loadMakeUps(
       const own = byId.get(id);
       if (own !== undefined && isUntaken(own.row, standing)) return optional(standing);
       const isTheirs = (each: Standing) => each.isAssigned || each.hundredths !== null;
-      const counting = byOriginal
-        .get(own?.original.id ?? followedIds.get(id) ?? id)
-        ?.find(({ row, original }) => {
+      const originalIds = own === undefined ? [id, followedIds.get(id) ?? id] : [own.original.id];
+      const counting = originalIds
+        .flatMap((originalId) => byOriginal.get(originalId) ?? [])
+        .find(({ row, original }) => {
           const theirs = before(row.id, studentId);
           const hasBoth = isTheirs(theirs) && isTheirs(before(original.id, studentId));
           return hasBoth && !theirs.isExcused && !isUntaken(row, theirs);
