@@ -300,6 +300,29 @@ eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
     assert.match(own.terms.whyNot ?? "", /being graded/);
   });
 
+  onSqlite().test("the grade for an earlier group's work is released once that counts again", async () => {
+    const { test: kernel, people, course } = built();
+    const teach = <Output>(name: string, input: object) =>
+      kernel.must<Output>(people.instructor.token, name, { ...input });
+    const { groupSetId } = await teach<{ groupSetId: string }>("courses.createGroupSet", {
+      ...{ courseId: course.courseId, name: "Desks", groupCount: 2 },
+    });
+    const { items } = await teach<{ items: { groupId: string }[] }>("courses.listGroups", { groupSetId });
+    const join = (personId: string, group: number) =>
+      teach("courses.setGroupOfPerson", { groupSetId, groupId: items[group]?.groupId, personId });
+    const assignment = await setting(built(), { groupSetId });
+    await join(people.student.id, 0);
+    const first = await buildSubmission(built(), assignment);
+    for (const { id } of [people.student, people.classmate]) await join(id, 1);
+    await buildSubmission(built(), assignment);
+    await join(people.student.id, 0);
+    await buildSubmission(built(), assignment, { as: "classmate" });
+
+    await buildGrade(built(), first, { points: 7 });
+    await teach("assignments.releaseGrades", { assignmentId: assignment.assignmentId });
+    assert.equal((await deskOf(built(), assignment).mine()).submission?.grade?.points, 7);
+  });
+
   test("work of a group can be graded when the student who first submitted it has left", async () => {
     const { test: kernel, people, course } = built();
     const { instructor, student, classmate } = people;

@@ -67,12 +67,20 @@ export async function takePart(
       "You already have a grade for the work of your earlier group, so this wouldn't count. Ask your instructor.",
     );
   // Without a grade, someone who has left the group has no part in it once it submits again.
-  for (const id of earlierIds.filter((each) => !memberIds.includes(each) && !workOf(each)?.grade))
+  const leftIds = earlierIds.filter((each) => !memberIds.includes(each) && !workOf(each)?.grade);
+  const parts = await partsOf(tx, { assignments: [assignmentId], studentIds: leftIds });
+  for (const id of leftIds) {
     await tx
       .deleteFrom("counted_submissions")
       .where("assignment_id", "=", assignmentId)
       .where("student_id", "=", id)
       .execute();
+    // Their work with an earlier group then counts again, so it must be possible to release its grade.
+    const others = parts
+      .get(gradeKey(assignmentId, id))
+      ?.filter((part) => part.submissionId !== submissionId);
+    if (others?.length) await countFor(tx, byTimes(others), undefined);
+  }
   for (const studentId of countedIds)
     await countFor(tx, { assignmentId, studentId, submissionId }, workOf(studentId)?.submissionId);
   return { countedIds, changedIds };
