@@ -76,18 +76,16 @@ export function checkWhatWasTold(
   work: Work,
   student: Player,
   { latePercentNow, lateCost }: OutputOf<"assignments.getMySubmission">["terms"],
-  before: Standing,
+  { before, mayCostLess }: { readonly before: Standing; readonly mayCostLess: boolean },
 ): void {
   const told = `${work.title}, ${student.name} was told`;
   const { latestAmountOff, lateDays } = play.gradeOf(student, "student", work);
-  if (work.latePolicy.unit === "points")
-    play.compare(
-      `${told} the late points`,
-      lateCost?.latePoints ?? 0,
-      Math.min(latestAmountOff, work.maximum),
-    );
-  else play.compare(`${told} the late deduction`, latePercentNow, latestAmountOff);
-  if (!lateCost) return;
+  const [said, cost] =
+    work.latePolicy.unit === "points"
+      ? [lateCost?.latePoints ?? 0, Math.min(latestAmountOff, work.maximum)]
+      : [latePercentNow, latestAmountOff];
+  play.compare(`${told} the late deduction`, mayCostLess ? Math.min(said, cost) : said, cost);
+  if (!lateCost || mayCostLess) return;
   play.compare(`${told} the late days`, lateCost.lateDays, lateDays);
   for (const other of before.grades.filter((grade) => grade.work !== work && !grade.work.isHidden)) {
     const isNamed = lateCost.otherWork.some(({ activityId }) => activityId === play.idOf(other.work));

@@ -1,4 +1,5 @@
 /** Adds to the record what every kind of work has in common. */
+import { gradeStateOf } from "./calculation/grades.ts";
 import type { Attempt, HandGrade, LatePolicy, Student, Submission, Work } from "./calculation/record.ts";
 import type { Play } from "./play.ts";
 
@@ -63,13 +64,14 @@ export function recordAttempt(
     owner,
     attempts: [],
     chosen: null,
-    releasedAt: null,
+    releasedTo: new Set(),
   };
   if (submission.attempts.length === 0) work.submissions.push(submission);
   const attempt: Attempt = {
     number: work.submissions.flatMap(({ attempts }) => attempts).length,
     arrivedAt: play.now(),
     students: team ? play.enrolled().filter((each) => each.team === team) : [student],
+    gradesBefore: new Map(team ? play.players.map((each) => [each, gradeStateOf(work, each)]) : []),
     ...{ answers: [], score: null, byHand: null, isWithdrawn: false, isWaived: false },
     ...given,
   };

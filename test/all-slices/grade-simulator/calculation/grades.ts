@@ -1,6 +1,6 @@
 import { afterDeduction, amountOff, daysLate, dueDateOf, lateDaysTaken } from "./lateness.ts";
 import { attendancePointsOf, curved, pointsOf, rounded, sum } from "./points.ts";
-import type { Attempt, Category, Reader, Student, Submission, Term, Work } from "./record.ts";
+import type { Attempt, Category, GradeState, Reader, Student, Submission, Term, Work } from "./record.ts";
 import { choicesOfBetterGrades, inPlaceOf, originalOf, placesOf } from "./replacing.ts";
 import { lessAbsences, totalOf } from "./total.ts";
 
@@ -51,7 +51,8 @@ export function standingOf(view: View): Standing {
   let lateDaysLeft = term.scheme.lateDays > 0 ? term.scheme.lateDays + student.extraLateDays : 0;
   for (const work of byDueDate) {
     const place = places.get(work);
-    const canMatter = place && isInTotal(term, place) && work.maximum > 0 && !work.entered.has(student);
+    const canMatter =
+      place && work.isCounted && hasWeight(term, place) && work.maximum > 0 && !work.entered.has(student);
     const available = Math.min(lateDaysLeft, term.scheme.lateDaysPerWork ?? lateDaysLeft);
     const grade = gradeOf(view, work, canMatter ? available : 0);
     lateDaysLeft -= grade.lateDays;
@@ -64,7 +65,7 @@ export function standingOf(view: View): Standing {
     return [{ ...inPlaceOf(place, work, earned), category: categoryOf(term, place), place, isMissing }];
   });
   const totals = choicesOfBetterGrades(placed).flatMap((choice) => {
-    const counted = choice.filter(({ place }) => isInTotal(term, place));
+    const counted = choice.filter(({ place }) => place.isCounted && hasWeight(term, place));
     return totalOf(counted, term.scheme.isWeighted) ?? [];
   });
   const percent = totals.length === 0 ? null : lessAbsences(Math.max(...totals), term, student);
@@ -76,33 +77,43 @@ function categoryOf({ scheme }: Term, work: Work): Category | null {
   return scheme.categories.find((category) => category.name === name) ?? null;
 }
 
-const isInTotal = (term: Term, work: Work) =>
-  work.isCounted && (!term.scheme.isWeighted || (categoryOf(term, work)?.weight ?? 0) > 0);
+const hasWeight = (term: Term, work: Work) =>
+  !term.scheme.isWeighted || (categoryOf(term, work)?.weight ?? 0) > 0;
 
 const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
 /**
- * "Submissions stay with the people who were in the group at the latest attempt." Of several, the later counts, unless the
- * student had the other's grade by then.
+ * "Submissions stay with the people who were in the group at the latest attempt", and with those who had a grade by then. A new
+ * group's work counts instead, unless they had a released grade.
  */
 export function submissionOf(work: Work, student: Student): Submission | null {
-  const own = work.submissions.flatMap((submission) => {
-    const latest = submission.attempts.at(-1);
-    return latest?.students.includes(student) ? [{ submission, latest }] : [];
-  });
-  own.sort((a, b) => a.latest.number - b.latest.number);
-  const stays = own.find(
-    ({ submission: { releasedAt } }, at) =>
-      releasedAt !== null && releasedAt < (own[at + 1]?.latest.arrivedAt ?? 0),
+  const all = work.submissions.flatMap((submission) =>
+    submission.attempts.map((attempt) => ({ submission, attempt })),
   );
-  return (stays ?? own.at(-1))?.submission ?? null;
+  let counting: Submission | null = null;
+  for (const { submission, attempt } of all.sort((a, b) => a.attempt.number - b.attempt.number)) {
+    const grade = attempt.gradesBefore.get(student);
+    if (attempt.students.includes(student) && grade !== "released") counting = submission;
+    else if (counting === submission && !grade) counting = null;
+  }
+  const isInLatest = ({ attempts }: Submission) => attempts.at(-1)?.students.includes(student);
+  return counting ?? work.submissions.find(isInLatest) ?? null;
 }
+
+/** Whether a student has a grade for the work now. */
+export function gradeStateOf(work: Work, student: Student): GradeState | null {
+  const submission = submissionOf(work, student);
+  if (!submission || !hasPoints(work, submission, student)) return null;
+  return submission.releasedTo.has(student) ? "released" : "unreleased";
+}
+
+const hasPoints = (work: Work, submission: Submission, student: Student) =>
+  attemptsOf(submission, student).some((attempt) => pointsOf(work, submission, attempt, student) !== null);
 
 /** "After withdrawing, nothing is submitted until the student submits again, although a grade for an earlier attempt stays." */
 const isSubmitted = (work: Work, submission: Submission, student: Student) =>
-  !submission.attempts.at(-1)?.isWithdrawn ||
-  attemptsOf(submission, student).some((attempt) => pointsOf(work, submission, attempt, student) !== null);
+  !submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student);
 
 function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
   const { student, now } = view;
@@ -128,21 +139,24 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
     curvedPoints: points === null ? null : curved(work, points),
     isExcused,
     isMissing,
-    isSubmitted: submission !== null,
+    isSubmitted: submission?.attempts.at(-1)?.isWithdrawn === false,
   };
 }
 
-function isReleased(work: Work, submission: Submission, now: number): boolean {
+function isReleased({ student, now }: View, work: Work, submission: Submission): boolean {
   if (work.showsGrades !== "after_close")
-    return work.showsGrades === "at_once" || submission.releasedAt !== null;
+    return work.showsGrades === "at_once" || submission.releasedTo.has(student);
   return work.dueAt !== null && now > Math.max(work.dueAt, ...work.extensions.values());
 }
 
 function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvailable: number): OwnGrade {
-  const { term, student, reader, now } = view;
-  const isSeen = reader === "staff" || isReleased(work, submission, now);
+  const { term, student, reader } = view;
+  const isSeen = reader === "staff" || isReleased(view, work, submission);
   const attempts = attemptsOf(submission, student);
-  const chosen = attempts.find((attempt) => isSeen && attempt === submission.chosen);
+  const chosen = attempts.find(
+    (attempt) =>
+      isSeen && attempt === submission.chosen && pointsOf(work, submission, attempt, student) !== null,
+  );
   const dueAt = dueDateOf(work, submission.owner);
   const daysOf = (attempt: Attempt) =>
     isSeen && attempt.isWaived ? 0 : daysLate(attempt.arrivedAt, dueAt, term.timeZone);
@@ -152,7 +166,15 @@ function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvai
     ...couldCount.map((attempt) => lateDaysTaken(work, daysOf(attempt), lateDaysAvailable)),
   );
 
-  const results = (chosen ? [chosen] : attempts).flatMap((attempt) => {
+  // "If the first or the latest attempt counts, the student has no grade until that one has."
+  const quizAttempts = {
+    first: attempts.slice(0, 1),
+    latest: attempts.slice(-1),
+    best: attempts,
+    mean: attempts,
+  };
+  const compared = work.questions.length > 0 ? quizAttempts[work.countedAttempt] : attempts;
+  const results = (chosen ? [chosen] : compared).flatMap((attempt) => {
     const points = pointsOf(work, submission, attempt, student);
     return points === null ? [] : [afterDeduction(work, daysOf(attempt) - lateDays, points)];
   });
@@ -164,5 +186,5 @@ function countedResult(work: Work, results: readonly number[]): number | null {
   if (results.length === 0) return null;
   if (work.countedAttempt === "best") return Math.max(...results);
   if (work.countedAttempt === "mean") return rounded(sum(results) / results.length);
-  return results.at(work.countedAttempt === "first" ? 0 : -1) ?? null;
+  return results.at(-1) ?? null;
 }

@@ -19,7 +19,9 @@ export function pointsOf(
 ): number | null {
   if (work.questions.length > 0) return pointsOfAnswers(work, attempt);
   const { score } = attempt;
-  const graded = submission.attempts.findLast(({ byHand, isWithdrawn }) => byHand && !isWithdrawn);
+  const graded = submission.attempts.findLast(
+    ({ byHand, isWithdrawn, students }) => byHand && !isWithdrawn && students.includes(student),
+  );
   if (!graded?.byHand) return score === null ? null : Math.min(score, work.maximum);
   // "Your points stay on top of later attempts too. Earlier attempts then only count if someone has graded them by hand."
   const isCarriedOver = attempt.number > graded.number && score !== null && !replacesScore(graded.byHand);
@@ -72,5 +74,5 @@ export function attendancePointsOf({ attendance, maximum }: Work, student: Stude
 export function curved({ curve, maximum }: Work, points: number): number {
   if (!curve) return points;
   const result = Math.max(0, rounded(curve.method === "add" ? points + curve.amount : points * curve.amount));
-  return curve.isCapped ? Math.min(result, Math.max(points, maximum)) : result;
+  return curve.isCapped && maximum > 0 ? Math.min(result, Math.max(points, maximum)) : result;
 }

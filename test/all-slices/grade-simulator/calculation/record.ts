@@ -128,14 +128,19 @@ export interface Submission {
   readonly owner: Owner;
   readonly attempts: Attempt[];
   chosen: Attempt | null;
-  releasedAt: number | null;
+  /** Someone who joins the team afterward needs a release of their own. */
+  readonly releasedTo: Set<Student>;
 }
+
+export type GradeState = "unreleased" | "released";
 
 export interface Attempt {
   /** Its place among all attempts at the work, because several can arrive at the same moment. */
   readonly number: number;
   readonly arrivedAt: number;
   readonly students: readonly Student[];
+  /** For team work: who had a grade for it, in any team, when this arrived. */
+  readonly gradesBefore: ReadonlyMap<Student, GradeState | null>;
   /** One for each of the work's questions. */
   readonly answers: readonly Answer[];
   /** The score that was applied, from tests or from whatever else scores the work by itself. */

@@ -1,6 +1,6 @@
 /** Assignments: alone or in teams, and graded with points, a rubric or tests. */
 import { present } from "#base/assert.ts";
-import { submissionOf } from "../calculation/grades.ts";
+import { gradeStateOf, submissionOf } from "../calculation/grades.ts";
 import { pointsOf, sum } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import { checkWhatWasTold } from "../checks.ts";
@@ -27,6 +27,10 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     play.read("grace", "assignments.getSubmission", { submissionId: idOf(submission) });
   const mine = (student: Player) => play.read(student.name, "assignments.getMySubmission", { assignmentId });
   const standing = (submission: Submission) => submission.attempts.filter(({ isWithdrawn }) => !isWithdrawn);
+  const gradable = (submission: Submission) =>
+    standing(submission).filter(({ students }) =>
+      students.some((student) => submissionOf(work, student) === submission),
+    );
   const hasPoints = (submission: Submission, attempt: Attempt) =>
     attempt.students.some((student) => pointsOf(work, submission, attempt, student) !== null);
   const isGraded = (submission: Submission) =>
@@ -45,6 +49,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
   async function submit(student: Player) {
     const { terms } = await mine(student);
     const before = play.standing(student, "student");
+    const earlier = submissionOf(work, student);
     const prints = tests?.someProgram();
     play.tell(`${title}: ${student.name} submits${prints ? ` a program that prints ${prints}` : ""}`);
     const submissionId = await (prints
@@ -53,8 +58,14 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     const attempt = recordAttempt(play, work, student);
     ids.set((work.isForTeams && student.team) || student, submissionId);
     if (prints) tests?.note(attempt, prints);
-    if (submissionOf(work, student)?.attempts.includes(attempt))
-      checkWhatWasTold(play, work, student, terms, before);
+    const submission = submissionOf(work, student);
+    // Lyceum doesn't foresee that an earlier team's work or a make-up's original gives its late days back, or that attempts
+    // from before a withdrawal take some again.
+    const mayCostLess =
+      (earlier !== null && (earlier !== submission || earlier.attempts.at(-2)?.isWithdrawn === true)) ||
+      work.replaces?.isMakeUp === true;
+    if (submission?.attempts.includes(attempt))
+      checkWhatWasTold(play, work, student, terms, { before, mayCostLess });
     if (chance.oneIn(8)) await withdraw(student, attempt);
   }
 
@@ -136,7 +147,9 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       ? play.teach("assignments.releaseGrades", input)
       : play.teach("assignments.hideGrades", { ...input, reason: "Too early" }));
     for (const submission of submissions)
-      submission.releasedAt = isReleased ? (submission.releasedAt ?? play.now()) : null;
+      for (const student of play.players.filter((each) => submissionOf(work, each) === submission))
+        if (isReleased && gradeStateOf(work, student)) submission.releasedTo.add(student);
+        else submission.releasedTo.delete(student);
   }
 
   async function pagesOf(student: Player): Promise<Shown[]> {
@@ -164,8 +177,8 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
   }
 
   const gradeOne = onSome(
-    (submission) => standing(submission).length > 0,
-    (submission) => grade(submission, chance.pick(standing(submission).slice(chance.oneIn(2) ? -1 : 0))),
+    (submission) => gradable(submission).length > 0,
+    (submission) => grade(submission, chance.pick(gradable(submission).slice(chance.oneIn(2) ? -1 : 0))),
   );
   const releaseAll = () => release(work.submissions.filter(isGraded), true);
   return {
@@ -177,7 +190,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
           isGraded(submission) && play.players.some((student) => submissionOf(work, student) === submission),
         choose,
       ),
-      onSome(isGraded, (submission) => release([submission], submission.releasedAt === null)),
+      onSome(isGraded, (submission) => release([submission], submission.releasedTo.size === 0)),
       () => changeCountedAttempt(play, work),
       ...dateActions(play, work, "dueAt"),
       ...(tests?.actions ?? []),
@@ -187,7 +200,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       ...(tests
         ? [tests.apply]
         : work.submissions.flatMap((submission) =>
-            standing(submission)
+            gradable(submission)
               .slice(-1)
               .filter(({ byHand }) => !byHand)
               .map((attempt) => () => grade(submission, attempt)),

@@ -80,8 +80,9 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     play.tell(`${title}: staff return the papers`);
     await play.teach("paper-exams.returnPapers", { examId });
     for (const submission of work.submissions)
-      if (submission.releasedAt === null && answersOf(submission).every(({ byHand }) => byHand)) {
-        submission.releasedAt = play.now();
+      if (submission.releasedTo.size === 0 && answersOf(submission).every(({ byHand }) => byHand)) {
+        for (const student of submission.attempts.flatMap(({ students }) => students))
+          submission.releasedTo.add(student);
         work.isHidden = false;
       }
   }
