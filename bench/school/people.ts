@@ -132,11 +132,13 @@ function nameOf({ nth }: Pick<PersonFacts, "nth">): string {
 export function changesOf(table: string, row: Row): ((facts: PersonFacts) => Changes) | null {
   if (table === "people") return personChanges;
   if (table === "courses") return courseChanges;
+  // The score of a question stays, because its answer has a copy of the points.
+  if (row.part_id !== "" && row.source !== "tests") return null;
   if (table === "scores") return (facts) => pointsOf(row, "hundredths", facts);
-  if (table === "grade_changes")
+  if (table === "score_changes")
     return (facts) => ({
-      ...pointsOf(row, "to_hundredths", facts),
-      ...pointsOf(row, "raw_hundredths", facts),
+      ...pointsOf(row, "after_late_hundredths", facts),
+      ...pointsOf(row, "hundredths", facts),
       ...pointsOf(row, "from_hundredths", facts),
     });
   return null;
