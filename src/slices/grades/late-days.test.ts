@@ -162,9 +162,21 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
     await grade(works[1], 10);
     const desk = deskOf(built(), works[0]);
     const otherWork = [
-      { activityId: works[1].assignmentId, title: "Second", latePercentBefore: 0, latePercent: 20, latePointsBefore: null, latePoints: null },
+      {
+        activityId: works[1].assignmentId,
+        title: "Second",
+        latePercentBefore: 0,
+        latePercent: 20,
+        latePointsBefore: null,
+        latePoints: null,
+      },
     ];
-    assert.deepEqual((await desk.mine()).terms.lateCost, { latePercent: 0, latePoints: null, lateDays: 2, otherWork });
+    assert.deepEqual((await desk.mine()).terms.lateCost, {
+      latePercent: 0,
+      latePoints: null,
+      lateDays: 2,
+      otherWork,
+    });
     const { version } = await desk.write("Peat is wet.", 0);
     assert.match(
       await desk.code("submitDraft", { version, seenLatePercent: 0, seenLateDays: 1 }),
@@ -172,5 +184,23 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
     );
     assert.equal(await desk.code("submitDraft", { version, seenLatePercent: 0, seenLateDays: 2 }), "done");
     assert.equal(await pointsIn(works[1]), 8);
+  });
+
+  test("they're also told if only an earlier attempt at their other work loses points", async () => {
+    const { works, pass } = await overdue();
+    const other = await dueIn(2 * hourMs, { latePolicy: "fixed", resubmission: "after_release" });
+    pass();
+    await grade(other, 10);
+    pass();
+    await buildSubmission(built(), other);
+    await buildExtension(built(), works[0], { dueAt: built().test.clock.now() + hourMs });
+    built().test.clock.advance(2 * hourMs);
+    const { lateCost } = (await deskOf(built(), works[0]).mine()).terms;
+    assert.deepEqual(
+      lateCost?.otherWork.map((each) => [each.latePercentBefore, each.latePercent]),
+      [[0, 10]],
+    );
+    await buildSubmission(built(), works[0]);
+    assert.equal(await pointsIn(other), 9);
   });
 });

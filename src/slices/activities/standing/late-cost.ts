@@ -51,11 +51,15 @@ export const seenCostFields = {
   }),
 };
 
-/** The largest deduction of any attempt. */
-const deductionOf = ({ attempts, latePolicy }: Work, lateDays: number) =>
-  shownDeduction(
-    deductionForDays(latePolicy, Math.max(0, ...attempts.map(({ daysLate }) => daysLate)) - lateDays),
-  );
+/** The deductions of the last attempt that loses points with fewer late days. A later one may have lost as much already. */
+function lossOf({ attempts, latePolicy }: Work, daysBefore: number, daysAfter: number) {
+  return attempts
+    .map(({ daysLate }) => ({
+      old: shownDeduction(deductionForDays(latePolicy, daysLate - daysBefore)),
+      next: shownDeduction(deductionForDays(latePolicy, daysLate - daysAfter)),
+    }))
+    .findLast(({ old, next }) => (next.latePoints ?? next.latePercent) > (old.latePoints ?? old.latePercent));
+}
 
 /** What one more attempt of the actor would cost, or null if it would be on time. `dueAt` is their own due date. */
 export async function lateCostOf(
@@ -88,11 +92,10 @@ export async function lateCostOf(
     works.map((each) => (each.id === activity.id ? { ...each, work: withAttempt(each.work) } : each)),
   );
   const otherWork = works.flatMap(({ id: activityId, work }) => {
-    const old = deductionOf(work, before.get(activityId)?.spent ?? 0);
-    const next = deductionOf(work, after.get(activityId)?.spent ?? 0);
+    const loss = lossOf(work, before.get(activityId)?.spent ?? 0, after.get(activityId)?.spent ?? 0);
+    if (activityId === activity.id || loss === undefined) return [];
+    const { old, next } = loss;
     const title = course.activities.find(({ id }) => id === activityId)?.title ?? "";
-    const isLoss = (next.latePoints ?? next.latePercent) > (old.latePoints ?? old.latePercent);
-    if (activityId === activity.id || !isLoss) return [];
     return {
       activityId,
       title,
