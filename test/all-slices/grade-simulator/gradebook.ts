@@ -39,7 +39,7 @@ export async function changeScheme(play: Play): Promise<void> {
       title: name,
       weight,
       dropLowest: drops,
-      rankWeights,
+      rankWeights: [...rankWeights],
     })),
     ...(scheme.isWeighted && { defaultCategoryIndex }),
     lateDays: scheme.lateDays,
