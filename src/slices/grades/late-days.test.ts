@@ -185,4 +185,22 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
     assert.equal(await desk.code("submitDraft", { version, seenLatePercent: 0, seenLateDays: 2 }), "done");
     assert.equal(await pointsIn(works[1]), 8);
   });
+
+  test("they're also told if only an earlier attempt at their other work loses points", async () => {
+    const { works, pass } = await overdue();
+    const other = await dueIn(2 * hourMs, { latePolicy: "fixed", resubmission: "after_release" });
+    pass();
+    await grade(other, 10);
+    pass();
+    await buildSubmission(built(), other);
+    await buildExtension(built(), works[0], { dueAt: built().test.clock.now() + hourMs });
+    built().test.clock.advance(2 * hourMs);
+    const { lateCost } = (await deskOf(built(), works[0]).mine()).terms;
+    assert.deepEqual(
+      lateCost?.otherWork.map((each) => [each.latePercentBefore, each.latePercent]),
+      [[0, 10]],
+    );
+    await buildSubmission(built(), works[0]);
+    assert.equal(await pointsIn(other), 9);
+  });
 });

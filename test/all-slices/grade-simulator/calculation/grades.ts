@@ -1,7 +1,8 @@
-import { daysLate, dueDateOf, lateDaysTaken, percentOff } from "./lateness.ts";
+import { afterDeduction, amountOff, daysLate, dueDateOf, lateDaysTaken } from "./lateness.ts";
 import { attendancePointsOf, curved, pointsOf, rounded, sum } from "./points.ts";
-import type { Attempt, Category, Reader, Student, Submission, Term, Work } from "./record.ts";
-import { totalOf } from "./total.ts";
+import type { Attempt, Category, GradeState, Reader, Student, Submission, Term, Work } from "./record.ts";
+import { choicesOfBetterGrades, inPlaceOf, originalOf, placesOf } from "./replacing.ts";
+import { lessAbsences, totalOf } from "./total.ts";
 
 /** Whose grades, who reads them, and when. */
 export interface View {
@@ -16,8 +17,8 @@ interface OwnGrade {
   /** After the late deduction. */
   readonly ownPoints: number | null;
   readonly lateDays: number;
-  /** The late deduction of the latest attempt. */
-  readonly latestPercentOff: number;
+  /** The late deduction of the latest attempt, in the policy's unit. */
+  readonly latestAmountOff: number;
 }
 
 export interface Grade extends OwnGrade {
@@ -27,6 +28,7 @@ export interface Grade extends OwnGrade {
   readonly curvedPoints: number | null;
   readonly isExcused: boolean;
   readonly isMissing: boolean;
+  readonly isSubmitted: boolean;
 }
 
 export interface Standing {
@@ -40,21 +42,34 @@ export function standingOf(view: View): Standing {
   const { term, student, reader } = view;
   const dueAt = (work: Work) => work.dueAt ?? Number.MAX_SAFE_INTEGER;
   const byDueDate = term.works.filter((work) => !work.isDeleted).sort((a, b) => dueAt(a) - dueAt(b));
+  const isVisible = (work: Work) => reader === "staff" || !work.isHidden;
+  const places = placesOf(term.works, (makeUp) => {
+    const { isSubmitted, isExcused, points } = gradeOf(view, makeUp, 0);
+    return !isExcused && (isSubmitted || (points !== null && isVisible(makeUp)));
+  });
   const grades: Grade[] = [];
-  let lateDaysLeft = term.scheme.lateDays;
+  let lateDaysLeft = term.scheme.lateDays > 0 ? term.scheme.lateDays + student.extraLateDays : 0;
   for (const work of byDueDate) {
-    const canMatter = isInTotal(term, work) && work.maximum > 0 && !work.entered.has(student);
+    const place = places.get(work);
+    const canMatter =
+      place && work.isCounted && hasWeight(term, place) && work.maximum > 0 && !work.entered.has(student);
     const available = Math.min(lateDaysLeft, term.scheme.lateDaysPerWork ?? lateDaysLeft);
     const grade = gradeOf(view, work, canMatter ? available : 0);
     lateDaysLeft -= grade.lateDays;
-    grades.push(grade);
+    grades.push({ ...grade, isMissing: grade.isMissing && place !== undefined && !originalOf(work) });
   }
-  const counted = grades.flatMap(({ work, curvedPoints, isMissing }) => {
-    if (!isInTotal(term, work) || (reader === "student" && work.isHidden)) return [];
+  const placed = grades.flatMap(({ work, curvedPoints, isMissing }) => {
+    const place = places.get(work);
     const earned = curvedPoints ?? (isMissing && term.scheme.countsMissingAsZero ? 0 : null);
-    return earned === null ? [] : [{ earned, possible: work.maximum, category: categoryOf(term, work) }];
+    if (!place || !isVisible(work) || earned === null) return [];
+    return [{ ...inPlaceOf(place, work, earned), category: categoryOf(term, place), place, isMissing }];
   });
-  return { grades, lateDaysLeft, percent: totalOf(counted, term.scheme.isWeighted) };
+  const totals = choicesOfBetterGrades(placed).flatMap((choice) => {
+    const counted = choice.filter(({ place }) => place.isCounted && hasWeight(term, place));
+    return totalOf(counted, term.scheme.isWeighted) ?? [];
+  });
+  const percent = totals.length === 0 ? null : lessAbsences(Math.max(...totals), term, student);
+  return { grades, lateDaysLeft, percent };
 }
 
 function categoryOf({ scheme }: Term, work: Work): Category | null {
@@ -62,33 +77,43 @@ function categoryOf({ scheme }: Term, work: Work): Category | null {
   return scheme.categories.find((category) => category.name === name) ?? null;
 }
 
-const isInTotal = (term: Term, work: Work) =>
-  work.isCounted && (!term.scheme.isWeighted || (categoryOf(term, work)?.weight ?? 0) > 0);
+const hasWeight = (term: Term, work: Work) =>
+  !term.scheme.isWeighted || (categoryOf(term, work)?.weight ?? 0) > 0;
 
 const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
 /**
- * "Submissions stay with the people who were in the group at the latest attempt." Of several, the later counts, unless the
- * student had the other's grade by then.
+ * "Submissions stay with the people who were in the group at the latest attempt", and with those who had a grade by then. A new
+ * group's work counts instead, unless they had a released grade.
  */
 export function submissionOf(work: Work, student: Student): Submission | null {
-  const own = work.submissions.flatMap((submission) => {
-    const latest = submission.attempts.at(-1);
-    return latest?.students.includes(student) ? [{ submission, latest }] : [];
-  });
-  own.sort((a, b) => a.latest.number - b.latest.number);
-  const stays = own.find(
-    ({ submission: { releasedAt } }, at) =>
-      releasedAt !== null && releasedAt < (own[at + 1]?.latest.arrivedAt ?? 0),
+  const all = work.submissions.flatMap((submission) =>
+    submission.attempts.map((attempt) => ({ submission, attempt })),
   );
-  return (stays ?? own.at(-1))?.submission ?? null;
+  let counting: Submission | null = null;
+  for (const { submission, attempt } of all.sort((a, b) => a.attempt.number - b.attempt.number)) {
+    const grade = attempt.gradesBefore.get(student);
+    if (attempt.students.includes(student) && grade !== "released") counting = submission;
+    else if (counting === submission && !grade) counting = null;
+  }
+  const isInLatest = ({ attempts }: Submission) => attempts.at(-1)?.students.includes(student);
+  return counting ?? work.submissions.find(isInLatest) ?? null;
 }
+
+/** Whether a student has a grade for the work now. */
+export function gradeStateOf(work: Work, student: Student): GradeState | null {
+  const submission = submissionOf(work, student);
+  if (!submission || !hasPoints(work, submission, student)) return null;
+  return submission.releasedTo.has(student) ? "released" : "unreleased";
+}
+
+const hasPoints = (work: Work, submission: Submission, student: Student) =>
+  attemptsOf(submission, student).some((attempt) => pointsOf(work, submission, attempt, student) !== null);
 
 /** "After withdrawing, nothing is submitted until the student submits again, although a grade for an earlier attempt stays." */
 const isSubmitted = (work: Work, submission: Submission, student: Student) =>
-  !submission.attempts.at(-1)?.isWithdrawn ||
-  attemptsOf(submission, student).some((attempt) => pointsOf(work, submission, attempt, student) !== null);
+  !submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student);
 
 function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
   const { student, now } = view;
@@ -102,7 +127,7 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
 
   const own = submission
     ? ownGradeOf(view, work, submission, lateDaysAvailable)
-    : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestPercentOff: 0 };
+    : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestAmountOff: 0 };
   const entered = work.entered.get(student);
   const isExcused = entered === "excused";
   const points = isExcused ? null : (entered ?? own.ownPoints);
@@ -114,41 +139,52 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
     curvedPoints: points === null ? null : curved(work, points),
     isExcused,
     isMissing,
+    isSubmitted: submission?.attempts.at(-1)?.isWithdrawn === false,
   };
 }
 
-function isReleased(work: Work, submission: Submission, now: number): boolean {
+function isReleased({ student, now }: View, work: Work, submission: Submission): boolean {
   if (work.showsGrades !== "after_close")
-    return work.showsGrades === "at_once" || submission.releasedAt !== null;
+    return work.showsGrades === "at_once" || submission.releasedTo.has(student);
   return work.dueAt !== null && now > Math.max(work.dueAt, ...work.extensions.values());
 }
 
 function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvailable: number): OwnGrade {
-  const { term, student, reader, now } = view;
-  const isSeen = reader === "staff" || isReleased(work, submission, now);
+  const { term, student, reader } = view;
+  const isSeen = reader === "staff" || isReleased(view, work, submission);
   const attempts = attemptsOf(submission, student);
-  const chosen = attempts.find((attempt) => isSeen && attempt === submission.chosen);
+  const chosen = attempts.find(
+    (attempt) =>
+      isSeen && attempt === submission.chosen && pointsOf(work, submission, attempt, student) !== null,
+  );
   const dueAt = dueDateOf(work, submission.owner);
   const daysOf = (attempt: Attempt) =>
     isSeen && attempt.isWaived ? 0 : daysLate(attempt.arrivedAt, dueAt, term.timeZone);
 
   const couldCount = chosen ? [chosen] : work.countedAttempt === "latest" ? attempts.slice(-1) : attempts;
   const lateDays = Math.max(
-    ...couldCount.map((attempt) => lateDaysTaken(work.latePolicy, daysOf(attempt), lateDaysAvailable)),
+    ...couldCount.map((attempt) => lateDaysTaken(work, daysOf(attempt), lateDaysAvailable)),
   );
-  const percentOf = (attempt: Attempt) => percentOff(work.latePolicy, daysOf(attempt) - lateDays);
 
-  const results = (chosen ? [chosen] : attempts).flatMap((attempt) => {
+  // "If the first or the latest attempt counts, the student has no grade until that one has."
+  const quizAttempts = {
+    first: attempts.slice(0, 1),
+    latest: attempts.slice(-1),
+    best: attempts,
+    mean: attempts,
+  };
+  const compared = work.questions.length > 0 ? quizAttempts[work.countedAttempt] : attempts;
+  const results = (chosen ? [chosen] : compared).flatMap((attempt) => {
     const points = pointsOf(work, submission, attempt, student);
-    return points === null ? [] : [rounded(points * (1 - percentOf(attempt) / 100))];
+    return points === null ? [] : [afterDeduction(work, daysOf(attempt) - lateDays, points)];
   });
-  const latestPercentOff = attempts.map(percentOf).at(-1) ?? 0;
-  return { ownPoints: isSeen ? countedResult(work, results) : null, lateDays, latestPercentOff };
+  const latestAmountOff = attempts.map((attempt) => amountOff(work, daysOf(attempt) - lateDays)).at(-1) ?? 0;
+  return { ownPoints: isSeen ? countedResult(work, results) : null, lateDays, latestAmountOff };
 }
 
 function countedResult(work: Work, results: readonly number[]): number | null {
   if (results.length === 0) return null;
   if (work.countedAttempt === "best") return Math.max(...results);
   if (work.countedAttempt === "mean") return rounded(sum(results) / results.length);
-  return results.at(work.countedAttempt === "first" ? 0 : -1) ?? null;
+  return results.at(-1) ?? null;
 }
