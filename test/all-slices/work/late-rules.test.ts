@@ -7,6 +7,7 @@ import { adding } from "#app/releases/term/add-work.ts";
 import { addCourse } from "#app/releases/term/course.ts";
 import { doing } from "#app/releases/term/do-work.ts";
 import { day } from "#app/releases/term/term.ts";
+import type { JsonObject } from "#base/json.ts";
 import { ask, termFor } from "./pages.ts";
 
 /** Work in these tests is due at this time, and submitted a day and a half later. */
@@ -90,4 +91,22 @@ test("one student can have more late days, also for handwritten homework", async
     examId,
   });
   assert.partialDeepStrictEqual(paper, { points: 7.2, lateDeduction: { rawPoints: 8, latePercent: 10 } });
+});
+
+test("work that replaces other work takes late days if that work counts", async (t) => {
+  const { term, course, wait, add, work } = await courseFor(t);
+  await course.setScheme({ lateDays: 3 });
+  await add.assignment("Test", {});
+  await add.assignment("Retake", { dueAt, latePolicy: "per_day", latePercent: 10 });
+  await wait();
+  await work.submit("ada", "Retake");
+  async function daysLeftWith(title: string, changes: JsonObject) {
+    await term.teach("activities.updateActivity", { activityId: course.idOf(title), ...changes });
+    return (await ask(course, "ada", "grades.getStudentGrades")).lateDaysLeft;
+  }
+  const replacing = (rule: string) => ({ replaces: { rule, activityIds: [course.idOf("Test")] } });
+  assert.equal(await daysLeftWith("Retake", { countsInTotal: false }), 3);
+  assert.equal(await daysLeftWith("Retake", replacing("if_better")), 1);
+  assert.equal(await daysLeftWith("Retake", { countsInTotal: true, ...replacing("make_up") }), 1);
+  assert.equal(await daysLeftWith("Test", { countsInTotal: false }), 3);
 });

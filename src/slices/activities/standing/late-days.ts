@@ -8,6 +8,7 @@ import type { School } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { LateDayRule, LateWork } from "#shared/grade-totals/late-days.ts";
 import { spendLateDays } from "#shared/grade-totals/late-days.ts";
+import { replacementsIn } from "../activity/replacements.ts";
 import { activitiesIn } from "../activity/rows.ts";
 import { extraLateDaysIn } from "../extensions/extensions.ts";
 import type { ActivityRow } from "../tables.ts";
@@ -23,7 +24,17 @@ interface CourseLateDays {
 }
 
 const canLosePoints = (row: ActivityRow) =>
-  row.late_policy !== "none" && row.graded && row.in_total && row.points_max_hundredths > 0;
+  row.late_policy !== "none" && row.graded && row.points_max_hundredths > 0;
+
+/** Whether a grade can change a total: because it `counts` itself, or through the work that it replaces. */
+function reachesTotalAmong(all: readonly ActivityRow[], counts: (row: ActivityRow) => boolean) {
+  const replacements = replacementsIn(all);
+  return function reachesTotal(row: ActivityRow): boolean {
+    const { rule, activityIds = [] } = replacements.get(row.id) ?? {};
+    const replaced = all.filter(({ id }) => activityIds.includes(id));
+    return rule === "make_up" ? row.in_total && replaced.some(reachesTotal) : [row, ...replaced].some(counts);
+  };
+}
 
 /** The courses of these activities in which late days can matter for them, by id. */
 export async function coursesWithLateDays(
@@ -35,7 +46,8 @@ export async function coursesWithLateDays(
     gather([...(await gradebook.lateDayRules(database, courseIds))], async ([courseId, rule]) => {
       const categoryOf = await gradebook.loadCategoryOf(database, courseId);
       const all = await activitiesIn(database, [courseId]);
-      const sharing = all.filter((row) => canLosePoints(row) && !categoryOf(row).isWeightless);
+      const reachesTotal = reachesTotalAmong(all, (row) => row.in_total && !categoryOf(row).isWeightless);
+      const sharing = all.filter((row) => canLosePoints(row) && reachesTotal(row));
       const extra = await extraLateDaysIn(database, courseId);
       const ruleFor = (studentId: string) => ({ ...rule, days: rule.days + (extra.get(studentId) ?? 0) });
       return [[courseId, { ruleFor, activities: sharing }] as const];

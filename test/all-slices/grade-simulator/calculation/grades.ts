@@ -51,8 +51,10 @@ export function standingOf(view: View): Standing {
   let lateDaysLeft = term.scheme.lateDays > 0 ? term.scheme.lateDays + student.extraLateDays : 0;
   for (const work of byDueDate) {
     const place = places.get(work);
-    const canMatter =
-      place && work.isCounted && hasWeight(term, place) && work.maximum > 0 && !work.entered.has(student);
+    const improved = place?.replaces?.isMakeUp === false ? place.replaces.works : [];
+    const isInTotal = (each: Work) => !each.isDeleted && each.isCounted && hasWeight(term, each);
+    const reachesTotal = place && (place === work || work.isCounted) && [place, ...improved].some(isInTotal);
+    const canMatter = reachesTotal && work.maximum > 0 && !work.entered.has(student);
     const available = Math.min(lateDaysLeft, term.scheme.lateDaysPerWork ?? lateDaysLeft);
     const grade = gradeOf(view, work, canMatter ? available : 0);
     lateDaysLeft -= grade.lateDays;
