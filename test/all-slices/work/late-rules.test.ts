@@ -17,7 +17,7 @@ const because = (reason: RegExp) => (error: Error) => reason.test(String(error.c
 
 async function courseFor(t: TestContext) {
   const term = await termFor(t);
-  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada"]] });
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });
   async function pointsOf(who: "ada" | "ben", title: string) {
     const { cells } = await ask(course, who, "grades.getStudentGrades");
     return cells.find(({ columnId }) => columnId === course.idOf(title))?.points;
