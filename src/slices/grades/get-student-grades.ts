@@ -36,7 +36,7 @@ export const getStudentGrades = operation({
     cells: z.array(GradeCell),
     total: GradeTotal.nullable().meta({ description: "Null if the course doesn't show totals." }),
     lateDaysLeft: lateDaysLeftField,
-    lateDays: z.int().nullable().meta({ description: "Their late days for the term, with any extra ones." }),
+    lateDaysInAll: z.int().nullable().meta({ description: "Their late days for the term, with any extra ones." }),
   }),
   policy: seesGrades,
   async handle({ input, actor, db, now, slices }) {
@@ -88,7 +88,7 @@ export async function gradesOfStudent(
         };
       }),
     cells: [...(line?.cells ?? [])],
-    lateDays: line?.lateDays ?? null,
+    lateDaysInAll: line?.lateDaysInAll ?? null,
     lateDaysLeft: line?.lateDaysLeft ?? null,
     total: book.scheme.showsTotal ? (line?.total ?? null) : null,
   };

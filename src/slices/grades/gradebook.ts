@@ -85,7 +85,7 @@ export interface Line {
   readonly total: GradeTotal;
   readonly lateDaysLeft: number | null;
   /** How many they have for the term, with any extra ones. */
-  readonly lateDays: number | null;
+  readonly lateDaysInAll: number | null;
   /** The student's standing in a column. */
   standingIn(columnId: string): Standing;
 }
@@ -113,8 +113,8 @@ export async function loadLines(
   return new Map(
     question.studentIds.map((studentId) => {
       const standingIn = (id: string) => standings({ id }, studentId);
-      const lateDays = extraLateDays && book.scheme.lateDays + (extraLateDays.get(studentId) ?? 0);
-      let lateDaysLeft = lateDays;
+      const lateDaysInAll = extraLateDays && book.scheme.lateDays + (extraLateDays.get(studentId) ?? 0);
+      let lateDaysLeft = lateDaysInAll;
       const cells = columns.flatMap((column): BareCell | [] => {
         const own = standingIn(column.columnId);
         lateDaysLeft = own.lateDays?.left ?? lateDaysLeft;
@@ -126,7 +126,7 @@ export async function loadLines(
         studentId,
         {
           ...calculate(cells, override ? gradeIn(override) : null, absences.get(studentId)?.length),
-          lateDays,
+          lateDaysInAll,
           lateDaysLeft,
           standingIn,
         },

@@ -68,7 +68,7 @@ test("one student can have more late days, also for handwritten homework", async
   await giveOneMore();
   await term.teach("quizzes.setAccommodation", { courseId, studentId, timeFactor: 2 });
   assert.partialDeepStrictEqual(await ask(course, "ada", "grades.getStudentGrades"), {
-    lateDays: 2,
+    lateDaysInAll: 2,
     lateDaysLeft: 2,
   });
 

@@ -13,7 +13,7 @@ export interface Grades extends Pick<Book, "scheme" | "columns"> {
   readonly cells: readonly Cell[];
   /** Null if the course doesn't show totals. */
   readonly total: Row["total"] | null;
-  readonly lateDays?: number | null;
+  readonly lateDaysInAll?: number | null;
   readonly lateDaysLeft?: number | null;
 }
 
@@ -50,7 +50,7 @@ function TotalCard({ grades }: { readonly grades: Grades }) {
   const { total, scheme, lateDaysLeft = null } = grades;
   const lateDays = lateDaysLeft !== null && (
     <p className="soft">
-      {text("myGrades.lateDays", { left: lateDaysLeft, count: grades.lateDays ?? scheme.lateDays })}{" "}
+      {text("myGrades.lateDays", { left: lateDaysLeft, count: grades.lateDaysInAll ?? scheme.lateDays })}{" "}
       {scheme.lateDaysEach !== null && text("myGrades.lateDaysEach", { count: scheme.lateDaysEach })}
     </p>
   );
