@@ -36,7 +36,10 @@ export const getStudentGrades = operation({
     cells: z.array(GradeCell),
     total: GradeTotal.nullable().meta({ description: "Null if the course doesn't show totals." }),
     lateDaysLeft: lateDaysLeftField,
-    lateDaysInAll: z.int().nullable().meta({ description: "Their late days for the term, with any extra ones." }),
+    lateDaysInAll: z
+      .int()
+      .nullable()
+      .meta({ description: "Their late days for the term, with any extra ones." }),
   }),
   policy: seesGrades,
   async handle({ input, actor, db, now, slices }) {
