@@ -64,7 +64,7 @@ export {
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
 export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
 export { regradeRequestColumns } from "./regrade-requests/columns.ts";
-export { answerRegradeRequested } from "./regrade-requests/notification.ts";
+export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
   answeredRequest,
   type MayRequestRegrade,

@@ -2,12 +2,18 @@
 
 import { notification } from "#contributions/notifications.ts";
 import { eventType, on } from "#kernel/declare/event.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import { anyActivity } from "#slices/activities/api.ts";
 import { staffOfStudent } from "#slices/courses/api.ts";
 
-export const answerRegradeRequested = eventType<{ courseId: string; activityId: string; studentId: string }>(
-  "answer.regrade-requested",
-);
+type Request = { courseId: string; activityId: string; studentId: string };
+
+const answerRegradeRequested = eventType<Request>("answer.regrade-requested");
+
+/** Call it in the command that stores the request. */
+export function announceRegradeRequest(emit: Step<never>["emit"], request: Request): void {
+  emit(answerRegradeRequested, request);
+}
 
 export const regradeRequestedNotification = notification({
   kind: "answer_regrade_requested",

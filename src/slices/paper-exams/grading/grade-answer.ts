@@ -12,7 +12,7 @@ import { changedBy, idField, versionField } from "#slices/courses/api.ts";
 import {
   acceptsField,
   answeredRequest,
-  answerRegradeRequested,
+  announceRegradeRequest,
   applyDeductions,
   deduct,
   deductionIdsField,
@@ -182,7 +182,7 @@ export const requestRegrade = operation({
       .insertInto("paper_regrade_requests")
       .values({ ...ids, ...openedRequest(about, { studentId, now }) })
       .execute();
-    emit(answerRegradeRequested, { courseId: exam.course_id, activityId: exam.id, studentId });
+    announceRegradeRequest(emit, { courseId: exam.course_id, activityId: exam.id, studentId });
     return { regradeRequestId: ids.id };
   },
 });

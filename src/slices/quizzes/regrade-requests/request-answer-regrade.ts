@@ -2,7 +2,7 @@ import { z } from "zod";
 import { allow, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
 import { idField, studies, teaches } from "#slices/courses/api.ts";
 import {
-  answerRegradeRequested,
+  announceRegradeRequest,
   openedRequest,
   openRequestRefusals,
   reasonField,
@@ -71,7 +71,7 @@ export const requestAnswerRegrade = operation({
         ...openedRequest(about, { studentId, now }),
       })
       .execute();
-    emit(answerRegradeRequested, { courseId: course_id, activityId: quiz_id, studentId });
+    announceRegradeRequest(emit, { courseId: course_id, activityId: quiz_id, studentId });
     return { regradeRequestId: id };
   },
 });
