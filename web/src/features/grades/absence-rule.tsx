@@ -5,6 +5,7 @@ import type { FormFor } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import type { Book } from "./book.ts";
+import "./settings-messages.ts";
 
 type Rule = NonNullable<Book["scheme"]["absences"]>;
 

@@ -12,6 +12,7 @@ import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "../progress/progress.css";
 import "./messages.ts";
+import "./settings-messages.ts";
 
 type Found = ReadOutput<"grades.listCorrections">;
 

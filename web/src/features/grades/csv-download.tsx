@@ -5,6 +5,7 @@ import { saveCsv } from "../../ui/csv-chunks.ts";
 import { Select } from "../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
+import "./settings-messages.ts";
 
 const formats = {
   plain: { separator: "comma", decimal: "point" },

@@ -4,6 +4,7 @@ import { text } from "../../ui/text.ts";
 import type { Book, CourseGrade } from "./book.ts";
 import { averagesOf, binsOf, type Figure } from "./figures.ts";
 import { figureText } from "./grade-text.ts";
+import "./settings-messages.ts";
 
 interface Bars {
   readonly caption: string;

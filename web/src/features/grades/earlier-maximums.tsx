@@ -8,6 +8,7 @@ import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import type { Book, Row } from "./book.ts";
+import "./settings-messages.ts";
 
 export function EarlierMaximums({ book, rows }: { readonly book: Book; readonly rows: readonly Row[] }) {
   const { run, isPending, error } = useCommand("grades.updateGradeColumn");

@@ -7,6 +7,7 @@ import { toast } from "../../ui/toast.tsx";
 import "./grades.css";
 import "./messages.ts";
 import { formFor } from "../../ui/forms/form-for.ts";
+import "./settings-messages.ts";
 
 const rows = formFor("grades.updateGradingScheme", ["letters.letter", "letters.from"]);
 

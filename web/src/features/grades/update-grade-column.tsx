@@ -18,6 +18,7 @@ import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import "./messages.ts";
+import "./settings-messages.ts";
 
 const form = formFor("grades.addGradeColumn", ["title", "pointsMax", "categoryId", "posted"], {
   counts: "boolean",

@@ -23,6 +23,7 @@ import "./grades.css";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+import "./settings-messages.ts";
 
 const form = formFor(
   "grades.updateGradingScheme",

@@ -123,14 +123,16 @@ export function SettingsFields({ courseId, timeZone, assignment }: SettingsField
             defaultValue={String(assignment?.attemptsMax ?? "")}
           />
           <Select
-            {...form.choice("resubmission", (value) => text(`assignments.resubmission.${value}`))}
-            label={text("assignments.resubmission")}
-            defaultValue={assignment?.resubmission ?? "until_graded"}
-          />
-          <Select
             {...form.choice("countedAttempt", (value) => text(`attempts.rule.${value}`))}
             label={text("attempts.rule")}
             defaultValue={assignment?.countedAttempt ?? "best"}
+          />
+        </div>
+        <div className="setting-pair">
+          <Select
+            {...form.choice("resubmission", (value) => text(`assignments.resubmission.${value}`))}
+            label={text("assignments.resubmission")}
+            defaultValue={assignment?.resubmission ?? "until_graded"}
           />
           <Select
             {...form.choice("withdrawal", (value) => text(`assignments.withdrawal.${value}`))}

@@ -72,7 +72,11 @@ export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeP
       </p>
       <div className="stack grow">
         <div className="stack-tight">
-          <h3>{text("grade.feedback")}</h3>
+          <h3>
+            {grade.attempts.length > 1
+              ? text("attempts.feedback", { attempt: grade.attempt })
+              : text("grade.feedback")}
+          </h3>
           {grade.feedback.trim() === "" ? (
             <p className="soft">{text("grade.noFeedback")}</p>
           ) : (

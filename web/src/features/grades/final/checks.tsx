@@ -7,6 +7,7 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Book } from "../book.ts";
 import { absenceRuleText, ranksText, replacesText } from "../grade-text.ts";
+import "../settings-messages.ts";
 
 export type Finding = ReadOutput<"grades.checkFinalGrades">["findings"][number];
 

@@ -13,6 +13,7 @@ import { type Book, type Column, type Row, recalculated } from "../book.ts";
 import { Histogram } from "../distribution.tsx";
 import { columnFigure, valuesOf } from "../figures.ts";
 import { CourseGrades } from "./preview.tsx";
+import "../settings-messages.ts";
 
 interface Props {
   readonly book: Book;

@@ -30,6 +30,7 @@ import { GradeTable, StudentList } from "./students.tsx";
 import "../../progress/progress.css";
 import "../grades.css";
 import "../messages.ts";
+import "../settings-messages.ts";
 
 interface Props {
   readonly book: Book;

@@ -11,6 +11,7 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Book, Row } from "../book.ts";
 import { CourseGrades } from "./preview.tsx";
+import "../settings-messages.ts";
 
 export function LetterLimitsDialog({
   book,

@@ -13,6 +13,7 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import type { Book, Row } from "../book.ts";
 import { gradeText } from "../grade-text.ts";
+import "../settings-messages.ts";
 
 const form = formFor("grades.overrideTotal", ["letter", "percent", "reason"]);
 

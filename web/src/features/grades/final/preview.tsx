@@ -3,6 +3,7 @@ import { text } from "../../../ui/text.ts";
 import type { Book, Row } from "../book.ts";
 import { Histogram, LetterCounts } from "../distribution.tsx";
 import { percentFigure, valuesOf } from "../figures.ts";
+import "../settings-messages.ts";
 
 /** The letters of a class, or its percentages in a course without letters. With two lists of rows, before and after. */
 export function CourseGrades({

@@ -11,6 +11,7 @@ import type { Book, Row } from "../book.ts";
 import { gradeText } from "../grade-text.ts";
 import { TotalDialog } from "../total-dialog.tsx";
 import { type Override, OverrideDialog } from "./override-total.tsx";
+import "../settings-messages.ts";
 
 const rowsAtFirst = 20;
 /** In percentage points. */

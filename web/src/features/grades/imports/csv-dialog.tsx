@@ -8,6 +8,7 @@ import { text } from "../../../ui/text.ts";
 import { CsvDownload } from "../csv-download.tsx";
 import { useStartImport } from "./match-columns.tsx";
 import "../messages.ts";
+import "../settings-messages.ts";
 
 export function CsvDialog({
   courseId,

@@ -21,6 +21,7 @@ import "../messages.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { CsvDialog } from "./csv-dialog.tsx";
 import { MatchColumns, needsMatching } from "./match-columns.tsx";
+import "../settings-messages.ts";
 
 type GradeImport = ReadOutput<"grades.getGradeImport">;
 type Cell = ReadOutput<"grades.listGradeImportCells">["items"][number];
