@@ -11,8 +11,8 @@ import { ChosenLevelInput, criteriaMax, pointsField } from "#slices/assignments/
 import { changedBy, idField, versionField } from "#slices/courses/api.ts";
 import {
   acceptsField,
-  answeredRequest,
   announceRegradeRequest,
+  answeredRequest,
   applyDeductions,
   deduct,
   deductionIdsField,
