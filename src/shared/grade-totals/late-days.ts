@@ -51,11 +51,13 @@ export function spendLateDays(
   return new Map(spending.map(({ id, ...each }) => [id, { ...each, left }]));
 }
 
-/** The most that any attempt needs which could count. Days that don't make its deduction smaller aren't needed. */
+/**
+ * The most that any attempt needs, or the chosen one. Even if the latest counts, an earlier one does until that is graded. Days that
+ * don't make a deduction smaller aren't needed.
+ */
 function daysTaken({ attempts, latePolicy, counts }: Work, available: number): number {
-  const only = counts === "latest" ? attempts.at(-1)?.attempt : counts;
   const needs = attempts
-    .filter(({ attempt }) => counts === "best" || counts === "mean" || attempt === only)
+    .filter(({ attempt }) => typeof counts !== "number" || attempt === counts)
     .map(({ daysLate }) => {
       const days = Math.min(available, daysLate);
       return percentForDays(latePolicy, daysLate - days) < percentForDays(latePolicy, daysLate) ? days : 0;

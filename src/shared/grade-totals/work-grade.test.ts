@@ -109,6 +109,7 @@ test("late days go in the order of due dates, to work whose deduction they make 
     ["work that is on time takes none", [late(1, [0]), late(2, [1])], [0, 1]],
     ["they run out", [late(3, [2]), late(1, [2]), late(2, [2])], [0, 2, 1]],
     ["too few to avoid a fixed deduction", [late(1, [4], "fixed"), late(2, [2])], [0, 2]],
+    ["an attempt that counts until the latest is graded", [late(1, [1, 4], "fixed", "latest")], [1]],
     ["enough for an attempt that could be the best", [late(1, [1, 4], "fixed"), late(2, [3])], [1, 2]],
     ["only the chosen attempt can count", [late(1, [0, 3], "per_day", 1), late(2, [3])], [0, 3]],
   ];

@@ -49,10 +49,10 @@ export const updateGradeColumn = operation({
   output: GradeColumn,
   policy: keepsGradebook,
   refusals: { points_below_grade: "failed_precondition" },
-  changesGrades: ({ input: { courseId, columnId, categoryId, counts } }) => ({
+  changesGrades: ({ input: { courseId, columnId, categoryId, counts, replaces } }) => ({
     courseId,
-    activityIds: [columnId],
-    withTotals: categoryId !== undefined || counts !== undefined,
+    activityIds: [columnId, ...(replaces?.activityIds ?? [])],
+    withTotals: [categoryId, counts, replaces].some((given) => given !== undefined),
   }),
   async handle(context) {
     const { input, tx, emit, slices } = context;

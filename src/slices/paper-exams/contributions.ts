@@ -59,7 +59,7 @@ const deductionsFor = ({ kind }: Subject) =>
     kind,
     hundredthsMax: async (database, { activity, partId }) =>
       (await questionsOf(tables(database), activity)).find(({ id }) => id === partId)?.hundredths_max ?? null,
-    graded: async (database, part) =>
+    graded: async ({ database }, part) =>
       (await gradedAnswers(database, part)).map(({ id, hundredths, deductions, ...row }) => ({
         ...{ id, hundredths, deductions },
         label: `#${row.number}`,

@@ -19,9 +19,9 @@ export async function affectedWork(school: School, scope: GradeScope) {
     (activityIds?.some((id) => id === row.id || id === row.parent_id) ?? true);
   const all = await allActivitiesIn(school.database, [courseId]);
   const named = all.filter(isNamed);
-  // The named work may have no late policy yet, and get one from the command.
+  // The named work may have no late policy yet, and get one from the command. Work that replaces other work moves its days too.
   const isShared =
-    named.some((row) => acceptsLateWork(kindOf(school.slices, row), row)) &&
+    named.some((row) => row.replaces !== null || acceptsLateWork(kindOf(school.slices, row), row)) &&
     (await hasLateDays(school, courseId));
   return {
     named,

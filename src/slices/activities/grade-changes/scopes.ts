@@ -37,6 +37,7 @@ interface Settings {
   readonly categoryId?: string | null | undefined;
   readonly countsInTotal?: boolean | undefined;
   readonly isGraded?: boolean | undefined;
+  readonly replaces?: ActivityRow["replaces"] | undefined;
   readonly [other: string]: unknown;
 }
 
@@ -53,7 +54,8 @@ export function gradesOfSettings({
     countsInTotal !== row.in_total ||
     isGraded !== row.graded ||
     "replaces" in input;
-  return { ...gradesIn(row), withTotals };
+  const activityIds = [row.id, ...(input.replaces?.activityIds ?? [])];
+  return { courseId: row.course_id, activityIds, withTotals };
 }
 
 /** For giving a student or a group an extension. Without an activity, it's for all timed work, or gives late days. */

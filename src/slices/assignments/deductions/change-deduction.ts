@@ -43,7 +43,7 @@ async function beginChange({ input, found: { row }, actor, tx, slices, now, enqu
   const part = await partOf(tx, row);
   const { papers, hundredthsMax } = await papersOf(tx, slices, part);
   if (row.is_used) {
-    const graded = await papers.graded(tx, part, now);
+    const graded = await papers.graded({ database: tx, slices, now }, part, row.id);
     if (graded.filter(({ deductions }) => appliedIn(deductions, row.id)).length !== input.uses)
       throw new Refusal("stale_preview", "Check the preview of the grades that change, then try again.");
     const job = { deductionId: row.id, activityId: row.activity_id, partId: row.part_id };

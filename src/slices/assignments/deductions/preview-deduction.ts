@@ -40,8 +40,8 @@ export const previewDeduction = operation({
   async handle({ input, found: { row }, db, slices, now }) {
     const part = await partOf(db, row);
     const { papers } = await papersOf(db, slices, part);
-    const using = (await papers.graded(db, part, exactTime(now))).filter((paper) =>
-      appliedIn(paper.deductions, row.id),
+    const using = (await papers.graded({ database: db, slices, now: exactTime(now) }, part, row.id)).filter(
+      (paper) => appliedIn(paper.deductions, row.id),
     );
     const change = {
       deductionId: row.id,

@@ -44,7 +44,7 @@ export interface CountedGrade extends WorkGrade {
   readonly scores: readonly Score[];
   /** The attempts that have points. `attempts` has their late deductions. */
   readonly scored: readonly ScoredAttempt[];
-  /** The one to show with its feedback: the chosen one, else the latest if a person has graded it, else the one that counts. */
+  /** The one to show with its feedback. That is the one that counts, or the latest if a person has graded it, none is chosen and names are shown. */
   readonly shown: ScoredAttempt | undefined;
   readonly isChosen: boolean;
   /** Null if another group's work counts for the student. */
@@ -77,7 +77,7 @@ function count(basis: Basis, scores: readonly Score[], known: WorkGrade | null |
   const isChosen = typeof counts === "number";
   const latest = scored.at(-1);
   const counted = scored.find(({ attempt }) => attempt === steps.countedAttempt);
-  const shown = !isChosen && latest?.isGradedByHand ? latest : (counted ?? latest);
+  const shown = !isChosen && !basis.hidesNames && latest?.isGradedByHand ? latest : (counted ?? latest);
   const recount: CountedGrade["recount"] = (
     others,
     points_max_hundredths = assignment.points_max_hundredths,

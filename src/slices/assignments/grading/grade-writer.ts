@@ -208,6 +208,11 @@ export async function putGrades(
         ...{ work_id: submissionId, student_id: studentId, attempt, part_id: "", source: "grader" },
         ...{ activity_id: assignmentId, course_id: courseId, hundredths_max: hundredthsMax, ...graded },
         ...graderPart(decision, studentId, { testScore: tests?.hundredths, hundredthsMax }),
+        // The grader can't see a waiver while names are hidden, so they must not remove it.
+        ...(assignment.hides_names &&
+          before.some((each) => each.attempt === attempt && each.waives_lateness) && {
+            waives_lateness: true,
+          }),
       });
     const scored = scoredAttempts(withScores(before, parts), hundredthsMax);
     const latest = scored.at(-1);

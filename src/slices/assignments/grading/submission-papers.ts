@@ -9,7 +9,6 @@ import {
   type DeductionChange,
   fromHundredths,
   gradedPapers,
-  scoredAttempts,
   scorePoints,
   scoresOfWork,
   selectScores,
@@ -19,7 +18,7 @@ import { assignmentRow } from "../assignment/assignments.ts";
 import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { changeScores, markAllAsChanged } from "./change-scores.ts";
-import { loadScores } from "./counted-grades.ts";
+import { loadCountedGrades } from "./counted-grades.ts";
 import { nameView } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -29,15 +28,22 @@ export const submissionPapers = gradedPapers({
   hundredthsMax: async (_database, { activity, partId }) =>
     partId === "" ? activity.points_max_hundredths : null,
 
-  async graded(database, { activity }) {
-    const db = tablesOf<AssignmentsTables>(database);
+  async graded(looking, { activity }, deductionId = "") {
+    const db = tablesOf<AssignmentsTables>(looking.database);
     // One for each submission, because a row for each member would reveal the group.
     const grades = await db
       .selectFrom("grades")
       .innerJoin("submissions as work", (join) =>
         join.onRef("work.id", "=", "grades.submission_id").onRef("work.student_id", "=", "grades.student_id"),
       )
-      .select(["work.id", "work.student_id", "grades.submission_id", "graded_by", "released_at"])
+      .select([
+        "work.id",
+        "work.student_id",
+        "grades.submission_id",
+        "work.assignment_id",
+        "graded_by",
+        "released_at",
+      ])
       .where("grades.assignment_id", "=", activity.id)
       .orderBy("work.id")
       .execute();
@@ -52,10 +58,14 @@ export const submissionPapers = gradedPapers({
       activity.id,
       grades.map((row) => row.student_id),
     );
-    const scoresOf = await loadScores(db, grades);
+    const gradeOf = await loadCountedGrades(looking, grades, "staff");
     const hundredthsMax = activity.points_max_hundredths;
     return grades.flatMap((row) => {
-      const { hundredths, deductions } = scoredAttempts(scoresOf(row), hundredthsMax).at(-1) ?? {};
+      const { scored, countedAttempt } = gradeOf(row);
+      const using = scored.filter((each) => appliedIn(each.deductions, deductionId));
+      const among = using.length > 0 ? using : scored;
+      const { hundredths, deductions } =
+        among.find(({ attempt }) => attempt === countedAttempt) ?? among.at(-1) ?? {};
       if (hundredths === undefined || deductions === undefined) return [];
       return {
         ...{ id: row.id, label: names.nameOf(row.student_id), hundredths, deductions, hundredthsMax },

@@ -60,12 +60,17 @@ async function whatToCompare(command: WatchedCommand, scope: GradeScope, work: r
     ...candidates.flatMap((row) => (row.facts_cursor === null ? [] : row.id)),
   ]);
   const isGiven = (id: string) => scope.isGiven !== undefined && scope.activityIds?.includes(id);
+  const columnIds = graded.intersection(new Set(affected.map(({ id }) => id)));
+  // Even before its release, work can take late days from other work.
+  const canChangeGrades = (row: ActivityRow) =>
+    (row.posted && released.has(row.id)) ||
+    (row.late_policy !== "none" && columnIds.size > 0 && scope.activityIds?.includes(row.id));
   return {
-    columnIds: graded.intersection(new Set(affected.map(({ id }) => id))),
+    columnIds,
     withTotals: scope.withTotals === true && graded.size > 0,
     // It must not depend on any one student's work. Even a count would tell, after an extension, whether they were late.
     anonymousWork: affected
-      .filter((row) => row.hides_names && row.posted && released.has(row.id) && !isGiven(row.id))
+      .filter((row) => row.hides_names && canChangeGrades(row) && !isGiven(row.id))
       .map(({ id, title }) => ({ activityId: id, title })),
   };
 }

@@ -2,6 +2,7 @@
  * What a kind of work declares to get deductions and the grading report. A paper is what one grade is for: a submission,
  * or an answer to one question.
  */
+import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -31,8 +32,8 @@ export interface GradedPapers {
   readonly kind: string;
   /** The most that a paper can get. Null if the activity has no such part. */
   hundredthsMax(database: Database, part: GradedPart): Promise<number | null>;
-  /** The papers with a final grade. */
-  graded(database: Database, part: GradedPart, now: number): Promise<GradedPaper[]>;
+  /** The papers with a final grade. Of several attempts, it's the one that counts, unless only another has `deductionId`. */
+  graded(looking: Looking, part: GradedPart, deductionId?: string): Promise<GradedPaper[]>;
   /** Every grade with deductions, also those that aren't final. A paper can have several. */
   deducted(
     database: Database,

@@ -45,7 +45,7 @@ export const answerPapers = gradedPapers({
     return most === null ? null : Number(most);
   },
 
-  async graded(database, part, now) {
+  async graded({ database, now }, part) {
     const db = tablesOf<QuizzesTables>(database);
     const rows = await gradedAnswers(db, part);
     const [quiz] = await quizzesByIds(db, [part.activity.id]);

@@ -163,7 +163,7 @@ function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvai
   const daysOf = (attempt: Attempt) =>
     isSeen && attempt.isWaived ? 0 : daysLate(attempt.arrivedAt, dueAt, term.timeZone);
 
-  const couldCount = chosen ? [chosen] : work.countedAttempt === "latest" ? attempts.slice(-1) : attempts;
+  const couldCount = chosen ? [chosen] : attempts;
   const lateDays = Math.max(
     ...couldCount.map((attempt) => lateDaysTaken(work, daysOf(attempt), lateDaysAvailable)),
   );

@@ -1,0 +1,104 @@
+/** What staff see and are asked when a grade comes from an earlier attempt, or from late days that other work can take. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
+import { buildSubmission } from "#slices/assignments/fixtures.ts";
+import type { Assignment } from "#slices/assignments/schema.ts";
+import { setting } from "#slices/assignments/testing.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+
+const used = slices.filter(({ name }) => ["observers", "materials", "assignments", "grades"].includes(name));
+
+eachCourse("grades from several attempts and shared late days", used, (built) => {
+  const call = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: Persona = "instructor") =>
+    built().test.must<OutputOf<Name>>(built().people[as].token, name, input as JsonObject);
+  const open = (submissionId: string) => call("assignments.getSubmission", { submissionId });
+  async function grade(submissionId: string, given: Partial<InputOf<"assignments.gradeSubmission">>) {
+    const { version } = (await open(submissionId)).work;
+    await call("assignments.gradeSubmission", { submissionId, version, reason: "Read it", ...given });
+  }
+  async function submitAndRelease(assignment: Assignment, given: Parameters<typeof grade>[1]) {
+    const { submissionId } = await buildSubmission(built(), assignment);
+    await grade(submissionId, given);
+    await call("assignments.releaseGrades", { assignmentId: assignment.assignmentId });
+    return submissionId;
+  }
+  async function pointsIn({ assignmentId, courseId }: Assignment) {
+    const { cells } = await call("grades.getStudentGrades", { courseId }, "student");
+    return cells.find(({ columnId }) => columnId === assignmentId)?.points;
+  }
+  /** Names stay hidden after a release as long as a classmate's work waits for its grade. */
+  async function anonymous(settings: object) {
+    const assignment = await setting(built(), { isAnonymous: true, ...settings });
+    await buildSubmission(built(), assignment, { as: "classmate" });
+    return assignment;
+  }
+  const lateBy = (hours: number) =>
+    ({ dueAt: built().test.clock.now() - hours * hourMs, latePolicy: "fixed", latePercent: 50 }) as const;
+
+  test("the preview of a deduction shows the attempt that counts", async () => {
+    const essay = await setting(built(), { resubmission: "after_release" });
+    const added = { activityId: essay.assignmentId, title: "No source", points: 1 };
+    const { deductionId } = await call("assignments.addDeduction", added);
+    await submitAndRelease(essay, { points: 9, deductionIds: [deductionId] });
+    await submitAndRelease(essay, { points: 5 });
+    assert.partialDeepStrictEqual(await call("assignments.previewDeduction", { deductionId, points: 2 }), {
+      items: [{ pointsBefore: 8, points: 7 }],
+      releasedMoves: 1,
+    });
+  });
+
+  test("while names are hidden, a regrade goes to the attempt that counts", async () => {
+    const essay = await anonymous({ resubmission: "after_release" });
+    await submitAndRelease(essay, { points: 9 });
+    const submissionId = await submitAndRelease(essay, { points: 5 });
+    assert.equal((await open(submissionId)).work.grade?.points, 9);
+    await grade(submissionId, { points: 7 });
+    assert.equal(await pointsIn(essay), 7);
+  });
+
+  test("while names are hidden, grading again keeps a waiver", async () => {
+    const essay = await anonymous(lateBy(1));
+    await grade(await submitAndRelease(essay, { points: 9, waivesLateness: true }), { points: 8 });
+    assert.equal(await pointsIn(essay), 8);
+  });
+
+  test("staff are asked before a make-up or anonymous work moves late days", async () => {
+    const { courseId } = built().course;
+    const scheme = { method: "points", missing: "zero", showsTotal: false } as const;
+    await call("grades.updateGradingScheme", {
+      courseId,
+      version: 1,
+      ...scheme,
+      letters: [],
+      categories: [],
+      lateDays: 1,
+    });
+    const [first, second] = [await setting(built(), lateBy(3)), await setting(built(), lateBy(2))];
+    for (const essay of [first, second]) await submitAndRelease(essay, { points: 8 });
+    const asking = { seenGradeChanges: "none" };
+
+    const { columnId } = await call("grades.addGradeColumn", { courseId, title: "Oral exam", pointsMax: 10 });
+    const cell = { columnId, studentId: built().people.student.id, excused: false };
+    await call("grades.setGradeCells", { courseId, cells: [{ ...cell, version: 1, points: 7 }] });
+    const replaces = { rule: "make_up" as const, activityIds: [first.assignmentId] };
+    await assert.rejects(
+      call("grades.updateGradeColumn", { courseId, columnId, replaces, ...asking }),
+      /no grades have changed/,
+    );
+    await call("grades.updateGradeColumn", { courseId, columnId, replaces });
+    const cleared = { courseId, cells: [{ ...cell, version: 2, points: null }], reason: "Wrong student" };
+    await assert.rejects(call("grades.setGradeCells", { ...cleared, ...asking }), /no grades have changed/);
+
+    const { assignmentId: activityId } = await anonymous(lateBy(1));
+    const dueAt = built().test.clock.now() - dayMs;
+    await assert.rejects(
+      call("activities.updateActivity", { activityId, dueAt, ...asking }),
+      /no grades have changed/,
+    );
+  });
+});
