@@ -192,11 +192,13 @@ export const workSecrets = [
     await teacher.does("quizzes.releaseResults", { quizId });
     await maybe(() => teacher.does("quizzes.setAccommodation", { studentId: student.id, timeFactor: 1.5 }));
   }),
-  secret("a regrade request in a quiz", staffAndStudent, async ({ teacher, student, maybe, text }) => {
+  secret("a regrade request in a quiz", staffAndStudent, async ({ teacher, student, maybe, text, test }) => {
     const itemId = await question(teacher);
     const { quizId } = await teacher.does("quizzes.createQuiz", exam(itemId));
     await take(student, quizId, "bark");
     await teacher.does("quizzes.releaseResults", { quizId });
+    // The jobs that announce the quiz and its results run side by side, and notifying staff could change which ends first.
+    await test.kernel.settle();
     const { answerId } = await teacher.does("quizzes.getAnswerToGrade", { quizId, itemId });
     await maybe(() => student.does("quizzes.requestAnswerRegrade", { answerId, reason: text() }));
   }),
