@@ -13,7 +13,7 @@ export const gradingTables = declareTables({
     columns: {
       /** The submission, the attempt at a quiz, or the paper. */
       work_id: text,
-      /** Empty for a paper, which can be graded before it's matched. Its scores belong to whoever has it. */
+      /** Empty for a paper, which can be graded before it's matched. Its scores belong to the student it's matched to. */
       student_id: text,
       /** Within the work, so only a submission has more than 1. */
       attempt: integer,

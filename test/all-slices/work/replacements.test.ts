@@ -93,7 +93,7 @@ eachCourse("work that replaces other work", used, (built) => {
     await trash(oral, assignmentId);
   });
 
-  test("a make-up for everyone only counts for those who take it, and no one misses it", async () => {
+  test("a make-up for the whole class only counts for students who take it, and is never missing", async () => {
     const exam = await column("Exam", 100);
     const { assignmentId: retake } = await setting(built(), { dueAt: built().test.clock.now() + hourMs });
     await inCourse("grades.updateGradeColumn", { columnId: retake, ...makeUpFor(exam) });

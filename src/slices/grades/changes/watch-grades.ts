@@ -85,7 +85,8 @@ function enteredGrades(database: Database, { courseId }: GradeScope, columnIds: 
 }
 
 /**
- * Students who have left see no grades, and a change to some work can't affect those who have nothing in it. Null if no one has.
+ * The students whose grades must be compared, or null if there are none. Students who have left see no grades, and a change to
+ * an activity can only affect students who have work or a grade in it.
  */
 async function studentsIn(
   command: WatchedCommand,

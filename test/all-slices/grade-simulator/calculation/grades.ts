@@ -86,7 +86,7 @@ const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
 /**
- * "Submissions stay with the people who were in the group at the latest attempt", and with those who had a grade by then. A new
+ * "Submissions stay with the people who were in the group at the latest attempt", and with anyone who had a grade by then. A new
  * group's work counts instead, unless they had a released grade.
  */
 export function submissionOf(work: Work, student: Student): Submission | null {

@@ -45,7 +45,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
   const answersOf = ({ attempts }: Submission) => attempts.flatMap(({ answers }) => answers);
 
   async function submit(student: Player) {
-    play.tell(`${title}: ${student.name} hands in a paper`);
+    play.tell(`${title}: ${student.name} submits a paper`);
     const { kernel, clock, call } = course.term.school();
     const { paperId } = await buildPaper(
       { kernel, clock, must: call },
@@ -58,7 +58,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
   }
 
   const open = ({ owner }: Submission) =>
-    play.read("grace", "paper-exams.getPaper", { paperId: present(paperIds.get(owner), "it was handed in") });
+    play.read("grace", "paper-exams.getPaper", { paperId: present(paperIds.get(owner), "it was submitted") });
 
   async function grade(submission: Submission, at: number) {
     const { deductionIds, told, ...applied } =
