@@ -640,4 +640,18 @@ export const migrations = [
     { dropIndex: "grade_changes_by_grade" },
     { dropTable: "grade_changes" },
   ]),
+  migration("assignments/0008-move-regrade-requests", [
+    {
+      moveRows: `insert into part_regrade_requests (id, course_id, activity_id, work_id, part_id, target_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at)
+        select id, course_id, assignment_id, submission_id, '', submission_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at
+        from regrade_requests`,
+    },
+    { dropIndex: "regrade_requests_by_grade" },
+    { dropIndex: "regrade_requests_by_assignment" },
+    { dropTable: "regrade_requests" },
+  ]),
 ];

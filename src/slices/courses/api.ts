@@ -10,7 +10,7 @@ export {
   takesPart,
   teaches,
 } from "./access/course-access.ts";
-export { courseRow, courseRowFrom, type FoundRow } from "./access/course-row.ts";
+export { courseRow, courseRowFrom, type FoundRow, type ParentRowKind } from "./access/course-row.ts";
 export {
   type CourseRule,
   coursePolicy,

@@ -62,19 +62,25 @@ export {
   papersOfKind,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
+export { requireNotOwn } from "./own-work.ts";
 export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
-export { regradeRequestColumns } from "./regrade-requests/columns.ts";
+export { acceptRequest, answerRequest, reopenRequest, requestRowsOf } from "./regrade-requests/answers.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
-  answeredRequest,
+  dropRequests,
+  moveRequests,
+  openRequest,
+  queuedRequest,
+  requestsAbout,
+  selectRequests,
+  threadReader,
+  unansweredRequests,
+} from "./regrade-requests/requests.ts";
+export {
   type MayRequestRegrade,
   mayRequestRegrade,
-  openedRequest,
   openRequestRefusals,
   regradeRequestRefused,
-  requireAnswered,
-  samePoints,
-  threadReader,
 } from "./regrade-requests/rules.ts";
 export {
   acceptsField,
@@ -83,6 +89,7 @@ export {
   reasonField,
   regradeRequestDaysMax,
   regradeRequestDaysUsual,
+  seenRequestFields,
 } from "./regrade-requests/schema.ts";
 export {
   bestOf,
@@ -103,4 +110,4 @@ export {
   selectScores,
   withScores,
 } from "./scores.ts";
-export type { DeductionRow, Score, ScoreChange } from "./tables.ts";
+export type { DeductionRow, RegradeRequestRow, Score, ScoreChange } from "./tables.ts";

@@ -141,9 +141,54 @@ export const gradingTables = declareTables({
     personal: ["updated_by"],
     person: { authored: ["updated_by"], inView: true },
   }),
+
+  /** A student's request to grade a submission or one answer again, with the reply. Columns that `scores` has mean the same. */
+  part_regrade_requests: table({
+    columns: {
+      id: text,
+      course_id: text,
+      activity_id: text,
+      work_id: text,
+      part_id: text,
+      /** What a grader opens to answer the request: the submission, or the answer. */
+      target_id: text,
+      /** Who asked. It's never empty, not even for a paper. */
+      student_id: text,
+      /** The release that the regrade request is about. */
+      released_at: integer,
+      points_hundredths: integer,
+      reason: text,
+      state: text.as<"open" | "answered">(),
+      outcome: text.as<"changed" | "unchanged">().orNull,
+      answer: text,
+      opened_at: integer,
+      answered_by: text.orNull,
+      answered_at: integer.orNull,
+      /** Whether the student may request a regrade again for the same release. */
+      reopened: flag,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: {
+      part_regrade_requests_by_work: ["work_id", "id"],
+      part_regrade_requests_by_activity: ["activity_id", "state", "id"],
+      part_regrade_requests_by_course: ["course_id"],
+      part_regrade_requests_by_student: ["student_id"],
+    },
+    personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
+    person: {
+      theirs: ["student_id"],
+      authored: ["answered_by", "updated_by"],
+      shown: "Regrade requests",
+      // The grade may be hidden again by the time of the export.
+      leaveOut: ["points_hundredths", "answered_by", "updated_by"],
+      inView: true,
+    },
+  }),
 });
 
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type DeductionRow = GradingTables["part_deductions"];
+export type RegradeRequestRow = GradingTables["part_regrade_requests"];
 export type Score = GradingTables["scores"];
 export type ScoreChange = GradingTables["score_changes"];

@@ -8,12 +8,12 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
-import type { OpenRegradeRequests } from "#slices/activities/api.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
 import type { GradedPart } from "#slices/grading/api.ts";
 import { afterChange, gradedPapers, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
 import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
 import { questionsOf } from "./exam/exams.ts";
+import { openRegradeRequests } from "./grading/regrade-requests.ts";
 import { placeOf, writeAnswer } from "./grading/scores.ts";
 import { homeworkTiming, isReturned, paperFacts, papersOf } from "./papers/papers.ts";
 import { settlePaper } from "./papers/settle.ts";
@@ -21,22 +21,6 @@ import { examSubject, homeworkSubject } from "./policy.ts";
 import type { PaperExamsTables } from "./tables.ts";
 
 const tables = (database: Database) => tablesOf<PaperExamsTables>(database);
-
-const openRegradeRequests: OpenRegradeRequests = async (database, examIds) => {
-  const rows = await tables(database)
-    .selectFrom("paper_regrade_requests")
-    .selectAll()
-    .where("exam_id", "in", examIds)
-    .where("state", "=", "open")
-    .orderBy("id")
-    .execute();
-  return rows.map((row) => ({
-    activityId: row.exam_id,
-    studentId: row.student_id,
-    openedAt: row.opened_at,
-    path: `${examSubject.path({ courseId: row.course_id, id: row.exam_id })}/answers/${row.answer_id}`,
-  }));
-};
 
 /** The answers that people have graded, each as its score with the answer's id. */
 async function gradedAnswers(database: Database, { activity, partId }: GradedPart) {

@@ -233,4 +233,21 @@ export const migrations = [
     ...dropColumns("paper_answers", ["start_hundredths", "deductions", "comment", "graded_by"]),
   ]),
   migration("paper-exams/0004-add-rubrics", [{ addColumn: "criteria", to: "paper_questions", as: "json" }]),
+  migration("paper-exams/0005-move-regrade-requests", [
+    {
+      moveRows: `insert into part_regrade_requests (id, course_id, activity_id, work_id, part_id, target_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at)
+        select id, course_id, exam_id, paper_id, question_id, answer_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at
+        from paper_regrade_requests
+        join (select id as answer_id, question_id from paper_answers) as answers using (answer_id)`,
+    },
+    { dropIndex: "paper_regrade_requests_by_exam" },
+    { dropIndex: "paper_regrade_requests_by_paper" },
+    { dropIndex: "paper_regrade_requests_by_student" },
+    { dropIndex: "paper_regrade_requests_by_course" },
+    { dropTable: "paper_regrade_requests" },
+  ]),
 ];

@@ -45,7 +45,7 @@ const erasePaper = rowErasureFor<PaperExamsTables>()(async (step, [id = ""], per
     course_id: paper.course_id,
     owner_id: [id, ...stacks.map((stack) => stack.id)],
   });
-  for (const table of ["paper_stacks", "paper_regrade_requests", "paper_answers"] as const)
+  for (const table of ["paper_stacks", "paper_answers"] as const)
     await tx.deleteFrom(table).where("course_id", "=", paper.course_id).where("paper_id", "=", id).execute();
   await dropAnswerScores(tx, id);
   await tx.deleteFrom("papers").where("id", "=", id).execute();

@@ -5,6 +5,7 @@ import { allow, denyNotFound } from "#kernel/declare/policy.ts";
 import { activityRows, activitySubject } from "#slices/activities/api.ts";
 import type { FoundRow, InCourse } from "#slices/courses/api.ts";
 import { manages, only, onlyStaff, studies, teaches } from "#slices/courses/api.ts";
+import { requestRowsOf } from "#slices/grading/api.ts";
 import type { ExamRow, PaperExamsTables } from "./tables.ts";
 
 const path = ({ courseId, id }: SubjectAddress) => `/courses/${courseId}/papers/${id}`;
@@ -53,14 +54,7 @@ export const isStaffOfAnswer = examRows
   .child({ table: "paper_answers", noun: "answer", idField: "answerId", parentId })
   .policy("teaches the answer's course", staffOnly);
 
-export const regradeRequestRows = examRows.child({
-  table: "paper_regrade_requests",
-  noun: "regrade request",
-  idField: "regradeRequestId",
-  parentId,
-});
-
-export const isStaffOfRegradeRequest = regradeRequestRows.policy(
+export const isStaffOfRegradeRequest = requestRowsOf(examRows, "activity_id").policy(
   "teaches the regrade request's course",
   staffOnly,
 );

@@ -5,6 +5,7 @@ import type { Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { activityThing } from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
+import type { RegradeRequestRow } from "#slices/grading/api.ts";
 import { paperExamsContributions } from "./contributions.ts";
 import { paperExamsLife } from "./course-life.ts";
 import { createExam } from "./exam/create-exam.ts";
@@ -14,7 +15,8 @@ import { makeCopies, printJob } from "./exam/print-copies.ts";
 import { saveQuestions, updatePapers } from "./exam/save-questions.ts";
 import { readBlank, uploadBlank } from "./exam/upload-blank.ts";
 import { claimAnswers, getAnswer, listAnswers } from "./grading/get-answer.ts";
-import { declineRegrade, gradeAnswer, reopenRegrade, requestRegrade } from "./grading/grade-answer.ts";
+import { gradeAnswer } from "./grading/grade-answer.ts";
+import { declineRegrade, reopenRegrade, requestRegrade } from "./grading/regrade-requests.ts";
 import { removeHomeworkPage, submitHomework, uploadHomework } from "./homework.ts";
 import { migrations } from "./migrations.ts";
 import { getMyPaper, getPaper, listPapers } from "./papers/get-paper.ts";
@@ -86,8 +88,13 @@ export const paperExamsSlice = {
     },
     {
       reason: "One student's answer.",
-      only: [getAnswer, gradeAnswer, declineRegrade, reopenRegrade],
+      only: [getAnswer, gradeAnswer],
       students: ({ row }: FoundRow<{ paper_id: string }>, question) => studentOf(question, row.paper_id),
+    },
+    {
+      reason: "One student's regrade request.",
+      only: [declineRegrade, reopenRegrade],
+      students: ({ row }: FoundRow<RegradeRequestRow>) => [row.student_id],
     },
   ],
   migrations,

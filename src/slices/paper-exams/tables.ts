@@ -13,7 +13,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { RowsOf } from "#kernel/declare/table.ts";
 import { declareTables, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { Criterion, regradeRequestColumns } from "#slices/grading/api.ts";
+import { Criterion } from "#slices/grading/api.ts";
 import type { PageState, UnplacedReason } from "./schema.ts";
 import { CutPicture, PageNote, Reading } from "./stored-values.ts";
 
@@ -215,33 +215,6 @@ export const paperExamsTables = declareTables({
     },
     personal: ["hundredths", "notes", "claimed_by"],
     person: { authored: ["claimed_by"], inView: true },
-  }),
-
-  /** A student's request to grade one answer again. */
-  paper_regrade_requests: table({
-    columns: {
-      id: text,
-      course_id: text,
-      exam_id: text,
-      paper_id: text,
-      answer_id: text,
-      student_id: text,
-      ...regradeRequestColumns,
-    },
-    key: ["id"],
-    indexes: {
-      paper_regrade_requests_by_exam: ["exam_id", "state"],
-      paper_regrade_requests_by_paper: ["paper_id"],
-      paper_regrade_requests_by_student: ["student_id"],
-      paper_regrade_requests_by_course: ["course_id"],
-    },
-    personal: ["student_id", "reason", "answer", "answered_by", "updated_by"],
-    person: {
-      theirs: ["student_id"],
-      authored: ["answered_by", "updated_by"],
-      shown: "Regrade requests for papers",
-      inView: true,
-    },
   }),
 });
 

@@ -289,4 +289,19 @@ export const migrations = [
     { dropTable: "quiz_grade_history" },
     ...dropColumns("quiz_answers", ["comment", "levels", "deductions", "graded_by"]),
   ]),
+  migration("quizzes/0006-move-regrade-requests", [
+    {
+      moveRows: `insert into part_regrade_requests (id, course_id, activity_id, work_id, part_id, target_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at)
+        select id, course_id, quiz_id, attempt_id, item_id, answer_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at
+        from quiz_regrade_requests`,
+    },
+    { dropIndex: "quiz_regrade_requests_by_course" },
+    { dropIndex: "quiz_regrade_requests_by_quiz" },
+    { dropIndex: "quiz_regrade_requests_by_attempt" },
+    { dropTable: "quiz_regrade_requests" },
+  ]),
 ];

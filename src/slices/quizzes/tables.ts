@@ -7,7 +7,6 @@ import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { regradeRequestColumns } from "#slices/grading/api.ts";
 import { ItemResponse } from "#slices/question-bank/api.ts";
 import { Scoring } from "./attempts/schema.ts";
 import { QuizPart } from "./quiz/part-schema.ts";
@@ -166,35 +165,6 @@ export const quizzesTables = declareTables({
     personal: ["grader_id"],
     person: { theirs: ["grader_id"], shown: "Questions to grade", inView: true },
   }),
-
-  /** A student's request to regrade one answer. */
-  quiz_regrade_requests: table({
-    columns: {
-      id: text,
-      course_id: text,
-      quiz_id: text,
-      item_id: text,
-      attempt_id: text,
-      answer_id: text,
-      student_id: text,
-      ...regradeRequestColumns,
-    },
-    key: ["id"],
-    indexes: {
-      quiz_regrade_requests_by_course: ["course_id"],
-      quiz_regrade_requests_by_quiz: ["quiz_id", "state", "id"],
-      quiz_regrade_requests_by_attempt: ["attempt_id", "id"],
-    },
-    personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
-    person: {
-      theirs: ["student_id"],
-      authored: ["answered_by", "updated_by"],
-      shown: "Regrade requests for quizzes",
-      // The points of an answer may be hidden again by then.
-      leaveOut: ["points_hundredths", "answered_by", "updated_by"],
-      inView: true,
-    },
-  }),
 });
 
 export type QuizzesTables = RowsOf<typeof quizzesTables>;
@@ -202,7 +172,6 @@ export type QuizzesTable = QuizzesTables["quizzes"] & ActivityRow;
 
 export type QuizAttemptsTable = QuizzesTables["quiz_attempts"];
 export type QuizAnswersTable = QuizzesTables["quiz_answers"];
-export type QuizRegradeRequestsTable = QuizzesTables["quiz_regrade_requests"];
 export type QuizAnswerFilesTable = QuizzesTables["quiz_answer_files"];
 
 /** Declares an operation with these tables. */

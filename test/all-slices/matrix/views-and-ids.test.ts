@@ -16,7 +16,10 @@ const person = (who: string) => people[who] ?? assert.fail(who);
 const call = (who: string, name: string) => kernel.call(person(who).token, name, inputs[name]?.() ?? {});
 
 /** Their times are on the page anyway. `anonymous-grading.test.ts` checks submissions whose names are hidden. */
-const datedOpenly = ["threads", "replies", "moderation_cases", "submissions", "paper_regrade_requests"];
+const datedOpenly = ["threads", "replies", "moderation_cases", "submissions"];
+/** A paper has no name, and shows when its regrade requests were opened. */
+const isRequestOnPaper = (table: string, read: string) =>
+  table === "part_regrade_requests" && read.startsWith("paper-exams.");
 
 test("an id has no time if it stands for a student's row and the answer doesn't name them", async () => {
   const tables = new Map(registry.slices.flatMap((slice) => Object.entries(slice.tables)));
@@ -40,6 +43,7 @@ test("an id has no time if it stands for a student's row and the answer doesn't 
       for (const { table, id, owner } of timed)
         if (
           owner !== person(who) &&
+          !isRequestOnPaper(table, name) &&
           answer.includes(id) &&
           !answer.includes(owner.id) &&
           !answer.includes(owner.name)

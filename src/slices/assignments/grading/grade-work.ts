@@ -8,7 +8,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import { acceptsField, deductionIdsField, reasonField } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
-import { acceptRequest } from "../regrade-requests/answer-regrade-request.ts";
+import { acceptForSubmission } from "../regrade-requests/answer-regrade-request.ts";
 import { attemptRows } from "../submissions/attempts.ts";
 import { requireUnchanged } from "../submissions/changed-work.ts";
 import {
@@ -109,7 +109,7 @@ export async function gradeWork(
 ): Promise<void> {
   const adjusted = await adjustedBy(context.tx, toGrade, given.adjustments, toGrade.names);
   await putGrades(context, toGrade, { ...given, adjusted }, given);
-  if (given.accepts !== undefined) await acceptRequest(context, toGrade.work, given.accepts);
+  if (given.accepts !== undefined) await acceptForSubmission(context, toGrade.work, given.accepts);
 }
 
 /** Increases the version of a submission, so that others who have it open notice. */

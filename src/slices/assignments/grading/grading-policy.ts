@@ -12,21 +12,12 @@ import {
   type Question,
 } from "#kernel/declare/policy.ts";
 import { type FoundRow, idField, studies, teaches } from "#slices/courses/api.ts";
+import { requestRowsOf } from "#slices/grading/api.ts";
 import { mayGradeSubmission, maySeeSubmission, submissionRows } from "../policy.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
-export const regradeRequestIdField = idField("the regrade request");
 export const feedbackFileIdField = idField("the returned file");
-
-/** The regrade requests for a submission. */
-export const regradeRequestRows = submissionRows.child({
-  table: "regrade_requests",
-  noun: "regrade request",
-  idField: "regradeRequestId",
-  called: "this regrade request",
-  parentId: (row) => row.submission_id,
-});
 
 const feedbackFileRows = submissionRows.child({
   table: "feedback_files",
@@ -62,7 +53,7 @@ async function hasReleasedGrade(
 export const ownsGrade = submissionRows.policy("is the student who got the released grade", hasReleasedGrade);
 
 /** Anyone who may grade the submission that the regrade request is about. */
-export const gradesRegradeRequest = regradeRequestRows.policy(
+export const gradesRegradeRequest = requestRowsOf(submissionRows, "work_id").policy(
   "teaches the course of the regrade request",
   (found, question) => mayGradeSubmission({ ...found, row: found.parent }, question),
 );

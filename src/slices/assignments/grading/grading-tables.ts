@@ -1,10 +1,10 @@
-/** The rows of grading: rubrics, grades, releases, regrade requests and saved comments. Points are whole hundredths. */
+/** The rows of grading: rubrics, grades, releases and saved comments. Points are whole hundredths. */
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
 import { integer, json, text, textList } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { Choice, Criterion, Deducted, regradeRequestColumns } from "#slices/grading/api.ts";
+import { Choice, Criterion, Deducted } from "#slices/grading/api.ts";
 import { AnnotationShape } from "../annotations/annotation-schema.ts";
 
 export const gradingTables = declareTables({
@@ -137,29 +137,6 @@ export const gradingTables = declareTables({
     person: { authored: ["made_by"], inView: true },
   }),
 
-  regrade_requests: table({
-    columns: {
-      id: text,
-      submission_id: text,
-      student_id: text,
-      assignment_id: text,
-      course_id: text,
-      ...regradeRequestColumns,
-    },
-    key: ["id"],
-    indexes: {
-      regrade_requests_by_grade: ["submission_id", "student_id", "id"],
-      regrade_requests_by_assignment: ["assignment_id", "state", "id"],
-    },
-    personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
-    person: {
-      theirs: ["student_id"],
-      authored: ["answered_by", "updated_by"],
-      shown: { by: "regrade-requests" },
-      inView: true,
-    },
-  }),
-
   /** A feedback file from a grader. */
   feedback_files: table({
     columns: {
@@ -192,5 +169,4 @@ export type AnnotationsTable = GradingTables["annotations"];
 export type RubricsTable = GradingTables["rubrics"];
 export type AssignmentGradingTable = GradingTables["assignment_grading"];
 export type GradeReleasesTable = GradingTables["grade_releases"];
-export type RegradeRequestsTable = GradingTables["regrade_requests"];
 export type FeedbackFilesTable = GradingTables["feedback_files"];

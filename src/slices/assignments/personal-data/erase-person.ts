@@ -80,16 +80,15 @@ async function dropFiles(step: Step, id: string): Promise<boolean> {
 
 /** Feedback and decisions about the submission: a few rows for each attempt. */
 async function dropRows({ tx, count }: Step, id: string): Promise<boolean> {
-  for (const table of ["annotations", "regrade_requests"] as const) {
-    const rows = await tx
-      .selectFrom(table)
-      .select("id")
-      .where("submission_id", "=", id)
-      .limit(rowsAtOnce)
-      .execute();
-    if (rows.length === 0) continue;
+  const rows = await tx
+    .selectFrom("annotations")
+    .select("id")
+    .where("submission_id", "=", id)
+    .limit(rowsAtOnce)
+    .execute();
+  if (rows.length > 0) {
     await tx
-      .deleteFrom(table)
+      .deleteFrom("annotations")
       .where(
         "id",
         "in",

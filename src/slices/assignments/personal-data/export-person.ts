@@ -137,31 +137,6 @@ export const gradesSection = section({
   },
 });
 
-export const regradeRequestsSection = section({
-  name: "regrade-requests",
-  title: "RegradeRequests",
-  async page({ db, personId }, { limit, offset }) {
-    const rows = await db
-      .selectFrom("regrade_requests")
-      .select([
-        "submission_id",
-        "course_id",
-        "reason",
-        "state",
-        "outcome",
-        "answer",
-        "opened_at",
-        "answered_at",
-      ])
-      .where("student_id", "=", personId)
-      .orderBy("id")
-      .limit(limit)
-      .offset(offset)
-      .execute();
-    return { rows };
-  },
-});
-
 export const draftFilesSection = section({
   name: "draft-files",
   title: "Files in drafts",

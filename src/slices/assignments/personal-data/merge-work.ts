@@ -6,6 +6,7 @@
 import type { Kysely } from "kysely";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { moveRequests } from "#slices/grading/api.ts";
 import { submissionDeleted } from "../events.ts";
 import { attemptRows, furtherFiles } from "../submissions/attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
@@ -144,12 +145,12 @@ async function endSubmission(
     merge,
   }: { readonly older: SubmissionsTable; readonly newer: SubmissionsTable; readonly merge: AccountMerge },
 ): Promise<void> {
-  for (const table of ["regrade_requests", "feedback_files"] as const)
-    await tx
-      .updateTable(table)
-      .set({ submission_id: older.id })
-      .where("submission_id", "=", newer.id)
-      .execute();
+  await moveRequests(tx, newer.id, older.id);
+  await tx
+    .updateTable("feedback_files")
+    .set({ submission_id: older.id })
+    .where("submission_id", "=", newer.id)
+    .execute();
   await tx.deleteFrom("submissions").where("id", "=", newer.id).execute();
   emit(submissionDeleted, { submissionId: newer.id });
   await tx

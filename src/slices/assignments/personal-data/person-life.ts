@@ -5,12 +5,7 @@
 import { personLifeFor } from "#kernel/declare/person-life.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { eraseAttempt, eraseDraftFile, eraseSubmission } from "./erase-person.ts";
-import {
-  draftFilesSection,
-  gradesSection,
-  regradeRequestsSection,
-  submissionsSection,
-} from "./export-person.ts";
+import { draftFilesSection, gradesSection, submissionsSection } from "./export-person.ts";
 import { conflictsInAssignments, mergeInAssignments } from "./merge-person.ts";
 
 export const assignmentsPerson = personLifeFor<AssignmentsTables>()({
@@ -21,5 +16,5 @@ export const assignmentsPerson = personLifeFor<AssignmentsTables>()({
     submissions: eraseSubmission,
     submission_attempts: eraseAttempt,
   },
-  sections: [submissionsSection, gradesSection, regradeRequestsSection, draftFilesSection],
+  sections: [submissionsSection, gradesSection, draftFilesSection],
 });

@@ -1,28 +1,24 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { changedBy, versionField } from "#slices/courses/api.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import {
-  answeredRequest,
+  acceptRequest,
+  answerRequest,
   RegradeRequestOutcome,
+  type RegradeRequestRow,
   reasonField,
-  samePoints,
+  seenRequestFields,
   selectChanges,
 } from "#slices/grading/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
-import type { GradeContext } from "../grading/change-scores.ts";
 import { loadCountedGrades } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import type { Grading } from "../grading/grade-writer.ts";
-import {
-  gradesRegradeRequest,
-  regradeRequestIdField,
-  regradeRequestRows,
-} from "../grading/grading-policy.ts";
+import { gradesRegradeRequest } from "../grading/grading-policy.ts";
 import { RegradeRequest } from "../grading/grading-schema.ts";
-import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
 import { operation, type SubmissionsTable } from "../tables.ts";
-import { pointsBeforeLateness, regradeRequestsForGraders } from "./regrade-request.ts";
+import { placeOfRequest, pointsBeforeLateness, regradeRequestsForGraders } from "./regrade-request.ts";
 
 /** Answers a regrade request. If the outcome is a changed grade, change the grade first, or do both with `gradeSubmission`. */
 export const answerRegradeRequest = operation({
@@ -30,8 +26,7 @@ export const answerRegradeRequest = operation({
   summary: "Answers a regrade request: the grade was changed, or it stays, and why.",
   kind: "command",
   input: z.strictObject({
-    regradeRequestId: regradeRequestIdField,
-    version: versionField("the regrade request"),
+    ...seenRequestFields,
     outcome: RegradeRequestOutcome,
     answer: reasonField.min(1),
   }),
@@ -43,64 +38,49 @@ export const answerRegradeRequest = operation({
     grade_unchanged: "failed_precondition",
   },
   async handle({ input, found: { row }, actor, tx, now, emit, slices }) {
-    await regradeRequestRows.requireVersion(tx, row, input.version);
-    const updated = await saveAnswer({ tx, now, emit, by: changedBy(actor) }, row, input);
+    const updated = await answerRequest({ tx, now, by: changedBy(actor) }, row, input);
+    await announceAnswer({ tx, emit }, row);
     if (input.outcome === "changed") await requireChanged({ tx, slices, now }, row);
     return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
   },
 });
 
-type Context = Omit<GradeContext, "newId">;
-
-async function saveAnswer(
-  context: Context,
-  row: RegradeRequestsTable,
-  given: Parameters<typeof answeredRequest>[1],
-): Promise<RegradeRequestsTable> {
-  const { tx, emit } = context;
-  const changes = answeredRequest(row, given, context);
-  await tx.updateTable("regrade_requests").set(changes).where("id", "=", row.id).execute();
-  emit(regradeRequestAnswered, { ...(await gradeFacts(tx, row)), regradeRequestId: row.id });
-  return { ...row, ...changes };
+async function announceAnswer({ tx, emit }: Pick<Grading, "tx" | "emit">, row: RegradeRequestRow) {
+  emit(regradeRequestAnswered, { ...(await gradeFacts(tx, placeOfRequest(row))), regradeRequestId: row.id });
 }
 
 /** Accepts a request in the command that has just saved the new grade. */
-export async function acceptRequest(
+export async function acceptForSubmission(
   context: Grading,
   work: SubmissionsTable,
-  { regradeRequestId, answer }: { readonly regradeRequestId: string; readonly answer: string },
+  accepts: Parameters<typeof acceptRequest>[1],
 ): Promise<void> {
   const { tx } = context;
-  const row = await tx
-    .selectFrom("regrade_requests")
-    .selectAll()
-    .where("id", "=", regradeRequestId)
-    .where("submission_id", "=", work.id)
-    .executeTakeFirst();
-  if (row === undefined) throw invalidField("accepts", "This regrade request is about other work.");
-  await saveAnswer(context, row, { outcome: "changed", answer });
-  const { hundredths } = await countedNow(context, row);
-  // The points that count aren't enough, or a refusal could tell that anonymous work was very late.
-  const isSame =
-    hundredths === row.points_hundredths &&
-    (await pointsBeforeLateness(tx, row, "now")) === (await pointsBeforeLateness(tx, row));
-  if (isSame) throw samePoints();
+  const accepted = await acceptRequest(context, accepts, {
+    targetId: work.id,
+    // The points that count aren't enough, or a refusal could tell that anonymous work was very late.
+    hasSamePoints: async (row) =>
+      (await countedNow(context, row)).hundredths === row.points_hundredths &&
+      (await pointsBeforeLateness(tx, row, "now")) === (await pointsBeforeLateness(tx, row)),
+  });
+  await announceAnswer(context, accepted);
 }
 
 type Looker = Pick<Grading, "tx" | "slices" | "now">;
 
-async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestsTable) {
-  return (await loadCountedGrades({ database: tx, slices, now }, [request], "own"))(request);
+async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestRow) {
+  const place = placeOfRequest(request);
+  return (await loadCountedGrades({ database: tx, slices, now }, [place], "own"))(place);
 }
 
 /** An extension changes a grade too, and leaves nothing in its history. While names are hidden, that would tell whose it is. */
-async function requireChanged(context: Looker, regradeRequest: RegradeRequestsTable): Promise<void> {
+async function requireChanged(context: Looker, regradeRequest: RegradeRequestRow): Promise<void> {
   const { tx } = context;
   const { hundredths, assignment } = await countedNow(context, regradeRequest);
   if (!assignment.hides_names && hundredths !== regradeRequest.points_hundredths) return;
   const change = await selectChanges(tx)
     .select("id")
-    .where("work_id", "=", regradeRequest.submission_id)
+    .where("work_id", "=", regradeRequest.work_id)
     .where("student_id", "=", regradeRequest.student_id)
     .where("kind", "in", ["graded", "agreed", "rubric", "lateness"])
     // Ids sort by time, so greater ones came after the regrade request.

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { isAmong, visibleStudents } from "#slices/courses/api.ts";
+import { selectRequests } from "#slices/grading/api.ts";
 import { RegradeRequest } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -20,15 +21,12 @@ export const listRegradeRequests = operation({
   output: pageOf(RegradeRequest),
   policy: isStaffOfAssignment,
   async handle({ input, found, db }) {
-    let select = db
-      .selectFrom("regrade_requests")
-      .selectAll()
-      .where("assignment_id", "=", input.assignmentId);
+    let select = selectRequests(db).selectAll().where("activity_id", "=", input.assignmentId);
     if (input.state !== undefined) select = select.where("state", "=", input.state);
     const among = await visibleStudents(db, found);
     if (among !== undefined)
       select = select.where(
-        "submission_id",
+        "work_id",
         "in",
         db
           .selectFrom("submissions")

@@ -3,10 +3,11 @@ import { present } from "#base/assert.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import {
   mayRequestRegrade,
-  openedRequest,
+  openRequest,
   openRequestRefusals,
   reasonField,
   regradeRequestRefused,
+  requestsAbout,
 } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { regradeRequestOpened } from "../events.ts";
@@ -17,7 +18,7 @@ import { RegradeRequest } from "../grading/grading-schema.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
-import { latestRegradeRequest, regradeRequestsForStudent } from "./regrade-request.ts";
+import { regradeRequestsForStudent } from "./regrade-request.ts";
 
 /** Opens a regrade request for your own released grade: once per release, within the allowed days. */
 export const openRegradeRequest = operation({
@@ -40,23 +41,25 @@ export const openRegradeRequest = operation({
       .executeTakeFirstOrThrow();
     const assignment = await assignmentRow(tx, grade.assignment_id);
     const { regrade_request_days: regradeRequestDays } = await gradingRow(tx, assignment);
-    const earlier = await latestRegradeRequest(tx, { submissionId, studentId });
+    const [earlier = null] = await requestsAbout(tx, { work_id: submissionId, student_id: studentId });
     const decision = mayRequestRegrade({ releasedAt: grade.released_at, regradeRequestDays, earlier, now });
     if (!decision.may) throw regradeRequestRefused(decision.why);
     const { hundredths } = (await loadCountedGrades({ database: tx, slices, now }, [grade], "own"))(grade);
-    const row = {
-      id: newId(),
-      submission_id: submissionId,
-      student_id: studentId,
-      assignment_id: grade.assignment_id,
-      course_id: grade.course_id,
-      ...openedRequest(
-        { released_at: grade.released_at ?? now, points_hundredths: hundredths ?? 0, reason },
-        { studentId, now },
-      ),
-    };
-    await tx.insertInto("regrade_requests").values(row).execute();
-    emit(regradeRequestOpened, { ...(await gradeFacts(tx, row)), regradeRequestId: row.id });
+    const row = await openRequest(
+      { tx, now, newId },
+      {
+        course_id: grade.course_id,
+        activity_id: grade.assignment_id,
+        work_id: submissionId,
+        part_id: "",
+        target_id: submissionId,
+        student_id: studentId,
+        released_at: grade.released_at ?? now,
+        points_hundredths: hundredths ?? 0,
+        reason,
+      },
+    );
+    emit(regradeRequestOpened, { ...(await gradeFacts(tx, grade)), regradeRequestId: row.id });
     return present((await regradeRequestsForStudent(tx, [row]))[0], "one row makes one regrade request");
   },
 });

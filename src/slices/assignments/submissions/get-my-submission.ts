@@ -7,7 +7,7 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Standing } from "#slices/activities/api.ts";
 import { lateCostOf, ownReader, ownStandings } from "#slices/activities/api.ts";
-import { mayRequestRegrade } from "#slices/grading/api.ts";
+import { mayRequestRegrade, requestsAbout } from "#slices/grading/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
@@ -141,13 +141,7 @@ async function myRegradeRequests(
   },
 ): Promise<Pick<MySubmission, "regradeRequests" | "regradeRequestUntil">> {
   const { assignment, submissionId, personId, grade, now } = facts;
-  const rows = await db
-    .selectFrom("regrade_requests")
-    .selectAll()
-    .where("submission_id", "=", submissionId)
-    .where("student_id", "=", personId)
-    .orderBy("id", "desc")
-    .execute();
+  const rows = await requestsAbout(db, { work_id: submissionId, student_id: personId });
   const decision = mayRequestRegrade({
     releasedAt: grade?.released_at ?? null,
     regradeRequestDays: (await gradingRow(db, assignment)).regrade_request_days,

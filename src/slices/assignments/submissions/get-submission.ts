@@ -11,7 +11,7 @@ import {
   startedDaysLate,
 } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import { fromHundredths, shownDeductions } from "#slices/grading/api.ts";
+import { fromHundredths, requestsAbout, shownDeductions } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import {
@@ -123,12 +123,7 @@ export const getSubmission = operation({
     const names = await nameView(db, assignment.id, members);
     const places = members.map((student_id) => ({ ...placeOfWork(row), student_id }));
     const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
-    const regradeRequests = await db
-      .selectFrom("regrade_requests")
-      .selectAll()
-      .where("submission_id", "=", row.id)
-      .orderBy("id", "desc")
-      .execute();
+    const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
     const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);

@@ -10,6 +10,7 @@ import type { School } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { cellsOfActivity } from "#slices/activities/api.ts";
 import { everyoneElse, isAmong, studentsQuery } from "#slices/courses/api.ts";
+import { selectRequests } from "#slices/grading/api.ts";
 import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import type { SubmissionListState } from "./submission-list-schema.ts";
@@ -127,12 +128,13 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
       each
         .case()
         // Filters by assignment, so that no engine reads the whole school's work.
-        .when("work.id", "in", (regradeRequest) =>
-          regradeRequest
-            .selectFrom("regrade_requests")
-            .select("regrade_requests.submission_id")
-            .where("regrade_requests.assignment_id", "=", assignment.id)
-            .where("regrade_requests.state", "=", "open"),
+        .when(
+          "work.id",
+          "in",
+          selectRequests(db)
+            .select("work_id")
+            .where("activity_id", "=", assignment.id)
+            .where("state", "=", "open"),
         )
         .then(sql<Flag>`1`)
         .else(sql<Flag>`0`)

@@ -60,12 +60,20 @@ interface RowKind<Row, IdField extends string, Found> {
   ): Promise<Row>;
 }
 
-interface CourseRowKind<Tables, Row, IdField extends string> extends RowKind<Row, IdField, FoundRow<Row>> {
-  /** Declares rows that belong to one of these, and so to its course. Their rules can reuse the parent's. */
-  child<Table extends NamesOf<Tables, WithId>, ChildIdField extends string>(
-    options: RowOptions<Table, ChildIdField> & { readonly parentId: (row: Tables[Table]) => string },
-  ): RowKind<Tables[Table], ChildIdField, FoundChild<Tables[Table], Row>>;
+/** A kind of row that other rows can belong to. */
+export interface ParentRowKind<Tables, Row> {
+  /**
+   * Declares rows that belong to one of these, and so to its course. Their rules can reuse the parent's. Another slice passes its own
+   * tables as `Own`.
+   */
+  child<Table extends NamesOf<Own, WithId>, ChildIdField extends string, Own = Tables>(
+    options: RowOptions<Table, ChildIdField> & { readonly parentId: (row: Own[Table]) => string },
+  ): RowKind<Own[Table], ChildIdField, FoundChild<Own[Table], Row>>;
 }
+
+interface CourseRowKind<Tables, Row, IdField extends string>
+  extends RowKind<Row, IdField, FoundRow<Row>>,
+    ParentRowKind<Tables, Row> {}
 
 type WithId = { readonly id: string };
 type WithCourse = WithId & { readonly course_id: string };
@@ -117,7 +125,7 @@ export function courseRowFrom<Tables, Row, IdField extends string>(
       return row && { row, ...placeOf(row) };
     }),
     child(child) {
-      type Child = Tables[typeof child.table];
+      type Child = Parameters<typeof child.parentId>[0];
       const childById = lookUpIn<Child>(child.table);
       const policy = policiesOf(child, async (database, id) => {
         const row = await childById(database, id);

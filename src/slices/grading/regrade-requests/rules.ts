@@ -1,13 +1,8 @@
-/** The life of a regrade request, for every kind of work: when it can be opened, and how it's answered. */
+/** When a student may request a regrade, for every kind of work. */
 import { exactTime, hasCome, hasPassed, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
-import type { Database } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { nextVersion } from "#slices/courses/api.ts";
-import { peopleByIds } from "#slices/identity/api.ts";
-import { fromHundredths } from "../points.ts";
-import type { RegradeRequestColumns } from "./columns.ts";
-import type { RegradeThread } from "./schema.ts";
+import type { RegradeRequestRow } from "../tables.ts";
 
 export type MayRequestRegrade =
   | { readonly may: true; readonly until: number }
@@ -23,7 +18,7 @@ export function mayRequestRegrade({
   readonly releasedAt: number | null;
   readonly regradeRequestDays: number | null;
   /** The latest regrade request for this grade. */
-  readonly earlier: Pick<RegradeRequestColumns, "released_at" | "state" | "reopened"> | null;
+  readonly earlier: Pick<RegradeRequestRow, "released_at" | "state" | "reopened"> | null;
   readonly now: Time;
 }): MayRequestRegrade {
   if (releasedAt === null) return { may: false, why: "not_released" };
@@ -58,79 +53,3 @@ export const openRequestRefusals = {
   regrade_request_open: "failed_precondition",
   regrade_request_answered: "failed_precondition",
 } as const;
-
-/** The columns of a request that a student opens now. */
-export function openedRequest(
-  about: Pick<RegradeRequestColumns, "released_at" | "points_hundredths" | "reason">,
-  { studentId, now }: { readonly studentId: string; readonly now: number },
-): RegradeRequestColumns {
-  return {
-    ...about,
-    state: "open",
-    outcome: null,
-    answer: "",
-    opened_at: now,
-    answered_by: null,
-    answered_at: null,
-    reopened: false,
-    version: 1,
-    updated_by: studentId,
-    updated_at: now,
-  };
-}
-
-/** What an answer changes. Refuses a second one. */
-export function answeredRequest(
-  row: RegradeRequestColumns,
-  { outcome, answer }: { readonly outcome: "changed" | "unchanged"; readonly answer: string },
-  { by, now }: { readonly by: string; readonly now: number },
-) {
-  if (row.state === "answered")
-    throw new Refusal("regrade_request_answered", "This regrade request was already answered.");
-  const answered = { state: "answered", outcome, answer, answered_by: by, answered_at: now } as const;
-  return { ...answered, ...nextVersion(row, by, now) };
-}
-
-/** Refuses to allow another request while this one is open. */
-export function requireAnswered({ state }: RegradeRequestColumns): void {
-  if (state === "open")
-    throw new Refusal(
-      "regrade_request_open",
-      "This regrade request hasn't been answered yet. Answer it instead.",
-    );
-}
-
-/** For a grade that accepts a request, but has the same points. */
-export function samePoints(): Refusal {
-  return new Refusal(
-    "grade_unchanged",
-    "The points are the same as before. Change them, or decline the request.",
-  );
-}
-
-/** Loads who answered these requests, and returns each one for the API. */
-export async function threadReader(
-  database: Database,
-  rows: readonly RegradeRequestColumns[],
-): Promise<(row: RegradeRequestColumns & { readonly id: string }) => RegradeThread> {
-  const people = await peopleByIds(
-    database,
-    rows.flatMap((row) => row.answered_by ?? []),
-  );
-  return (row) => ({
-    regradeRequestId: row.id,
-    state: row.state,
-    points: fromHundredths(row.points_hundredths),
-    reason: row.reason,
-    openedAt: row.opened_at,
-    outcome: row.outcome,
-    answer: row.answer,
-    answeredBy:
-      row.answered_by === null
-        ? null
-        : { personId: row.answered_by, name: people.get(row.answered_by)?.name ?? "" },
-    answeredAt: row.answered_at,
-    isReopened: row.reopened,
-    version: row.version,
-  });
-}

@@ -1,6 +1,6 @@
 /** Regrade requests in the API, for every kind of work. */
 import { z } from "zod";
-import { idField, PersonName } from "#slices/courses/api.ts";
+import { idField, PersonName, versionField } from "#slices/courses/api.ts";
 
 /** How long students can ask after they get a grade, unless the instructor changes it. */
 export const regradeRequestDaysUsual = 14;
@@ -41,3 +41,9 @@ export const acceptsField = z
   })
   .meta({ id: "AcceptedRegradeRequest", description: "An open regrade request that the new grade accepts." })
   .optional();
+
+/** For the operations that answer or reopen a request. */
+export const seenRequestFields = {
+  regradeRequestId: idField("the regrade request"),
+  version: versionField("the regrade request"),
+} as const;

@@ -19,7 +19,7 @@ import {
   teaches,
   visibleStudents,
 } from "#slices/courses/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { fromHundredths, unansweredRequests } from "#slices/grading/api.ts";
 import { fileNamed, ofOwner, paperFiles } from "../files.ts";
 import { pdfJob } from "../papers/paper-pdfs.ts";
 import { canBeReturned, homeworkTiming, isIncomplete, papersOf } from "../papers/papers.ts";
@@ -89,16 +89,11 @@ async function progressOf(
     .where("exam_id", "=", exam.id)
     .where("state", "=", "unplaced")
     .executeTakeFirstOrThrow();
-  const regradeRequests = await db
-    .selectFrom("paper_regrade_requests as request")
-    .innerJoin("paper_answers", "paper_answers.id", "request.answer_id")
-    .innerJoin("papers", "papers.id", "request.paper_id")
-    .select(["answer_id as answerId", "question_id as questionId", "number as paperNumber"])
-    .where("request.exam_id", "=", exam.id)
-    .where("state", "=", "open")
-    .where(isAmong("request.student_id", among))
-    .orderBy("request.id")
-    .execute();
+  const numbers = new Map(papers.map(({ id, number }) => [id, number]));
+  const regradeRequests = (await unansweredRequests(db, [exam.id])).flatMap((row) => {
+    const paperNumber = numbers.get(row.work_id);
+    return paperNumber === undefined ? [] : { answerId: row.target_id, questionId: row.part_id, paperNumber };
+  });
   const files = among === undefined ? await paperFiles.list(db, ofOwner(exam)) : [];
   const pdfs = await paperFiles.list(db, {
     course_id: courseId,

@@ -8,6 +8,7 @@ import {
   fromHundredths,
   type MayRequestRegrade,
   mayRequestRegrade,
+  type RegradeRequestRow,
   type Score,
   shownScore,
 } from "#slices/grading/api.ts";
@@ -16,7 +17,7 @@ import { isReturned } from "../papers/papers.ts";
 import { regionPrefix } from "../scans/cut-pages.ts";
 import type { PaperPicture } from "../schema.ts";
 import { PageNote } from "../stored-values.ts";
-import type { AnswerRow, Db, ExamRow, PageRow, PaperExamsTables, PaperRow, QuestionRow } from "../tables.ts";
+import type { AnswerRow, Db, ExamRow, PageRow, PaperRow, QuestionRow } from "../tables.ts";
 
 export const gradeFields = {
   points: z.number().nullable().meta({ description: "Null until it's graded." }),
@@ -56,21 +57,11 @@ export async function pictureReader(db: Db, pages: readonly PageRow[]) {
   };
 }
 
-/** The regrade requests about a paper, the latest first. */
-export function requestsAbout(db: Db, { id }: Pick<PaperRow, "id">) {
-  return db
-    .selectFrom("paper_regrade_requests")
-    .selectAll()
-    .where("paper_id", "=", id)
-    .orderBy("id", "desc")
-    .execute();
-}
-
 /** `earlier` is the latest request about the same answer. */
 export function mayRequest(
   exam: ExamRow,
   paper: PaperRow,
-  earlier: PaperExamsTables["paper_regrade_requests"] | undefined,
+  earlier: RegradeRequestRow | undefined,
   now: Time,
 ): MayRequestRegrade {
   const releasedAt = isReturned(exam, paper) ? paper.returned_at : null;

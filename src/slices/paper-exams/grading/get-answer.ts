@@ -12,6 +12,7 @@ import {
   fromHundredths,
   historyOfAnswer,
   RegradeThread,
+  requestsAbout,
   scoreOfAnswer,
   shownCriteria,
   threadReader,
@@ -23,7 +24,7 @@ import { isStaffOfAnswer, isStaffOfExam } from "../policy.ts";
 import { answerIdField, examIdField, PaperPicture, questionIdField } from "../schema.ts";
 import type { AnswerRow, Db, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
-import { gradeFields, pictureReader, requestsAbout, shownGrade } from "./answers.ts";
+import { gradeFields, pictureReader, shownGrade } from "./answers.ts";
 import { placeOf } from "./scores.ts";
 
 /** A grader who walks away holds up nothing for longer. */
@@ -170,7 +171,7 @@ export const getAnswer = operation({
       changes.flatMap((row) => row.changed_by ?? []),
     );
     const studentIds = paper.student_id === null ? [] : [paper.student_id];
-    const requests = (await requestsAbout(db, paper)).filter((row) => row.answer_id === answer.id);
+    const requests = await requestsAbout(db, { work_id: paper.id, part_id: question.id });
     return {
       answerId: answer.id,
       questionId: question.id,

@@ -16,11 +16,17 @@ import {
   shownDeduction,
 } from "#slices/activities/api.ts";
 import { PersonName, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths, loadAnswerScores, RegradeThread, threadReader } from "#slices/grading/api.ts";
+import {
+  fromHundredths,
+  loadAnswerScores,
+  RegradeThread,
+  requestsAbout,
+  threadReader,
+} from "#slices/grading/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { questionsOf } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";
-import { gradeFields, mayRequest, pictureReader, requestsAbout, shownGrade } from "../grading/answers.ts";
+import { gradeFields, mayRequest, pictureReader, shownGrade } from "../grading/answers.ts";
 import { whyClosed } from "../homework.ts";
 import { isHomework, isStaffOfExam, isStaffOfPaper, takesExam } from "../policy.ts";
 import { stacksOfPaper } from "../scans/upload-scans.ts";
@@ -77,7 +83,7 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
   const picturesOf = await pictureReader(db, pages);
   const answers = await answersOf(db, paper);
   const scoreOf = await loadAnswerScores(db, [paper.id]);
-  const requests = await requestsAbout(db, paper);
+  const requests = await requestsAbout(db, { work_id: paper.id });
   const threadOf = await threadReader(db, requests);
   return {
     paperId: paper.id,
@@ -91,7 +97,7 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
     ),
     questions: (await questionsOf(db, exam)).map((question) => {
       const answer = answers.find((row) => row.question_id === question.id);
-      const own = requests.filter((row) => row.answer_id === answer?.id);
+      const own = requests.filter((row) => row.part_id === question.id);
       const may = mayRequest(exam, paper, own[0], now);
       return {
         questionId: question.id,

@@ -3,7 +3,7 @@
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
 import { recordFacts } from "#slices/activities/api.ts";
-import { dropAnswerScores, loadAnswerScores } from "#slices/grading/api.ts";
+import { dropAnswerScores, dropRequests, loadAnswerScores } from "#slices/grading/api.ts";
 import { paperChanged } from "../events.ts";
 import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
@@ -35,7 +35,7 @@ async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
 export async function unmatch(step: Writing, paper: PaperRow): Promise<void> {
   if (paper.student_id === null) return;
   await takeBack(step, paper);
-  await step.tx.deleteFrom("paper_regrade_requests").where("paper_id", "=", paper.id).execute();
+  await dropRequests(step.tx, { work_id: paper.id });
   await setPaper(step.tx, paper, { student_id: null });
   await recordFacts(step.tx, paperFacts, paper.exam_id, [paper.student_id]);
 }
@@ -111,11 +111,7 @@ async function settleAnswers(
   }
   for (const { id, question_id } of stale.values()) {
     await dropAnswerScores(tx, paper.id, question_id);
-    await tx
-      .deleteFrom("paper_regrade_requests")
-      .where("paper_id", "=", paper.id)
-      .where("answer_id", "=", id)
-      .execute();
+    await dropRequests(tx, { work_id: paper.id, part_id: question_id });
     await tx.deleteFrom("paper_answers").where("id", "=", id).execute();
   }
   return points;

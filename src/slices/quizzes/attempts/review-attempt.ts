@@ -8,6 +8,7 @@ import {
   fromHundredths,
   loadAnswerScores,
   RegradeThread,
+  requestsAbout,
   shownScore,
   threadReader,
 } from "#slices/grading/api.ts";
@@ -16,7 +17,7 @@ import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#sl
 import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
-import { mayRequestFor, requestsOf } from "../regrade-requests/requests.ts";
+import { mayRequestFor } from "../regrade-requests/requests.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
@@ -91,7 +92,7 @@ export const reviewAttempt = operation({
     const review = keys === null ? { ...allowed, answers: false, solutions: false } : allowed;
     const corrections = correctionsOf(quiz);
     const rules = await loadClassRules(db, [found.courseId]);
-    const requests = await requestsOf(db, attempt.id);
+    const requests = await requestsAbout(db, { work_id: attempt.id });
     const threadOf = await threadReader(db, requests);
     const requestUntil = (answer: QuizAnswersTable) => {
       const decision = mayRequestFor(answer, { quiz, attempt, rules, requests, now });
@@ -104,7 +105,7 @@ export const reviewAttempt = operation({
       answerId: answer.id,
       correction: corrections.get(answer.item_id) ?? null,
       ...shownScore(scoreOf(placeOf(answer))),
-      regradeRequests: requests.filter((row) => row.answer_id === answer.id).map(threadOf),
+      regradeRequests: requests.filter((row) => row.target_id === answer.id).map(threadOf),
       regradeRequestUntil: requestUntil(answer),
       graderId: answer.manual_hundredths === null ? null : (scoreOf(placeOf(answer))?.graded_by ?? null),
     }));

@@ -3,18 +3,20 @@ import { allow, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/po
 import { idField, studies, teaches } from "#slices/courses/api.ts";
 import {
   announceRegradeRequest,
-  openedRequest,
+  openRequest,
   openRequestRefusals,
   reasonField,
   regradeRequestRefused,
+  requestsAbout,
 } from "#slices/grading/api.ts";
 import { loadKeys } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
+import { placeOf } from "../attempts/attempts.ts";
 import { keysWanted } from "../attempts/questions.ts";
 import { answerRows } from "../policy.ts";
 import { loadOwnReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
-import { mayRequestFor, requestsOf } from "./requests.ts";
+import { mayRequestFor } from "./requests.ts";
 
 const ownsAnswer = answerRows.policy("is the student who gave the answer", ({ row, access }, { actor }) => {
   if (studies(access) && isPerson(actor, row.student_id)) return allow;
@@ -35,7 +37,7 @@ export const requestAnswerRegrade = operation({
   refusals: openRequestRefusals,
   async handle({ input: { reason }, found, actor, tx, slices, now, newId, emit }) {
     const { row: answer, parent: quiz } = found;
-    const { course_id, quiz_id, item_id, attempt_id, student_id: studentId } = answer;
+    const { course_id, quiz_id, attempt_id, student_id: studentId } = answer;
     const attempt = await tx
       .selectFrom("quiz_attempts")
       .selectAll()
@@ -54,23 +56,20 @@ export const requestAnswerRegrade = operation({
       quiz,
       attempt,
       rules,
-      requests: await requestsOf(tx, attempt_id),
+      requests: await requestsAbout(tx, { work_id: attempt_id }),
       now,
     });
     if (!decision.may) throw regradeRequestRefused(decision.why);
-    const about = {
-      released_at: decision.releasedAt,
-      points_hundredths: answer.points_hundredths ?? 0,
-      reason,
-    };
-    const id = newId();
-    await tx
-      .insertInto("quiz_regrade_requests")
-      .values({
-        ...{ id, course_id, quiz_id, item_id, attempt_id, answer_id: answer.id, student_id: studentId },
-        ...openedRequest(about, { studentId, now }),
-      })
-      .execute();
+    const { id } = await openRequest(
+      { tx, now, newId },
+      {
+        ...placeOf(answer),
+        target_id: answer.id,
+        released_at: decision.releasedAt,
+        points_hundredths: answer.points_hundredths ?? 0,
+        reason,
+      },
+    );
     announceRegradeRequest(emit, { courseId: course_id, activityId: quiz_id, studentId });
     return { regradeRequestId: id };
   },

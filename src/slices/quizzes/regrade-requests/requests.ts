@@ -1,41 +1,26 @@
 /** Regrade requests for single answers. Their rules are in the grading slice. */
 
-import type { Kysely } from "kysely";
 import type { Time } from "#base/time.ts";
-import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
-import { type MayRequestRegrade, mayRequestRegrade } from "#slices/grading/api.ts";
+import {
+  type MayRequestRegrade,
+  mayRequestRegrade,
+  queuedRequest,
+  type RegradeRequestRow,
+  unansweredRequests,
+} from "#slices/grading/api.ts";
 import type { ClassRules } from "../accommodations/rules.ts";
 import { answersShownFrom } from "../quiz/review.ts";
 import { quizSubject } from "../subjects.ts";
-import type {
-  QuizAnswersTable,
-  QuizAttemptsTable,
-  QuizRegradeRequestsTable,
-  QuizzesTable,
-  QuizzesTables,
-} from "../tables.ts";
-
-/** The requests about an attempt's answers, newest first. */
-export function requestsOf(
-  db: Kysely<QuizzesTables>,
-  attemptId: string,
-): Promise<QuizRegradeRequestsTable[]> {
-  return db
-    .selectFrom("quiz_regrade_requests")
-    .selectAll()
-    .where("attempt_id", "=", attemptId)
-    .orderBy("id", "desc")
-    .execute();
-}
+import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTable } from "../tables.ts";
 
 /** An attempt whose student can see its answers now. */
 interface ReviewedAttempt {
   readonly quiz: QuizzesTable;
   readonly attempt: QuizAttemptsTable;
   readonly rules: ClassRules;
-  /** From `requestsOf`. */
-  readonly requests: readonly QuizRegradeRequestsTable[];
+  /** The requests about the attempt's answers, newest first. */
+  readonly requests: readonly RegradeRequestRow[];
   readonly now: Time;
 }
 
@@ -44,7 +29,7 @@ export function mayRequestFor(
   answer: QuizAnswersTable,
   { quiz, attempt, rules, requests, now }: ReviewedAttempt,
 ): MayRequestRegrade & { readonly releasedAt: number } {
-  const earlier = requests.find((row) => row.answer_id === answer.id) ?? null;
+  const earlier = requests.find((row) => row.target_id === answer.id) ?? null;
   // A later grade doesn't start the days again, or each answer to a request would allow the next.
   const releasedAt =
     earlier?.released_at ??
@@ -60,18 +45,8 @@ export function mayRequestFor(
 }
 
 /** The open requests of these quizzes, for the graders' To do. */
-export const openRegradeRequests: OpenRegradeRequests = async (database, activityIds) => {
-  const rows = await tablesOf<QuizzesTables>(database)
-    .selectFrom("quiz_regrade_requests")
-    .select(["course_id", "quiz_id", "item_id", "answer_id", "student_id", "opened_at"])
-    .where("quiz_id", "in", activityIds)
-    .where("state", "=", "open")
-    .orderBy("id")
-    .execute();
-  return rows.map((row) => ({
-    activityId: row.quiz_id,
-    studentId: row.student_id,
-    openedAt: row.opened_at,
-    path: `${quizSubject.path({ courseId: row.course_id, id: row.quiz_id })}/grade/${row.item_id}?answer=${row.answer_id}`,
-  }));
-};
+export const openRegradeRequests: OpenRegradeRequests = async (database, activityIds) =>
+  (await unansweredRequests(database, activityIds)).map((row) => {
+    const quizPath = quizSubject.path({ courseId: row.course_id, id: row.activity_id });
+    return queuedRequest(row, `${quizPath}/grade/${row.part_id}?answer=${row.target_id}`);
+  });

@@ -11,6 +11,7 @@ import {
   fromHundredths,
   historyOfAnswer,
   RegradeThread,
+  requestsAbout,
   shownScore,
   threadReader,
 } from "#slices/grading/api.ts";
@@ -29,7 +30,7 @@ import {
 import { placeOf } from "../attempts/attempts.ts";
 import { isStaffOfQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { openRegradeRequests, requestsOf } from "../regrade-requests/requests.ts";
+import { openRegradeRequests } from "../regrade-requests/requests.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
@@ -144,7 +145,7 @@ export const getAnswerToGrade = operation({
       graderNotes: variant.graderNotes,
     };
     const { response } = answer;
-    const requests = (await requestsOf(db, answer.attempt_id)).filter((row) => row.answer_id === id);
+    const requests = await requestsAbout(db, { work_id: answer.attempt_id, part_id: answer.item_id });
     const open =
       requests[0]?.state === "open" && inCourse.access === found.access
         ? await openRegradeRequests(db, [quizId])

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { changedBy, idField } from "#slices/courses/api.ts";
 import { acceptsField } from "#slices/grading/api.ts";
 import { gradesAnswer } from "../policy.ts";
-import { acceptRequest } from "../regrade-requests/answer-request.ts";
+import { acceptForAnswer } from "../regrade-requests/answer-request.ts";
 import { operation } from "../tables.ts";
 import { AnswerGradeInput, answerGradeRefusals, writeAnswerGrade } from "./write-answer-grade.ts";
 
@@ -28,7 +28,7 @@ export const gradeAnswer = operation({
     const { input, found, actor } = context;
     const by = changedBy(actor);
     const version = await writeAnswerGrade(context, { ...input, quiz: found.parent, answer: found.row, by });
-    if (input.accepts !== undefined) await acceptRequest({ ...context, by }, found.row, input.accepts);
+    if (input.accepts !== undefined) await acceptForAnswer({ ...context, by }, found.row, input.accepts);
     return { version };
   },
 });

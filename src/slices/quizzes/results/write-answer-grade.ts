@@ -15,6 +15,7 @@ import {
   detailsOf,
   fromHundredths,
   hasTwoDecimals,
+  requireNotOwn,
   saveAnswerScore,
   scoreOfAnswer,
   startOfAnswer,
@@ -95,11 +96,6 @@ export async function writeAnswerComment(
   const earlier = (await scoreOfAnswer(step.tx, placeOf(answer))) ?? commentOnly(answer);
   const score = { ...earlier, feedback: comment, graded_by: by, graded_at: step.now };
   await putScore(step, answer, score, { kind: "graded", changed_by: by });
-}
-
-/** Refuses graders who were students of the course when they answered. */
-export function requireNotOwn({ student_id }: Pick<QuizAnswersTable, "student_id">, by: string): void {
-  if (by === student_id) throw new Refusal("forbidden", "You can't grade your own work.");
 }
 
 /** A score that leaves the points to the key. */
