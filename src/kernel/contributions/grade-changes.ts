@@ -9,6 +9,20 @@ import type { Step } from "../declare/step.ts";
 import type { NewEvent } from "../events/event-log.ts";
 import { contributionPoint } from "./point.ts";
 
+/** The points that a job is about to give in one activity, before any late deduction. Points are whole hundredths. */
+export interface GradeForecast {
+  readonly activityId: string;
+  /** By student. It only has those whose points change, and the job notifies them. */
+  readonly points: ReadonlyMap<string, ForecastPoints>;
+}
+
+/** What a student's work will have. */
+export interface ForecastPoints {
+  /** Null if it will wait for a grader. With several attempts, it's the latest graded one's. */
+  readonly hundredths: number | null;
+  readonly attempts?: readonly { readonly attempt: number; readonly hundredths: number }[];
+}
+
 /** The grades that a command can change. Work that shares late days with them is always compared too. */
 export interface GradeScope {
   readonly courseId: string;
@@ -23,11 +37,18 @@ export interface GradeScope {
   readonly onlyOtherWork?: true;
   /** Whether the input gives this very grade. The caller knows about it then, so it's no reason to ask. */
   isGiven?(activityId: string, studentId: string): boolean;
+  /** For a command that leaves the grades to a job. It's called after the handler, and the comparison uses its points. */
+  forecast?(): GradeForecast | Promise<GradeForecast>;
 }
 
 /** Runs after the policy and before the handler. Returns null if this call can't change a grade. */
-export type GradeScopeOf<Input, Found> = (
-  question: Omit<GuardedQuestion, "input"> & { readonly input: Input; readonly found: Found },
+export type GradeScopeOf<Input, Found, Facts = unknown> = (
+  question: Omit<GuardedQuestion, "input"> & {
+    readonly input: Input;
+    readonly found: Found;
+    /** What `prepare` returned. */
+    readonly facts: Facts;
+  },
 ) => GradeScope | null | Promise<GradeScope | null>;
 
 /** The most grades, and the most totals, that are listed. */

@@ -232,7 +232,7 @@ export interface CommandSpec<
    * For a change of dates, points, rules or tests: the released grades that it can alter. Students are notified, the output
    * reports them, and the caller can ask to see them first. See `contributions/grade-changes.ts`.
    */
-  readonly changesGrades?: GradeScopeOf<NoInfer<z.output<Input>>, NoInfer<Found>>;
+  readonly changesGrades?: GradeScopeOf<NoInfer<z.output<Input>>, NoInfer<Found>, NoInfer<Facts>>;
   /** The same for submitting and grading: students are notified, but the caller isn't asked or told. */
   readonly announcesGrades?: GradeScopeOf<NoInfer<z.output<Input>>, NoInfer<Found>>;
   /** Who reads what a student sends with it in a course. Default: that of its slice, or else `class`. */
@@ -303,7 +303,7 @@ export interface Operation {
   readonly strong: (input: never) => boolean;
   readonly queue: string | null;
   readonly leavesWorkAlone: boolean;
-  readonly changesGrades: GradeScopeOf<never, never> | null;
+  readonly changesGrades: GradeScopeOf<never, never, never> | null;
   readonly announcesGrades: GradeScopeOf<never, never> | null;
   readonly audience: Audience | AudienceOf<never, never> | null;
   readonly clockFields: readonly string[];

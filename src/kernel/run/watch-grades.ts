@@ -19,7 +19,11 @@ export function ownInput({ changesGrades }: Operation, input: JsonObject): JsonO
  */
 export async function watchGrades(
   operation: Operation,
-  command: Omit<WatchedCommand, "isReported"> & { readonly input: JsonObject; readonly found: unknown },
+  command: Omit<WatchedCommand, "isReported"> & {
+    readonly input: JsonObject;
+    readonly found: unknown;
+    readonly facts: unknown;
+  },
 ): Promise<() => Promise<GradeChanges | null>> {
   const scopeOf = operation.changesGrades ?? operation.announcesGrades;
   const [watch] = scopeOf === null ? [] : gradeWatchers.of(command.slices);

@@ -69,6 +69,7 @@ export { announceGradeChanges } from "./grade-changes/announce.ts";
 export { anyActivity } from "./grade-changes/notification.ts";
 export {
   gradesIn,
+  gradesInForecast,
   gradesOfActivity,
   gradesOfExtension,
   gradesOfFoundExtension,

@@ -60,6 +60,7 @@ export {
   gradedPapers,
   papersOf,
   papersOfKind,
+  type ReadSnapshot,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
 export { requireNotOwn } from "./own-work.ts";

@@ -9,68 +9,15 @@ import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
-import type { GradedPart } from "#slices/grading/api.ts";
-import { afterChange, gradedPapers, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
 import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
 import { questionsOf } from "./exam/exams.ts";
+import { deductionsFor } from "./grading/deductions.ts";
 import { openRegradeRequests } from "./grading/regrade-requests.ts";
-import { placeOf, writeAnswer } from "./grading/scores.ts";
 import { homeworkTiming, isReturned, paperFacts, papersOf } from "./papers/papers.ts";
-import { settlePaper } from "./papers/settle.ts";
 import { examSubject, homeworkSubject } from "./policy.ts";
 import type { PaperExamsTables } from "./tables.ts";
 
 const tables = (database: Database) => tablesOf<PaperExamsTables>(database);
-
-/** The answers that people have graded, each as its score with the answer's id. */
-async function gradedAnswers(database: Database, { activity, partId }: GradedPart) {
-  const scores = await scoresOfQuestion(database, activity.id, partId);
-  const rows = await tables(database)
-    .selectFrom("paper_answers as answer")
-    .innerJoin("papers", "papers.id", "answer.paper_id")
-    .select(["answer.id", "paper_id", "number", "returned_at"])
-    .where("question_id", "=", partId)
-    .orderBy("answer.id")
-    .execute();
-  return rows.flatMap((row) => {
-    const score = scores.get(row.paper_id);
-    return score === undefined ? [] : { ...score, ...row };
-  });
-}
-
-const deductionsFor = ({ kind }: Subject) =>
-  gradedPapers({
-    kind,
-    hundredthsMax: async (database, { activity, partId }) =>
-      (await questionsOf(tables(database), activity)).find(({ id }) => id === partId)?.hundredths_max ?? null,
-    graded: async ({ database }, part) =>
-      (await gradedAnswers(database, part)).map(({ id, hundredths, deductions, ...row }) => ({
-        ...{ id, hundredths, deductions },
-        label: `#${row.number}`,
-        hundredthsMax: row.hundredths_max,
-        isReleased: row.returned_at !== null,
-        givenBy: [{ graderId: row.graded_by, hundredths }],
-      })),
-    deducted: async (database, part) =>
-      (await gradedAnswers(database, part)).filter(({ deductions }) => deductions !== null),
-    async update(given, id, change) {
-      const step = { ...given, tx: tables(given.tx) };
-      const answer = await step.tx
-        .selectFrom("paper_answers")
-        .selectAll()
-        .where("id", "=", id)
-        .executeTakeFirst();
-      const score = answer && (await scoreOfAnswer(step.tx, placeOf(answer)));
-      const after = score && afterChange(score, change, score.hundredths_max);
-      if (!answer || !score || !after) return;
-      await writeAnswer(step, answer, {
-        score: { ...score, ...after },
-        kind: "rubric",
-        changed_by: change.by,
-      });
-      await settlePaper(step, answer.paper_id);
-    },
-  });
 
 /** Each question is one answer, and is matched to a skill like the criterion of a rubric. */
 const evidenceFor = (about: Subject) =>

@@ -3,12 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { z } from "zod";
 import type { GradeChanges, OutputOf } from "#app/client-types.ts";
-import { addEveryKind } from "#app/releases/term/add-work.ts";
-import { addCourse } from "#app/releases/term/course.ts";
+import { grading } from "#app/releases/graded-term/grading.ts";
+import { addEveryKind, adding } from "#app/releases/term/add-work.ts";
+import { addCourse, type Course } from "#app/releases/term/course.ts";
 import { doEveryKind, doing } from "#app/releases/term/do-work.ts";
 import { day } from "#app/releases/term/term.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { unwrapped } from "#kernel/declare/instant-field.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { ask, termFor } from "./pages.ts";
@@ -32,7 +34,6 @@ const excuses: Readonly<Record<string, readonly string[]>> = {
     "quizzes.gradeAnswer",
   ],
   "A peer's points are advice.": ["reviews.submitReview"],
-  "A job applies it, after a preview of its own.": ["assignments.applyRubric", "assignments.updateDeduction"],
   "Grades only follow once scores are applied, or a question is regraded.": [
     "autograders.setTests",
     "question-bank.reviewDraft",
@@ -62,6 +63,71 @@ test("a command that takes dates, points or rules declares which grades it can c
   );
 });
 
+/** Releases more work, and yields each command that leaves its grades to a job. */
+async function* changesByJobs(course: Course): AsyncGenerator<[name: string, input: JsonObject]> {
+  const { term, courseId, idOf } = course;
+  const [add, work, staff] = [adding(course), doing(course), grading(course)];
+  const deduction = { title: "No units", points: 2 };
+  async function* changesOf(deductionId: string): ReturnType<typeof changesByJobs> {
+    await term.school().finishWork();
+    yield ["assignments.updateDeduction", { ...deduction, deductionId, version: 1, uses: 1, points: 3 }];
+    yield ["assignments.deleteDeduction", { deductionId, version: 2, uses: 1 }];
+  }
+
+  // Both attempts are late, and the first one counts.
+  await add.assignment("Report", {
+    dueAt: term.school().clock.now() + minuteMs,
+    latePolicy: "per_day",
+    latePercent: 10,
+    resubmission: "after_release",
+  });
+  const assignmentId = idOf("Report");
+  const setRubric = (input: JsonObject) =>
+    term.teach<OutputOf<"assignments.setRubric">>("assignments.setRubric", {
+      assignmentId,
+      takesPoints: true,
+      ...input,
+    });
+  const levels = [20, 10].map((points) => ({ title: `${points} points`, points }));
+  const [criterion] = (await setRubric({ version: 0, criteria: [{ title: "Method", levels }] })).criteria;
+  assert(criterion);
+  const inReport = await staff.addDeduction("Report", deduction);
+  term.school().clock.advance(2 * minuteMs);
+  for (const { levelId } of criterion.levels) {
+    await work.submit("ada", "Report");
+    await staff.grade("Report", "ada", {
+      levels: [{ criterionId: criterion.criterionId, levelId }],
+      deductionIds: [inReport],
+    });
+    await work.release("Report");
+  }
+  yield* changesOf(inReport);
+  const raised = criterion.levels.map((level) => ({ ...level, points: level.points + 5 }));
+  const { version } = await setRubric({ version: 1, criteria: [{ ...criterion, levels: raised }] });
+  yield ["assignments.applyRubric", { assignmentId, version, scalesGrades: false }];
+
+  const itemId = await course.addQuestion("How many legs has a spider?");
+  const essayId = await term.create("Webs", "itemId", "question-bank.createItem", {
+    courseId,
+    content: { type: "essay", text: "Describe a web." },
+  });
+  const slots = [itemId, essayId].map((id) => ({ itemId: id, points: 5 }));
+  await add.quiz("Spiders", { parts: [{ slots }], reviewGrade: "after_submit" });
+  await work.take("ada", "Spiders", "6", "It's round.");
+  const inQuiz = await staff.addDeduction("Spiders", { ...deduction, partId: essayId });
+  await staff.gradeAnswer("Spiders", essayId, { points: 4, deductionIds: [inQuiz] });
+  yield* changesOf(inQuiz);
+  for (const action of ["dropped", "full_credit", "current_key"])
+    yield ["quizzes.regradeItem", { quizId: idOf("Spiders"), itemId, itemVersion: 1, action }];
+
+  const partId = await staff.addPaperExam("Midterm");
+  await staff.writePaper("ada", "Midterm");
+  const onPaper = await staff.addDeduction("Midterm", { ...deduction, partId });
+  await staff.gradePaper("Midterm", "ada", { points: 9, deductionIds: [onPaper] });
+  await term.teach("paper-exams.returnPapers", { examId: idOf("Midterm") });
+  yield* changesOf(onPaper);
+}
+
 test("for every kind, a command reports exactly what changes on the student's page, and they're notified", async (t) => {
   const term = await termFor(t);
   const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada"]] });
@@ -87,11 +153,12 @@ test("for every kind, a command reports exactly what changes on the student's pa
       "notifications.listNotifications",
       { limit: 100 },
     );
-    return items.filter(({ kind }) => kind === "grade_changed");
+    return items.filter(({ kind }) => kind === "grade_changed" || kind === "quiz_graded");
   }
   async function requireReported(name: string, input: JsonObject) {
     const [before, earlier] = [await seen(), await notified()];
     const { gradeChanges } = await term.teach<{ gradeChanges?: GradeChanges }>(name, input);
+    await term.school().finishWork();
     const after = new Map((await seen()).map(({ columnId, grade }) => [columnId, grade]));
     const changed = before.filter(({ columnId, grade }) => after.get(columnId) !== grade);
     assert.notEqual(changed.length, 0, `${name} changes a grade`);
@@ -147,6 +214,11 @@ test("for every kind, a command reports exactly what changes on the student's pa
   });
   await requireReported("grades.updateGradeColumn", { courseId, columnId: idOf("Oral 1"), pointsMax: 60 });
   await requireReported("live-classes.setAttendanceGrading", { courseId, title: "Attendance", points: 20 });
+
+  for await (const [name, input] of changesByJobs(course)) {
+    await assert.rejects(term.teach(name, { ...input, seenGradeChanges: "none" }), /Nothing was saved/);
+    await requireReported(name, input);
+  }
 
   const limits = { name: "Dates", areas: ["activities"] };
   const { secret } = await term.teach<{ secret: string }>("identity.createAccessToken", limits);

@@ -2,7 +2,7 @@
 
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { Looking, School } from "#contributions/subject.ts";
-import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
+import type { GradeForecast, GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { groupsOfPersonAnywhere, membersOfGroup, studentIdsOf } from "#slices/courses/api.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
@@ -25,6 +25,11 @@ export const gradesIn = ({ id, course_id }: Address): GradeScope => ({
 
 /** For a command whose policy finds the activity. */
 export const gradesOfActivity = ({ found }: Finding<Address>) => gradesIn(found.row);
+
+/** For a command whose `prepare` has worked out what its job will do. */
+export function gradesInForecast(courseId: string, forecast: GradeForecast | null): GradeScope | null {
+  return forecast && { courseId, activityIds: [forecast.activityId], forecast: () => forecast };
+}
 
 /** For deleting or restoring it. That also changes the totals of students who have missed it. */
 export function gradesOfRemoval({ found: { row } }: Finding<ActivityRow>): GradeScope {

@@ -6,6 +6,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
+import type { GradeForecast } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
@@ -22,7 +23,7 @@ import { extensionsIn } from "../extensions/extensions.ts";
 import { loadKeptGrades } from "../kept-grades/kept-grades.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
-import type { ActivityRow, Facts } from "../tables.ts";
+import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
 import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
@@ -35,6 +36,8 @@ export interface StandingsQuestion {
   readonly reader: Reader;
   /** Leaves out the grades that were kept from an earlier version, to show today's. */
   readonly isCorrected?: boolean;
+  /** Shows the standings as they will be once a job has given these points. */
+  readonly forecast?: GradeForecast | undefined;
   /** Replaces what is stored, to preview the corrections after the update from 0.3. */
   readonly corrected?: {
     readonly facts: readonly CorrectedFacts[];
@@ -46,7 +49,7 @@ export interface StandingsQuestion {
 export async function loadStandings(
   looking: Looking,
   activities: readonly ActivityRow[],
-  { studentIds, reader, isCorrected, corrected }: StandingsQuestion,
+  { studentIds, reader, isCorrected, corrected, forecast }: StandingsQuestion,
 ): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
   const { database, slices, now } = looking;
   const kinds = kindsOf(slices);
@@ -73,7 +76,9 @@ export async function loadStandings(
     gradeKey(row.group_set_id, row.person_id),
   );
   const factRows = await loadFacts(looking, all, [...studentIds, ...new Set(groups.values())]);
-  const facts = new Map<string, Facts>(factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), row]));
+  const facts = new Map<string, Facts>(
+    factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), withForecast(row, forecast)]),
+  );
   for (const each of corrected?.facts ?? [])
     facts.set(gradeKey(each.activityId, each.studentId), { ...noFacts, ...each.facts });
   const cellRows = await gather(courseIds.length === 0 ? [] : gradebookFacts.of(slices), (gradebook) =>
@@ -140,6 +145,17 @@ export async function loadStandings(
     makeUps.apply((id, studentId) => standingIn(id, studentId, reader)),
   );
   return ({ id }, studentId) => standings(id, studentId);
+}
+
+/** A student's facts with the points that they are about to get. */
+function withForecast(row: FactsRow, forecast: GradeForecast | undefined): Facts {
+  const points = forecast?.activityId === row.activity_id ? forecast.points.get(row.owner_id) : undefined;
+  if (points === undefined) return row;
+  const attempts = row.attempts?.map((each) => ({
+    ...each,
+    hundredths: points.attempts?.find(({ attempt }) => attempt === each.attempt)?.hundredths ?? null,
+  }));
+  return { ...row, hundredths: points.hundredths, attempts: attempts ?? null };
 }
 
 /** The groups of these students, by the `gradeKey` of group set and student. */

@@ -1,10 +1,13 @@
 /** Changes or deletes a deduction. New grades get it as it is now, and a job updates the others. */
 import { z } from "zod";
+import type { GradeForecast } from "#kernel/contributions/grade-changes.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { CommandContext } from "#kernel/declare/operation.ts";
+import type { CommandContext, PrepareContext } from "#kernel/declare/operation.ts";
+import { gradesInForecast } from "#slices/activities/api.ts";
 import { changedBy, type FoundRow, versionField } from "#slices/courses/api.ts";
 import {
   appliedIn,
+  appliedOf,
   changesDeduction,
   checkedDeduction,
   Deduction,
@@ -18,6 +21,7 @@ import {
   dropDeduction,
   papersOf,
   partOf,
+  toHundredths,
 } from "#slices/grading/api.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
 import { deductionJob } from "./deduction-job.ts";
@@ -31,11 +35,23 @@ const SeenDeduction = z.strictObject({
 type Context = CommandContext<
   AssignmentsTables,
   z.output<typeof SeenDeduction>,
-  undefined,
+  GradeForecast | null,
   FoundRow<DeductionRow>
 >;
 
 const refusals = { stale_version: "conflict", stale_preview: "conflict" } as const;
+
+/** What students will get if the deduction takes off these points. Null if no grade can change. */
+async function forecastChange(
+  { found: { row }, read, services }: PrepareContext<AssignmentsTables, unknown, FoundRow<DeductionRow>>,
+  points: number,
+): Promise<GradeForecast | null> {
+  const hundredths = toHundredths(points);
+  if (!row.is_used || hundredths === row.hundredths) return null;
+  const part = await read((db) => partOf(db, row));
+  const { papers } = await read((db) => papersOf(db, services.slices, part));
+  return papers.forecast(read, part, { deductionId: row.id, current: { ...appliedOf(row), hundredths } });
+}
 
 /** Refuses unless the person saw what the change does, and has the grades updated once it's saved. */
 async function beginChange({ input, found: { row }, actor, tx, slices, now, enqueue }: Context) {
@@ -61,6 +77,8 @@ export const updateDeduction = operation({
   output: Deduction,
   policy: changesDeduction,
   refusals,
+  prepare: (context) => forecastChange(context, context.input.points),
+  changesGrades: ({ found, facts }) => gradesInForecast(found.courseId, facts),
   async handle(context) {
     const { input, found, tx } = context;
     const { part, hundredthsMax } = await beginChange(context);
@@ -79,6 +97,8 @@ export const deleteDeduction = operation({
   output: z.object({ deductionId: z.string() }),
   policy: changesDeduction,
   refusals,
+  prepare: (context) => forecastChange(context, 0),
+  changesGrades: ({ found, facts }) => gradesInForecast(found.courseId, facts),
   async handle(context) {
     const { deductionId } = context.input;
     await beginChange(context);

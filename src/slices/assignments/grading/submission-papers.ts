@@ -9,6 +9,7 @@ import {
   type DeductionChange,
   fromHundredths,
   gradedPapers,
+  type Score,
   scorePoints,
   scoresOfWork,
   selectScores,
@@ -19,6 +20,7 @@ import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { changeScores, markAllAsChanged } from "./change-scores.ts";
 import { loadCountedGrades } from "./counted-grades.ts";
+import { forecastScores } from "./forecast.ts";
 import { nameView } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -90,6 +92,13 @@ export const submissionPapers = gradedPapers({
     return [...scores.map(({ work_id: id, deductions }) => ({ id, deductions })), ...provisional];
   },
 
+  forecast: (read, { activity }, change) =>
+    read((database) =>
+      forecastScores(database, activity.id, (score) =>
+        changedScore(score, change, activity.points_max_hundredths),
+      ),
+    ),
+
   async update(step, id, change) {
     const tx = tablesOf<AssignmentsTables>(step.tx);
     const work = await tx.selectFrom("submissions").selectAll().where("id", "=", id).executeTakeFirst();
@@ -98,13 +107,7 @@ export const submissionPapers = gradedPapers({
     const context = { ...step, tx, by: change.by };
     const { points_max_hundredths: max } = await assignmentRow(tx, work.assignment_id);
     const scores = await scoresOfWork(tx, [id]);
-    const changed = scores.flatMap((score) => {
-      const applied = appliedAfter(score.deductions, change);
-      if (applied === null) return [];
-      const after = scorePoints(startOf(score), applied);
-      // A group member with points of their own can be above the group's start.
-      return { ...score, ...after, hundredths: Math.min(after.hundredths, max) };
-    });
+    const changed = scores.flatMap((score) => changedScore(score, change, max) ?? []);
     const [old] = scores.flatMap((score) => appliedIn(score.deductions, change.deductionId) ?? []);
     const [from, to] = [old, change.current].map((each) => -fromHundredths(each?.hundredths ?? 0));
     const reason = `${change.current?.title ?? old?.title}: ${from} → ${to}`;
@@ -112,6 +115,15 @@ export const submissionPapers = gradedPapers({
     if (await updateProvisionalGrades(tx, id, change, max)) await markAllAsChanged(context, [id]);
   },
 });
+
+/** A score after one of its deductions has changed. Null if it stays as it is. */
+function changedScore(score: Score, change: DeductionChange, max: number): Score | null {
+  const applied = appliedAfter(score.deductions, change);
+  if (applied === null) return null;
+  const after = scorePoints(startOf(score), applied);
+  // A group member with points of their own can be above the group's start.
+  return { ...score, ...after, hundredths: Math.min(after.hundredths, max) };
+}
 
 /** The grades of two graders have no history. Returns whether one had to change. */
 async function updateProvisionalGrades(

@@ -117,11 +117,11 @@ async function moveGrades(
     .where("work_id", ">", job.after)
     .where("work_id", "<=", last ?? "")
     .execute();
-  const { points_max_hundredths: max } = await assignmentRow(tx, job.assignmentId);
+  const max = job.rubric.points_max_hundredths;
   const moved = await changeScores(
     { ...step, by: job.by },
     rows.flatMap((score) => movedScore(score, job.rubric) ?? []),
-    { kind: "rubric", reason: "The rubric was changed.", maxima: [max, job.rubric.points_max_hundredths] },
+    { kind: "rubric", reason: "The rubric was changed.", maxima: [rows[0]?.hundredths_max ?? max, max] },
   );
   await tx
     .updateTable("rubrics")
@@ -189,6 +189,7 @@ async function flip(
     .where("version", "=", version)
     .execute();
   const assignment = await assignmentRow(tx, assignmentId);
+  // `applyRubric` has set the points already, unless this job was waiting in a school of 0.4.
   await takePoints(tx, assignment, { best: row.points_max_hundredths, by, now });
   emit(rubricChanged, { assignmentId, courseId: assignment.course_id });
 }

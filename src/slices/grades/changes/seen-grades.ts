@@ -2,6 +2,7 @@
 
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import type { GradeForecast } from "#kernel/contributions/grade-changes.ts";
 import { loadBook, loadLines } from "../gradebook.ts";
 import type { CourseGrade, GradeColumn } from "../schema.ts";
 import type { GradesTables } from "../tables.ts";
@@ -11,6 +12,7 @@ export interface SeenQuestion {
   readonly studentIds: readonly string[];
   readonly columnIds: ReadonlySet<string>;
   readonly withTotals: boolean;
+  readonly forecast?: GradeForecast | undefined;
 }
 
 interface SeenLine {
@@ -29,7 +31,7 @@ export interface Seen {
 /** What the students see, and the part of it that staff may know. They only differ while some work hides names. */
 export async function loadSeen(
   { database, slices, now }: Looking,
-  { courseId, studentIds, columnIds, withTotals }: SeenQuestion,
+  { courseId, studentIds, columnIds, withTotals, forecast }: SeenQuestion,
 ): Promise<{ readonly byStudents: Seen; readonly byStaff: Seen }> {
   const db = tablesOf<GradesTables>(database);
   const whole = await loadBook(db, courseId, slices);
@@ -40,7 +42,8 @@ export async function loadSeen(
 
   async function seenBy(reader: "own" | "staff_as_student"): Promise<Seen> {
     const lines = new Map<string, SeenLine>();
-    for (const [studentId, { cells, total }] of await loadLines(db, book, { studentIds, reader, now })) {
+    const loaded = await loadLines(db, book, { studentIds, reader, now, forecast });
+    for (const [studentId, { cells, total }] of loaded) {
       const points = new Map<string, number>();
       for (const cell of cells)
         if (cell.points !== null && !cell.isExcused)

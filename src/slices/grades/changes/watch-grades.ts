@@ -28,13 +28,16 @@ export const gradeWatcher = gradeWatchers(async (command, scope) => {
   const before = await loadSeen(command, question);
 
   return async () => {
-    const after = await loadSeen(command, question);
+    const forecast = await scope.forecast?.();
+    const isLeftToJob = (activityId: string, studentId: string) =>
+      forecast?.activityId === activityId && forecast.points.has(studentId);
+    const after = await loadSeen(command, { ...question, forecast });
     const grades = changedGrades(before.byStaff, after.byStaff).filter(({ hidesNames }) => !hidesNames);
     const known = new Set(grades.map(({ activityId, studentId }) => gradeKey(activityId, studentId)));
     await announceGradeChanges(
       command,
       changedGrades(before.byStudents, after.byStudents).flatMap(({ activityId, studentId, pointsAfter }) =>
-        pointsAfter === null
+        pointsAfter === null || isLeftToJob(activityId, studentId)
           ? []
           : { activityId, studentId, isConcealed: !known.has(gradeKey(activityId, studentId)) },
       ),

@@ -4,6 +4,7 @@
  */
 import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
+import type { GradeForecast } from "#kernel/contributions/grade-changes.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -28,6 +29,9 @@ export interface GradedPaper extends DeductedPoints {
   readonly givenBy: readonly { readonly graderId: string; readonly hundredths: number }[];
 }
 
+/** Reads on a new snapshot, so that other calls can run between two reads. */
+export type ReadSnapshot = <Result>(work: (database: Database) => Promise<Result>) => Promise<Result>;
+
 export interface GradedPapers {
   readonly kind: string;
   /** The most that a paper can get. Null if the activity has no such part. */
@@ -39,6 +43,8 @@ export interface GradedPapers {
     database: Database,
     part: GradedPart,
   ): Promise<{ readonly id: string; readonly deductions: Deducted | null }[]>;
+  /** The points that students will have once every paper is updated. It runs before the command's transaction. */
+  forecast(read: ReadSnapshot, part: GradedPart, change: DeductionChange): Promise<GradeForecast>;
   /** Updates one paper with `afterChange`, and adds that to its history. Safe to repeat. */
   update(
     step: Omit<Step<never>, "tx"> & { readonly tx: Database },

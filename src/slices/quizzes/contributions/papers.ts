@@ -13,6 +13,7 @@ import { namesForStaff } from "#slices/identity/api.ts";
 import { placeOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadReview } from "../quiz/review.ts";
+import { forecastGrades } from "../results/forecast.ts";
 import { rescore } from "../results/rescore.ts";
 import { putScore } from "../results/write-answer-grade.ts";
 import { quizSubject } from "../subjects.ts";
@@ -64,6 +65,21 @@ export const answerPapers = gradedPapers({
 
   deducted: async (database, part) =>
     (await gradedAnswers(database, part)).filter(({ deductions }) => deductions !== null),
+
+  async forecast(read, { activity, partId: itemId }, change) {
+    const [quiz] = await read((database) => quizzesByIds(tablesOf(database), [activity.id]));
+    if (quiz === undefined) return { activityId: activity.id, points: new Map() };
+    const scores = await read((database) => scoresOfQuestion(database, activity.id, itemId));
+    return forecastGrades(read, {
+      quiz,
+      itemId,
+      columnsOf(answer) {
+        const score = scores.get(answer.attempt_id);
+        const after = score && afterChange(score, change, score.hundredths_max);
+        return after ? { manual_hundredths: after.hundredths } : null;
+      },
+    });
+  },
 
   async update(step, id, change) {
     const tx = tablesOf<QuizzesTables>(step.tx);

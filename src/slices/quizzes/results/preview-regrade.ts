@@ -3,10 +3,10 @@ import { present } from "#base/assert.ts";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { studentIdsOf, studentsByName } from "#slices/courses/api.ts";
 import { keyVersionOf } from "../attempts/attempts.ts";
-import { scoredAttempt } from "../attempts/scoring.ts";
 import { managesQuiz } from "../policy.ts";
-import { operation } from "../tables.ts";
+import { operation, type QuizAnswersTable } from "../tables.ts";
 import { loadSeenVersions, requireAsked } from "./answers.ts";
+import { attemptAfter } from "./forecast.ts";
 import { gradeOf, pointsOf } from "./grade.ts";
 import { correctionsAfter, RegradeInput, regradedColumns } from "./regrade.ts";
 
@@ -58,20 +58,22 @@ export const previewRegrade = operation({
     const seenBy = await loadSeenVersions(db, older);
     const changedColumns = new Map(older.map((row) => [row, regradedColumns(row, seenBy(row), newer)]));
     const fitting = older.filter((row) => changedColumns.get(row) !== null);
+    const regrade = {
+      quiz: { ...quiz, corrections },
+      itemId: newer.itemId,
+      columnsOf: (row: QuizAnswersTable) => changedColumns.get(row) ?? null,
+    };
     const byAttempt = Map.groupBy(all, (row) => row.attempt_id);
     const changes = new Map<string, { before: number | null; after: number | null }>();
     let pending = 0;
     for (const [studentId, own] of Map.groupBy(attempts, (row) => row.student_id)) {
       const regraded = own.map((attempt) => {
-        const answers = byAttempt.get(attempt.id);
-        if (openIds.has(attempt.id) || !answers?.some((row) => row.item_id === newer.itemId)) return attempt;
-        const after = answers.map((row) => ({ ...row, ...changedColumns.get(row) }));
-        const { total } = scoredAttempt({ corrections }, attempt, after);
+        const after = attemptAfter(regrade, attempt, byAttempt.get(attempt.id) ?? []);
         const isSame =
-          total.points_hundredths === attempt.points_hundredths &&
-          total.points_max_hundredths === attempt.points_max_hundredths;
-        if (!isSame && total.ungraded > 0 && attempt.ungraded > 0) pending++;
-        return { ...attempt, ...total };
+          after.points_hundredths === attempt.points_hundredths &&
+          after.points_max_hundredths === attempt.points_max_hundredths;
+        if (!isSame && after.ungraded > 0 && attempt.ungraded > 0) pending++;
+        return after;
       });
       const change = { before: pointsOf(gradeOf(quiz, own)), after: pointsOf(gradeOf(quiz, regraded)) };
       if (change.before !== change.after) changes.set(studentId, change);

@@ -1,13 +1,16 @@
+import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { gradesInForecast } from "#slices/activities/api.ts";
 import { itemVersions, type StoredItem } from "#slices/question-bank/api.ts";
 import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { job, operation, type QuizzesTables } from "../tables.ts";
 import { loadSeenVersions, requireAsked } from "./answers.ts";
+import { forecastGrades } from "./forecast.ts";
 import { correctionsAfter, RegradeInput, regradedColumns } from "./regrade.ts";
 import { rescore } from "./rescore.ts";
 
@@ -20,6 +23,20 @@ export const regradeItem = operation({
   output: z.object({ jobId: z.string() }),
   policy: managesQuiz,
   refusals: { stale_version: "conflict" },
+  async prepare({ input, found: { row: quiz }, read }) {
+    const { quizId, itemId, action } = input;
+    const newer = await read((db) => requireAsked(db, quiz, itemId));
+    const seenBy = await read(async (db) => loadSeenVersions(db, await answersTo(db, quizId, itemId)));
+    return forecastGrades(read, {
+      quiz: { ...quiz, corrections: correctionsAfter(quiz, input) },
+      itemId,
+      columnsOf: (answer) =>
+        action === "current_key" && keyVersionOf(answer) < newer.version
+          ? regradedColumns(answer, seenBy(answer), newer)
+          : null,
+    });
+  },
+  changesGrades: ({ found, facts }) => gradesInForecast(found.courseId, facts),
   async handle({ input, found: { row, courseId }, actor, tx, now, enqueue }) {
     const { quizId, itemId, itemVersion, action } = input;
     if ((await requireAsked(tx, row, itemId)).version !== itemVersion)
@@ -40,14 +57,7 @@ export const regradeJob = job({
   lane: lanes.bulk,
   inputSchema: z.object({ quizId: z.string(), itemId: z.string(), version: z.int().nullable() }),
   async run({ input: { quizId, itemId, version }, read, write, progress }) {
-    const answers = await read((db) =>
-      db
-        .selectFrom("quiz_answers")
-        .select("id")
-        .where("quiz_id", "=", quizId)
-        .where("item_id", "=", itemId)
-        .execute(),
-    );
+    const answers = await read((db) => answersTo(db, quizId, itemId));
     const [newer] =
       version === null || answers.length === 0
         ? []
@@ -59,6 +69,15 @@ export const regradeJob = job({
     return { attempts: answers.length };
   },
 });
+
+function answersTo(db: Kysely<QuizzesTables>, quizId: string, itemId: string) {
+  return db
+    .selectFrom("quiz_answers")
+    .select(["id", "item_id", "item_version"])
+    .where("quiz_id", "=", quizId)
+    .where("item_id", "=", itemId)
+    .execute();
+}
 
 async function regradeAnswer(
   step: Step<QuizzesTables>,
