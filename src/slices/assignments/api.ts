@@ -24,7 +24,6 @@ export {
 } from "./events.ts";
 export { attemptForGraders } from "./grading/counted-grades.ts";
 export { gradableAssignment } from "./grading/gradable.ts";
-export { ChosenLevelInput, CriterionInput, criteriaMax, RubricCriterion } from "./grading/grading-schema.ts";
 export { testScores } from "./grading/test-scores.ts";
 export {
   applyTestScores,
@@ -36,7 +35,6 @@ export {
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
 export { isStaffOfAssignment, seesAssignment, seesSubmission } from "./policy.ts";
 export { signerOf } from "./receipts/signing.ts";
-export { criteriaOf } from "./rubrics/rubrics.ts";
 export { assignmentIdField } from "./schema.ts";
 export { assignmentSubject } from "./subjects.ts";
 export { safeName } from "./submissions/archive-names.ts";

@@ -3,10 +3,10 @@
 import { z } from "zod";
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
-import { deductionsPart } from "#slices/grading/api.ts";
+import { deductionsPart, rubricsPart } from "#slices/grading/api.ts";
 import { attachmentBytes, attachmentRows, purgeAttachments } from "./attachments/attachment-life.ts";
 import { feedbackBytes, feedbackFiles } from "./grading/feedback-files.ts";
-import { gradingRows, rubricRows } from "./grading/grading-life.ts";
+import { gradingRows } from "./grading/grading-life.ts";
 import { assignmentSubject } from "./subjects.ts";
 import { submittedBytes } from "./submissions/attempts.ts";
 import { purgeSubmittedFiles } from "./submissions/submission-life.ts";
@@ -32,7 +32,7 @@ export const assignmentsLife = courseLifeFor<AssignmentsTables>()({
   parts: [
     assignments,
     attachmentRows,
-    rubricRows,
+    rubricsPart({ kind: assignmentSubject.kind, choice: "assignments" }),
     gradingRows,
     deductionsPart({ kind: assignmentSubject.kind, choice: "assignments" }),
   ],

@@ -654,4 +654,14 @@ export const migrations = [
     { dropIndex: "regrade_requests_by_assignment" },
     { dropTable: "regrade_requests" },
   ]),
+  migration("assignments/0009-move-rubrics", [
+    {
+      moveRows: `insert into rubric_versions (activity_id, version, course_id, criteria, points_max_hundredths, state, grades, grades_done,
+          made_by, made_at, applied_at)
+        select assignment_id, version, course_id, criteria, points_max_hundredths, state, grades, grades_done,
+          made_by, made_at, applied_at
+        from rubrics`,
+    },
+    { dropTable: "rubrics" },
+  ]),
 ];

@@ -96,11 +96,26 @@ export {
   bestOf,
   Choice,
   Criterion,
-  Level,
   moveGrade,
   pointsOfChoices,
   requireSound,
 } from "./rubric.ts";
+export { criteriaOf, movedScore } from "./rubrics/changes.ts";
+export { fitRubric } from "./rubrics/fit-rubric.ts";
+export { rubricsPart } from "./rubrics/rubric-life.ts";
+export { ChosenLevelInput, CriterionInput, criteriaMax, RubricCriterion } from "./rubrics/schema.ts";
+export {
+  adoptRubric,
+  currentRubric,
+  dropRubrics,
+  proposeRubric,
+  refuseWhileApplying,
+  requireProposal,
+  requireRubricVersion,
+  rubricsInForce,
+  selectRubrics,
+  updateRubric,
+} from "./rubrics/versions.ts";
 export {
   dropScores,
   type ScoredAttempt,
@@ -111,4 +126,4 @@ export {
   selectScores,
   withScores,
 } from "./scores.ts";
-export type { DeductionRow, RegradeRequestRow, Score, ScoreChange } from "./tables.ts";
+export type { DeductionRow, RegradeRequestRow, RubricRow, Score, ScoreChange } from "./tables.ts";

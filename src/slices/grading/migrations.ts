@@ -124,4 +124,24 @@ export const migrations = [
     { createIndex: "part_regrade_requests_by_course", on: "part_regrade_requests", columns: ["course_id"] },
     { createIndex: "part_regrade_requests_by_student", on: "part_regrade_requests", columns: ["student_id"] },
   ]),
+  migration("grading/0004-add-rubric-versions", [
+    {
+      createTable: "rubric_versions",
+      columns: {
+        activity_id: "text not null",
+        version: "integer not null",
+        course_id: "text not null",
+        criteria: "json not null",
+        points_max_hundredths: "integer not null",
+        state: "text not null",
+        grades: "integer not null",
+        grades_done: "integer not null",
+        made_by: "text not null",
+        made_at: "integer not null",
+        applied_at: "integer",
+      },
+      key: ["activity_id", "version"],
+    },
+    { createIndex: "rubric_versions_by_course", on: "rubric_versions", columns: ["course_id"] },
+  ]),
 ];

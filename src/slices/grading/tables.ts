@@ -5,7 +5,7 @@ import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts"
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { ChosenLevel } from "./chosen-levels.ts";
 import { Deducted } from "./deductions/deducted.ts";
-import { Choice } from "./rubric.ts";
+import { Choice, Criterion } from "./rubric.ts";
 
 export const gradingTables = declareTables({
   /** The points that a grader or tests gave one student for one part of one attempt. Nothing in it is calculated from dates or rules. */
@@ -119,6 +119,31 @@ export const gradingTables = declareTables({
     },
   }),
 
+  /** The rubric of work that is graded as a whole. Each change is a new row, so that old grades stay readable. */
+  rubric_versions: table({
+    columns: {
+      activity_id: text,
+      version: integer,
+      course_id: text,
+      /** Criteria with their levels. Empty if there is no rubric. */
+      criteria: json(z.array(Criterion).readonly()),
+      /** The activity's points: the sum of the best levels, and what is left to tests. */
+      points_max_hundredths: integer,
+      /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
+      state: text.as<"proposed" | "applying" | "current" | "past">(),
+      /** Grades by the previous rubric: how many there are, and how many have been processed. */
+      grades: integer,
+      grades_done: integer,
+      made_by: text,
+      made_at: integer,
+      applied_at: integer.orNull,
+    },
+    key: ["activity_id", "version"],
+    indexes: { rubric_versions_by_course: ["course_id"] },
+    personal: ["made_by"],
+    person: { authored: ["made_by"], inView: true },
+  }),
+
   /** What graders take off for a mistake, in an assignment or in one question. Scores keep a copy. */
   part_deductions: table({
     columns: {
@@ -190,5 +215,6 @@ export const gradingTables = declareTables({
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type DeductionRow = GradingTables["part_deductions"];
 export type RegradeRequestRow = GradingTables["part_regrade_requests"];
+export type RubricRow = GradingTables["rubric_versions"];
 export type Score = GradingTables["scores"];
 export type ScoreChange = GradingTables["score_changes"];

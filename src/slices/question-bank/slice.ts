@@ -54,7 +54,7 @@ export const questionBankSlice = {
     "courses",
     "activities",
     "materials",
-    "assignments",
+    "grading",
     "search",
     "language-models",
   ],

@@ -69,7 +69,7 @@ import { type QuizzesTable, quizzesTables } from "./tables.ts";
 export const quizzesSlice = {
   name: "quizzes",
   grpcService: "QuizzesService",
-  uses: ["identity", "courses", "activities", "materials", "grading", "assignments", "question-bank"],
+  uses: ["identity", "courses", "activities", "materials", "grading", "question-bank"],
   audience: "none",
   summary: "Quizzes, attempts and results.",
   operations: [

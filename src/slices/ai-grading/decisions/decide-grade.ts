@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { ChosenLevelInput, criteriaMax, feedbackField, pointsField } from "#slices/assignments/api.ts";
+import { feedbackField, pointsField } from "#slices/assignments/api.ts";
+import { ChosenLevelInput, criteriaMax } from "#slices/grading/api.ts";
 import { isStaffOfTask } from "../policy.ts";
 import { AnswerLine, runIdField, SeenAnswer, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";

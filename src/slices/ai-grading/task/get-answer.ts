@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
-import { RubricCriterion } from "#slices/assignments/api.ts";
+import { RubricCriterion } from "#slices/grading/api.ts";
 import { isStaffOfTask } from "../policy.ts";
 import {
   AnswerLine,

@@ -6,15 +6,22 @@ import { emptyPortableItem, type PortableItem, portableKindFor } from "#contribu
 import { Refusal } from "#kernel/declare/errors.ts";
 import { activitiesIn, selectExtensions } from "#slices/activities/api.ts";
 import { changedBy, courseImageExporter, importCourseImages } from "#slices/courses/api.ts";
-import { requireSound, toHundredths } from "#slices/grading/api.ts";
+import {
+  CriterionInput,
+  criteriaMax,
+  criteriaOf,
+  dropRubrics,
+  fitRubric,
+  requireSound,
+  selectRubrics,
+  toHundredths,
+} from "#slices/grading/api.ts";
 import { assignmentDeleted } from "../events.ts";
-import { CriterionInput, criteriaMax } from "../grading/grading-schema.ts";
 import { assignmentRows } from "../policy.ts";
-import { fitRubric } from "../rubrics/fit-rubric.ts";
 import { putRubric } from "../rubrics/rubric-change.ts";
-import { criteriaOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { assignmentRow } from "./assignments.ts";
 import { insertAssignment } from "./create-assignment.ts";
 import { columnsOf, settingsOf } from "./settings.ts";
 import { instructionsLengthMax, newSettingsFields } from "./settings-schema.ts";
@@ -36,13 +43,9 @@ function criteriaIn(item: PortableItem, newId: () => string) {
 
 /** An imported rubric is the first version, and was made together with its assignment. */
 async function hasLaterRubric(db: Kysely<AssignmentsTables>, assignmentId: string): Promise<boolean> {
-  const rubrics = await db
-    .selectFrom("rubrics")
-    .innerJoin("assignments", "assignments.id", "rubrics.assignment_id")
-    .select(["rubrics.version", "rubrics.made_at", "assignments.created_at"])
-    .where("assignments.id", "=", assignmentId)
-    .execute();
-  return rubrics.some(({ version, made_at, created_at }) => version > 1 || made_at !== created_at);
+  const { created_at } = await assignmentRow(db, assignmentId);
+  const rubrics = await selectRubrics(db).where("activity_id", "=", assignmentId).execute();
+  return rubrics.some(({ version, made_at }) => version > 1 || made_at !== created_at);
 }
 
 /** Imported files were added together with their assignment, and never changed. */
@@ -103,7 +106,8 @@ export const portableAssignments = portableKindFor<AssignmentsTables>()({
       throw new Refusal("failed_precondition", "Files were added to it since.");
     if (await hasLaterRubric(tx, assignmentId))
       throw new Refusal("failed_precondition", "Its rubric was added or changed since.");
-    for (const table of ["rubrics", "assignment_graders", "assignment_grading"] as const)
+    await dropRubrics(tx, assignmentId);
+    for (const table of ["assignment_graders", "assignment_grading"] as const)
       await tx.deleteFrom(table).where("assignment_id", "=", assignmentId).execute();
     await assignmentRows.remove(step, { id: assignmentId, course_id: courseId });
     emit(assignmentDeleted, { assignmentId, courseId });

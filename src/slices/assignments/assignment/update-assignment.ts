@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
 import { categoryIdField, gradesOfSettings, saveCategory } from "#slices/activities/api.ts";
 import { AssignTo, changedBy, courseTimeZone, saveAssignTo, versionField } from "#slices/courses/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { currentRubric, fromHundredths } from "#slices/grading/api.ts";
 import {
   assignmentAssigned,
   assignmentDueChanged,
@@ -16,7 +16,6 @@ import {
 } from "../events.ts";
 import { giveUpHiding, hideNames } from "../grading/grading-settings.ts";
 import { assignmentRows, isStaffOfAssignment } from "../policy.ts";
-import { currentRubric } from "../rubrics/rubrics.ts";
 import { rubricField, withRubric } from "../rubrics/set-rubric.ts";
 import { Assignment, assignmentIdField } from "../schema.ts";
 import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
@@ -133,10 +132,10 @@ async function requireRubricGives(
   hundredthsMax: number,
 ): Promise<void> {
   const rubric = await currentRubric(tx, assignmentId);
-  if (rubric !== null && rubric.row.points_max_hundredths !== hundredthsMax)
+  if (rubric !== null && rubric.points_max_hundredths !== hundredthsMax)
     throw new Refusal(
       "rubric_sum",
-      `The rubric has ${fromHundredths(rubric.row.points_max_hundredths)} points. Change the rubric, and set the assignment's points to its total.`,
+      `The rubric has ${fromHundredths(rubric.points_max_hundredths)} points. Change the rubric, and set the assignment's points to its total.`,
     );
 }
 

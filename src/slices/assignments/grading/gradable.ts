@@ -15,6 +15,7 @@ import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import {
+  currentRubric,
   detailsOf,
   fromHundredths,
   requireNoDetails,
@@ -23,7 +24,7 @@ import {
   scoresOfWork,
 } from "#slices/grading/api.ts";
 import { assignmentRows, mayGradeSubmission, submitsAssignment } from "../policy.ts";
-import { currentRubric, rubricOf } from "../rubrics/rubrics.ts";
+import { rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";
 import { filesOfAttempts } from "../submissions/attempts.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";

@@ -9,6 +9,8 @@ import {
   bestOf,
   deduct,
   pointsOfChoices,
+  refuseWhileApplying,
+  rubricsInForce,
   saveScore,
   scoredAttempts,
   scorePoints,
@@ -18,7 +20,6 @@ import {
   withScores,
 } from "#slices/grading/api.ts";
 import { gradeChanged, submissionGraded } from "../events.ts";
-import { refuseWhileApplying, rubricsInForce } from "../rubrics/rubrics.ts";
 import { recordWork } from "../submissions/facts.ts";
 import { requireWithin } from "../submissions/submission.ts";
 import { countedFor, countedMembers } from "../submissions/take-part.ts";
@@ -79,9 +80,9 @@ export async function givenGrade(
   return {
     ...deduct(pointsOfChoices(current.criteria, levels), applied),
     levels,
-    rubricVersion: current.row.version,
+    rubricVersion: current.version,
     feedback,
-    addsToTests: bestOf(current.criteria) < current.row.points_max_hundredths,
+    addsToTests: bestOf(current.criteria) < current.points_max_hundredths,
   };
 }
 

@@ -1,91 +1,14 @@
-/** Copies rubrics and grading settings with a course, never grades. */
+/** Copies grading settings with a course, never grades. */
 
 import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
-import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
-import { activitiesByIds, copiedIds, withActivities } from "#slices/activities/api.ts";
-import { bestOf, Criterion, Level, regradeRequestDaysMax, requireSound } from "#slices/grading/api.ts";
+import { reset } from "#kernel/schema/row-schema.ts";
+import { copiedIds, withActivities } from "#slices/activities/api.ts";
+import { regradeRequestDaysMax } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { assignmentsTables } from "../tables.ts";
-import {
-  criteriaMax,
-  GradingWorkflow,
-  levelsMax,
-  rubricTextLengthMax,
-  rubricTitleLengthMax,
-} from "./grading-schema.ts";
+import { GradingWorkflow } from "./grading-schema.ts";
 import { putGradingRow } from "./grading-settings.ts";
 import { newPseudonymKey } from "./pseudonyms.ts";
-
-const texts = {
-  title: z.string().max(rubricTitleLengthMax),
-  description: z.string().max(rubricTextLengthMax),
-};
-const levels = z
-  .array(Level.extend({ ...texts, hundredths: z.int().min(0) }))
-  .min(1)
-  .max(levelsMax);
-const criteria = z.array(Criterion.extend({ ...texts, levels })).max(criteriaMax);
-
-/** The current rubrics. Ids of criteria and levels are only unique within an assignment, so they can stay. */
-export const rubricRows = coursePartFor<AssignmentsTables>()({
-  choice: "assignments",
-  rowsEach: 1,
-  withActivity: "always",
-  read: async ({ db, courseId, only }) =>
-    db
-      .selectFrom("rubrics")
-      .selectAll()
-      .where("course_id", "=", courseId)
-      .where("assignment_id", "in", await copiedIds({ db, courseId, only }))
-      .where("state", "=", "current")
-      .orderBy("assignment_id")
-      .orderBy("version")
-      .execute(),
-  idOf: () => null,
-  portable: {
-    name: "rubric",
-    schema: rowSchema(assignmentsTables.rubrics, {
-      criteria,
-      state: reset("current"),
-      grades: reset(0),
-      grades_done: reset(0),
-    }),
-    max: 1,
-    owners: ["assignment"],
-    ownerOf: (row) => row.assignment_id,
-    async adapt({ tx }, row) {
-      const [assignment] = await activitiesByIds(tx, [row.assignment_id]);
-      const points_max_hundredths = assignment?.points_max_hundredths ?? 0;
-      // Less than the assignment's points leaves the rest to tests.
-      requireSound(row.criteria, Math.min(bestOf(row.criteria), points_max_hundredths));
-      // The assignment's settings can have a rubric too.
-      const other = await tx
-        .selectFrom("rubrics")
-        .select("version")
-        .where("assignment_id", "=", row.assignment_id)
-        .executeTakeFirst();
-      return other === undefined ? { ...row, points_max_hundredths } : null;
-    },
-  },
-  async write({ tx, now, courseId, by, newIdOf }, rows) {
-    for (const row of rows)
-      await tx
-        .insertInto("rubrics")
-        .values({
-          ...row,
-          assignment_id: newIdOf(row.assignment_id),
-          course_id: courseId,
-          version: 1,
-          grades: 0,
-          grades_done: 0,
-          made_by: by,
-          made_at: now,
-          applied_at: now,
-        })
-        .execute();
-  },
-});
 
 /** How assignments are graded. Graders and pseudonyms belong to the old course and aren't copied. */
 export const gradingRows = coursePartFor<AssignmentsTables>()({

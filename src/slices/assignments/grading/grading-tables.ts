@@ -1,10 +1,10 @@
-/** The rows of grading: rubrics, grades, releases and saved comments. Points are whole hundredths. */
+/** The rows of grading: grades, releases and saved comments. Points are whole hundredths. */
 
 import { z } from "zod";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
 import { integer, json, text, textList } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { Choice, Criterion, Deducted } from "#slices/grading/api.ts";
+import { Choice, Deducted } from "#slices/grading/api.ts";
 import { AnnotationShape } from "../annotations/annotation-schema.ts";
 
 export const gradingTables = declareTables({
@@ -32,30 +32,6 @@ export const gradingTables = declareTables({
     },
     personal: ["shape", "comment", "author_id"],
     person: { authored: ["author_id"], inView: true },
-  }),
-
-  /** Each change of a rubric is a new row, so that old grades stay readable. */
-  rubrics: table({
-    columns: {
-      assignment_id: text,
-      version: integer,
-      course_id: text,
-      /** Criteria with their levels. Empty if there is no rubric. */
-      criteria: json(z.array(Criterion).readonly()),
-      /** The assignment's points: the sum of the best levels, and what is left to tests. */
-      points_max_hundredths: integer,
-      /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
-      state: text.as<"proposed" | "applying" | "current" | "past">(),
-      /** Grades by the previous rubric: how many there are, and how many have been processed. */
-      grades: integer,
-      grades_done: integer,
-      made_by: text,
-      made_at: integer,
-      applied_at: integer.orNull,
-    },
-    key: ["assignment_id", "version"],
-    personal: ["made_by"],
-    person: { authored: ["made_by"], inView: true },
   }),
 
   /** How an assignment is graded. Without a row, the defaults apply. */
@@ -166,7 +142,6 @@ export const gradingTables = declareTables({
 
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type AnnotationsTable = GradingTables["annotations"];
-export type RubricsTable = GradingTables["rubrics"];
 export type AssignmentGradingTable = GradingTables["assignment_grading"];
 export type GradeReleasesTable = GradingTables["grade_releases"];
 export type FeedbackFilesTable = GradingTables["feedback_files"];

@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { tablesOf } from "#engines/store/port.ts";
 import { gradesIn } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { movedScore, requireProposal, updateRubric } from "#slices/grading/api.ts";
 import { scaleGrades, scalesGradesField } from "../assignment/scale-grades.ts";
 import { forecastScores } from "../grading/forecast.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { proposalFields, requireProposal, takePoints } from "./rubric-change.ts";
-import { applyRubricJob, movedScore } from "./rubric-job.ts";
+import { proposalFields, takePoints } from "./rubric-change.ts";
+import { applyRubricJob } from "./rubric-job.ts";
 import { rubricOf } from "./rubrics.ts";
 
 /** Applies a proposed rubric. Grades change in the background, and `getRubric` reports the progress. */
@@ -21,7 +21,7 @@ export const applyRubric = operation({
   policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
   async changesGrades({ input, found, database }) {
-    const { row: rubric } = await requireProposal(tablesOf(database), input);
+    const rubric = await requireProposal(database, input.assignmentId, input.version);
     return {
       ...gradesIn(found.row),
       forecast: () => forecastScores(database, input.assignmentId, (score) => movedScore(score, rubric)),
@@ -30,20 +30,14 @@ export const applyRubric = operation({
   async handle(context) {
     const { input, found, actor, tx, now, enqueue } = context;
     const { assignmentId, version } = input;
-    const proposal = await requireProposal(tx, input);
+    const proposal = await requireProposal(tx, assignmentId, version);
     const by = changedBy(actor);
-    const best = proposal.row.points_max_hundredths;
+    const best = proposal.points_max_hundredths;
     if (input.scalesGrades) await scaleGrades(context, found.row, best);
     // The maximum changes together with the scaled scores, so that no one sees them out of the old one.
     await takePoints(tx, found.row, { best, by, now });
-    await tx
-      .updateTable("rubrics")
-      .set({ state: "applying" })
-      .where("assignment_id", "=", assignmentId)
-      .where("version", "=", version)
-      .execute();
     const courseId = found.row.course_id;
     await enqueue(applyRubricJob, { assignmentId, version, by }, { courseId });
-    return rubricOf(tx, { ...proposal, row: { ...proposal.row, state: "applying" } });
+    return rubricOf(tx, await updateRubric(tx, proposal, { state: "applying" }));
   },
 });

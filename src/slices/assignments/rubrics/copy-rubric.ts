@@ -2,12 +2,13 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { both, type Policy } from "#kernel/declare/policy.ts";
 import { changedBy, type FoundRow, idField } from "#slices/courses/api.ts";
+import { currentRubric } from "#slices/grading/api.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTable, operation } from "../tables.ts";
 import { putRubric } from "./rubric-change.ts";
-import { currentRubric, rubricOf } from "./rubrics.ts";
+import { rubricOf } from "./rubrics.ts";
 import { rubricVersionField, takesPointsField } from "./set-rubric.ts";
 
 /** Instructors of both courses. */

@@ -1,8 +1,9 @@
 import { z } from "zod";
+import { requireProposal, updateRubric } from "#slices/grading/api.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { proposalFields, requireProposal, retire } from "./rubric-change.ts";
+import { proposalFields } from "./rubric-change.ts";
 import { rubricOf } from "./rubrics.ts";
 
 /** Discards a proposed rubric. The current one stays. */
@@ -15,8 +16,7 @@ export const discardRubric = operation({
   policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
   async handle({ input, tx }) {
-    const proposal = await requireProposal(tx, input);
-    await retire(tx, input.assignmentId, ["proposed"]);
-    return rubricOf(tx, { ...proposal, row: { ...proposal.row, state: "past" } });
+    const proposal = await requireProposal(tx, input.assignmentId, input.version);
+    return rubricOf(tx, await updateRubric(tx, proposal, { state: "past" }));
   },
 });

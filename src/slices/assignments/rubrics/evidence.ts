@@ -5,7 +5,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { activitiesIn, withActivities } from "#slices/activities/api.ts";
-import { selectScores } from "#slices/grading/api.ts";
+import { selectRubrics, selectScores } from "#slices/grading/api.ts";
 import {
   assignmentDeleted,
   assignmentPublished,
@@ -19,7 +19,7 @@ import {
 import { hidesNames } from "../grading/grading-settings.ts";
 import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { levelReader, storedRubric } from "./rubrics.ts";
+import { levelReader } from "./rubrics.ts";
 
 /** A copied rubric can have the same ids as its original. */
 const taskIdOf = (assignmentId: string, criterionId: string) => `${assignmentId}/${criterionId}`;
@@ -92,19 +92,17 @@ export const rubricEvidence = learningEvidence({
   criteria: {
     changedBy: [assignmentPublished, rubricChanged, gradeReleased],
     async inCourse(database, courseId) {
-      const rubrics = await tablesOf<AssignmentsTables>(database)
-        .selectFrom("rubrics")
-        .selectAll()
-        .select("assignment_id as id")
+      const rubrics = await selectRubrics(database)
+        .select("activity_id as id")
         .where("course_id", "=", courseId)
         .where("state", "=", "current")
-        .orderBy("assignment_id")
+        .orderBy("activity_id")
         .execute();
       const rows = await withActivities(database, rubrics);
       return rows.flatMap((row) =>
-        storedRubric(row).criteria.map(({ criterionId, title, description, levels }) => ({
-          id: taskIdOf(row.assignment_id, criterionId),
-          activityId: row.assignment_id,
+        row.criteria.map(({ criterionId, title, description, levels }) => ({
+          id: taskIdOf(row.id, criterionId),
+          activityId: row.id,
           title: `${row.title}: ${title}`,
           description: [description, ...levels.map((level) => level.description)].join(" "),
         })),

@@ -1,13 +1,14 @@
 import { z } from "zod";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { teaches } from "#slices/courses/api.ts";
+import { rubricsInForce } from "#slices/grading/api.ts";
 import { asAssignedTo, visibilityOfRow } from "../assignment/seen-assignments.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { seesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { applyRubricJob } from "./rubric-job.ts";
-import { rubricOf, rubricsInForce } from "./rubrics.ts";
+import { rubricOf } from "./rubrics.ts";
 
 /** Returns the rubric to everyone who may read the whole assignment, and a proposed one to instructors. */
 export const getRubric = operation({
@@ -39,9 +40,9 @@ export const getRubric = operation({
     return {
       rubric: hasCriteria ? await rubricOf(db, current) : null,
       proposal: isStaff && next !== null ? await rubricOf(db, next) : null,
-      version: (isStaff ? next?.row.version : undefined) ?? current?.row.version ?? 0,
+      version: (isStaff ? next?.version : undefined) ?? current?.version ?? 0,
       job:
-        isStaff && next?.row.state === "applying"
+        isStaff && next?.state === "applying"
           ? await jobAbout(db, [applyRubricJob], input.assignmentId)
           : null,
     };

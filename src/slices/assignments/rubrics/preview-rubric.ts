@@ -1,15 +1,13 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { fromHundredths, scaleBetween } from "#slices/grading/api.ts";
+import { fromHundredths, movedScore, rubricsInForce, scaleBetween } from "#slices/grading/api.ts";
 import { scaledScore, scalesGradesField } from "../assignment/scale-grades.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { movedScore } from "./rubric-job.ts";
-import { rubricsInForce } from "./rubrics.ts";
 
 const RubricMove = z
   .object({
@@ -56,7 +54,7 @@ export const previewRubric = operation({
     const { assignmentId } = input;
     const { next } = await rubricsInForce(db, assignmentId);
     if (next === null) throw new Refusal("not_found", "There is no proposed change to this rubric.");
-    const [earlierMax, hundredthsMax] = [found.row.points_max_hundredths, next.row.points_max_hundredths];
+    const [earlierMax, hundredthsMax] = [found.row.points_max_hundredths, next.points_max_hundredths];
     const scaled = input.scalesGrades ? scaleBetween(earlierMax, hundredthsMax) : null;
     const rows = await db
       .selectFrom("grades")
@@ -73,9 +71,7 @@ export const previewRubric = operation({
       const given = grade.scores.map((score) =>
         scaled === null ? score : scaledScore(score, scaled, hundredthsMax),
       );
-      const moved = given.map((score) =>
-        score.rubric_version === null ? score : movedScore(score, next.row),
-      );
+      const moved = given.map((score) => (score.rubric_version === null ? score : movedScore(score, next)));
       const after = moved.includes(null)
         ? null
         : grade.recount(
@@ -113,7 +109,7 @@ export const previewRubric = operation({
       }),
     );
     return {
-      version: next.row.version,
+      version: next.version,
       pointsMaxBefore: fromHundredths(earlierMax),
       pointsMax: fromHundredths(hundredthsMax),
       moves: changed.length - regrades,

@@ -4,11 +4,22 @@ import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { recordAllFacts, setActivity } from "#slices/activities/api.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
-import { bestOf, type Criterion, fromHundredths, requireSound, selectScores } from "#slices/grading/api.ts";
+import {
+  adoptRubric,
+  bestOf,
+  type Criterion,
+  fromHundredths,
+  proposeRubric,
+  type RubricRow,
+  refuseWhileApplying,
+  requireRubricVersion,
+  requireSound,
+  rubricsInForce,
+  selectScores,
+} from "#slices/grading/api.ts";
 import { highestPoints } from "../assignment/scale-grades.ts";
 import { assignmentIdField } from "../schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
-import { latestVersion, refuseWhileApplying, rubricsInForce, type StoredRubric } from "./rubrics.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -24,23 +35,12 @@ export interface RubricInput {
   readonly now: number;
 }
 
-/** Refuses unless `seen` is the version of the newest rubric, current or proposed. */
-async function requireRubricVersion(tx: Db, assignmentId: string, seen: number): Promise<void> {
-  const { current, next } = await rubricsInForce(tx, assignmentId);
-  const version = next?.row.version ?? current?.row.version ?? 0;
-  if (version !== seen)
-    throw new Refusal(
-      "stale_version",
-      `Someone changed the rubric in the meantime. Check the latest version (${version}), then try again.`,
-      { kind: "conflict" },
-    );
-}
-
 /** Stores the rubric and returns its row. It is `proposed` if it would change existing grades. */
-export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRubric> {
-  const { assignment, criteria } = options;
-  await requireRubricVersion(tx, assignment.id, options.seen);
-  refuseWhileApplying(await rubricsInForce(tx, assignment.id));
+export async function putRubric(tx: Db, options: RubricInput): Promise<RubricRow> {
+  const { assignment, criteria, by, now } = options;
+  const rubrics = await rubricsInForce(tx, assignment.id);
+  requireRubricVersion(rubrics, options.seen);
+  refuseWhileApplying(rubrics);
   const { testHundredths = 0 } = options;
   const best = criteria.length === 0 ? assignment.points_max_hundredths : bestOf(criteria) + testHundredths;
   requireSound(criteria, (options.takesPoints ? best : assignment.points_max_hundredths) - testHundredths);
@@ -54,38 +54,18 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<StoredRub
     .limit(1);
   const isProposal =
     grades > 0 || (best !== assignment.points_max_hundredths && (await anyGrade.execute()).length > 0);
-  const version = (await latestVersion(tx, assignment.id)) + 1;
-  const row = {
-    assignment_id: assignment.id,
-    version,
+  const proposal = await proposeRubric(tx, {
+    activity_id: assignment.id,
     course_id: assignment.course_id,
     criteria,
     points_max_hundredths: best,
-    state: isProposal ? "proposed" : "current",
     grades,
-    grades_done: 0,
-    made_by: options.by,
-    made_at: options.now,
-    applied_at: isProposal ? null : options.now,
-  } as const;
-  await retire(tx, assignment.id, isProposal ? ["proposed"] : ["current", "proposed"]);
-  await tx.insertInto("rubrics").values(row).execute();
-  if (!isProposal) await takePoints(tx, assignment, { best, by: options.by, now: options.now });
-  return { row, criteria };
-}
-
-/** Ends rubrics in these states. Grades given with them stay readable. */
-export async function retire(
-  tx: Db,
-  assignmentId: string,
-  states: readonly ("current" | "proposed")[],
-): Promise<void> {
-  await tx
-    .updateTable("rubrics")
-    .set({ state: "past" })
-    .where("assignment_id", "=", assignmentId)
-    .where("state", "in", states)
-    .execute();
+    made_by: by,
+    made_at: now,
+  });
+  if (isProposal) return proposal;
+  await takePoints(tx, assignment, { best, by, now });
+  return adoptRubric(tx, proposal, now);
 }
 
 /** Sets the assignment's points to the rubric's. */
@@ -133,18 +113,3 @@ export const proposalFields = {
   assignmentId: assignmentIdField,
   version: versionField("the proposal"),
 } as const;
-
-/** The proposal that was seen. Refuses if there is none or another one. */
-export async function requireProposal(
-  tx: Kysely<AssignmentsTables>,
-  seen: { readonly assignmentId: string; readonly version: number },
-) {
-  const rubrics = await rubricsInForce(tx, seen.assignmentId);
-  refuseWhileApplying(rubrics);
-  if (rubrics.next === null)
-    throw new Refusal("no_proposal", "There is no proposed change to this rubric.", {
-      kind: "failed_precondition",
-    });
-  await requireRubricVersion(tx, seen.assignmentId, seen.version);
-  return rubrics.next;
-}

@@ -5,21 +5,21 @@ import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import {
-  bestOf,
+  adoptRubric,
   type Criterion,
+  movedScore,
   moveGrade,
-  type Score,
-  scorePoints,
+  type RubricRow,
+  selectRubrics,
   selectScores,
-  startOf,
+  updateRubric,
 } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { rubricChanged } from "../events.ts";
 import { changeScores } from "../grading/change-scores.ts";
-import type { RubricsTable } from "../grading/grading-tables.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { retire, takePoints } from "./rubric-change.ts";
-import { choicesOf, storedRubric } from "./rubrics.ts";
+import { takePoints } from "./rubric-change.ts";
+import { choicesOf } from "./rubrics.ts";
 
 /** Grades per step. Each takes up to three rows and an event. */
 const stepMax = 60;
@@ -37,8 +37,9 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
   async run({ input, read, write, signal, progress }) {
     const row = await read((db) => rubricRow(db, input));
     if (row.state !== "applying") return { moved: 0 };
-    const { criteria } = storedRubric(row);
-    await write(({ tx }) => countFromZero(tx, input));
+    const { criteria } = row;
+    // A second run starts over, and so does its count.
+    await write(({ tx }) => updateRubric(tx, row, { grades_done: 0 }));
     let moved = 0;
     let after = "";
     for (;;) {
@@ -70,41 +71,15 @@ interface ProvisionalKey {
   readonly place: "first" | "second";
 }
 
-/** A second run starts over, and so does its count. */
-async function countFromZero(tx: Kysely<AssignmentsTables>, job: Input): Promise<void> {
-  await tx
-    .updateTable("rubrics")
-    .set({ grades_done: 0 })
-    .where("assignment_id", "=", job.assignmentId)
-    .where("version", "=", job.version)
-    .execute();
-}
-
 interface Moved {
   readonly moved: number;
   /** The last submission that is done, or null if there are no more. */
   readonly last: string | null;
 }
 
-/** A score under another rubric. Null if it has to be graded again. */
-export function movedScore(
-  score: Score,
-  { criteria, version, points_max_hundredths }: RubricsTable,
-): Score | null {
-  const move = moveGrade(criteria, { choices: choicesOf(score), ...score });
-  if (move.hundredths === null) return null;
-  return {
-    ...score,
-    ...scorePoints(startOf(move), move.deductions?.applied ?? []),
-    hundredths_max: points_max_hundredths,
-    replaces_tests: bestOf(criteria) === points_max_hundredths,
-    rubric_version: version,
-  };
-}
-
 async function moveGrades(
   step: Step<AssignmentsTables>,
-  job: Input & { readonly rubric: RubricsTable; readonly after: string },
+  job: Input & { readonly rubric: RubricRow; readonly after: string },
 ): Promise<Moved> {
   const { tx } = step;
   const outdated = selectScores(tx)
@@ -123,12 +98,8 @@ async function moveGrades(
     rows.flatMap((score) => movedScore(score, job.rubric) ?? []),
     { kind: "rubric", reason: "The rubric was changed.", maxima: [rows[0]?.hundredths_max ?? max, max] },
   );
-  await tx
-    .updateTable("rubrics")
-    .set((each) => ({ grades_done: each("grades_done", "+", rows.length) }))
-    .where("assignment_id", "=", job.assignmentId)
-    .where("version", "=", job.version)
-    .execute();
+  const rubric = await rubricRow(tx, job);
+  await updateRubric(tx, rubric, { grades_done: rubric.grades_done + rows.length });
   return { moved, last };
 }
 
@@ -181,13 +152,7 @@ async function flip(
 ): Promise<void> {
   const row = await rubricRow(tx, { assignmentId, version });
   if (row.state !== "applying") return;
-  await retire(tx, assignmentId, ["current"]);
-  await tx
-    .updateTable("rubrics")
-    .set({ state: "current", applied_at: now, grades_done: row.grades })
-    .where("assignment_id", "=", assignmentId)
-    .where("version", "=", version)
-    .execute();
+  await adoptRubric(tx, row, now);
   const assignment = await assignmentRow(tx, assignmentId);
   // `applyRubric` has set the points already, unless this job was waiting in a school of 0.4.
   await takePoints(tx, assignment, { best: row.points_max_hundredths, by, now });
@@ -196,14 +161,10 @@ async function flip(
 
 type RubricKey = Pick<Input, "assignmentId" | "version">;
 
-function rubricRow(db: Kysely<AssignmentsTables>, key: RubricKey): Promise<RubricsTable> {
+function rubricRow(db: Kysely<AssignmentsTables>, key: RubricKey): Promise<RubricRow> {
   return rubricOf(db, key).executeTakeFirstOrThrow();
 }
 
 function rubricOf(db: Kysely<AssignmentsTables>, { assignmentId, version }: RubricKey) {
-  return db
-    .selectFrom("rubrics")
-    .selectAll()
-    .where("assignment_id", "=", assignmentId)
-    .where("version", "=", version);
+  return selectRubrics(db).where("activity_id", "=", assignmentId).where("version", "=", version);
 }

@@ -3,15 +3,21 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { gradesOfActivity } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { toHundredths } from "#slices/grading/api.ts";
+import {
+  CriterionInput,
+  criteriaMax,
+  criteriaOf,
+  rubricsInForce,
+  toHundredths,
+} from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
-import { CriterionInput, criteriaMax, Rubric } from "../grading/grading-schema.ts";
+import { Rubric } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { pointsField } from "../submissions/submission-schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { putRubric } from "./rubric-change.ts";
-import { criteriaOf, rubricOf, rubricsInForce } from "./rubrics.ts";
+import { rubricOf } from "./rubrics.ts";
 
 export const rubricVersionField = z.int().min(0).meta({
   description:
@@ -65,7 +71,7 @@ async function saveRubric(
 ) {
   const { current, next } = await rubricsInForce(tx, assignment.id);
   const known = [...(current?.criteria ?? []), ...(next?.criteria ?? [])];
-  const criteria = criteriaOf(input.criteria, merged(known), newId);
+  const criteria = criteriaOf(input.criteria, known, newId);
   const { version: seen, takesPoints } = input;
   const testHundredths = toHundredths(input.testPoints);
   return putRubric(tx, {
@@ -88,19 +94,4 @@ export async function withRubric(
   if (rubric === undefined) return assignment;
   await saveRubric(step, assignment, rubric);
   return assignmentRow(step.tx, assignment.id);
-}
-
-/** Criteria by id, with all levels of the current rubric and a proposal. */
-function merged<C extends { readonly criterionId: string; readonly levels: readonly object[] }>(
-  criteria: readonly C[],
-): C[] {
-  const byId = new Map<string, C>();
-  for (const criterion of criteria) {
-    const known = byId.get(criterion.criterionId);
-    byId.set(criterion.criterionId, {
-      ...criterion,
-      levels: [...(known?.levels ?? []), ...criterion.levels],
-    });
-  }
-  return [...byId.values()];
 }

@@ -11,7 +11,7 @@ import {
   startedDaysLate,
 } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import { fromHundredths, requestsAbout, shownDeductions } from "#slices/grading/api.ts";
+import { currentRubric, fromHundredths, requestsAbout, shownDeductions } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import {
@@ -33,7 +33,7 @@ import { nameView } from "../grading/pseudonyms.ts";
 import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
 import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
-import { currentRubric, levelReader, rubricOf } from "../rubrics/rubrics.ts";
+import { levelReader, rubricOf } from "../rubrics/rubrics.ts";
 import { Assignment } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { attemptRows } from "./attempts.ts";

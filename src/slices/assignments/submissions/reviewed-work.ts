@@ -3,11 +3,12 @@
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { loadVisibility } from "#slices/activities/api.ts";
+import { currentRubric } from "#slices/grading/api.ts";
 import { missingAfter } from "../deadlines/dates.ts";
 import { datesOf, loadDeadlines } from "../deadlines/extensions.ts";
 import type { Rubric } from "../grading/grading-schema.ts";
 import { assignmentRows } from "../policy.ts";
-import { currentRubric, rubricOf } from "../rubrics/rubrics.ts";
+import { rubricOf } from "../rubrics/rubrics.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { attemptRows, filesOf, furtherFiles } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";

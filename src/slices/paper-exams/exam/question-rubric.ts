@@ -2,8 +2,15 @@
 
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { CriterionInput, criteriaMax, criteriaOf } from "#slices/assignments/api.ts";
-import { bestOf, Criterion, requireSound, shownCriteria } from "#slices/grading/api.ts";
+import {
+  bestOf,
+  Criterion,
+  CriterionInput,
+  criteriaMax,
+  criteriaOf,
+  requireSound,
+  shownCriteria,
+} from "#slices/grading/api.ts";
 import type { QuestionRow } from "../tables.ts";
 
 const criteriaField = z.array(CriterionInput).max(criteriaMax);

@@ -6,12 +6,12 @@ import { minuteMs } from "#base/time-units.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { RubricCriterion } from "#slices/assignments/api.ts";
 import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import {
   fromHundredths,
   historyOfAnswer,
   RegradeThread,
+  RubricCriterion,
   requestsAbout,
   scoreOfAnswer,
   shownCriteria,

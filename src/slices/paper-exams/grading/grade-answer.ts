@@ -3,12 +3,14 @@ import { present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { gradesIn } from "#slices/activities/api.ts";
-import { ChosenLevelInput, criteriaMax, pointsField } from "#slices/assignments/api.ts";
+import { pointsField } from "#slices/assignments/api.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import {
   acceptRequest,
   acceptsField,
   applyDeductions,
+  ChosenLevelInput,
+  criteriaMax,
   deduct,
   deductionIdsField,
   fromHundredths,

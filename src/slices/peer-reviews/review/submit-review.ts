@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { ChosenLevelInput, criteriaMax, isBlankAnnotation, loadRubric } from "#slices/assignments/api.ts";
-import { gradeByRubric, toHundredths } from "#slices/grading/api.ts";
+import { isBlankAnnotation, loadRubric } from "#slices/assignments/api.ts";
+import { ChosenLevelInput, criteriaMax, gradeByRubric, toHundredths } from "#slices/grading/api.ts";
 import { reviewSubmitted } from "../events.ts";
 import { loadWork } from "../files/files.ts";
 import { writesReview } from "../policy.ts";

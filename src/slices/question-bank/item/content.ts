@@ -1,6 +1,6 @@
 /** What an item asks, and its key. All types share one flat object, which JSON and proto both carry as it is. */
 import { z } from "zod";
-import { CriterionInput, criteriaMax } from "#slices/assignments/api.ts";
+import { CriterionInput, criteriaMax } from "#slices/grading/api.ts";
 import {
   ItemGap,
   ItemParameter,

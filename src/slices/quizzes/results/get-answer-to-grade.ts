@@ -3,7 +3,6 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { RubricCriterion } from "#slices/assignments/api.ts";
 import { changedBy, idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
@@ -11,6 +10,7 @@ import {
   fromHundredths,
   historyOfAnswer,
   RegradeThread,
+  RubricCriterion,
   requestsAbout,
   shownScore,
   threadReader,

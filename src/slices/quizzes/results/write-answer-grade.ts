@@ -4,12 +4,13 @@ import { z } from "zod";
 import type { GivenGrade } from "#contributions/gradable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { ChosenLevelInput, criteriaMax } from "#slices/assignments/api.ts";
 import { requireVersion } from "#slices/courses/api.ts";
 import {
   type AnswerChange,
   type AnswerScore,
   applyDeductions,
+  ChosenLevelInput,
+  criteriaMax,
   deduct,
   deductionIdsField,
   detailsOf,

@@ -4,14 +4,14 @@
  */
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { fromHundredths, toHundredths } from "#slices/grading/api.ts";
+import { fromHundredths, toHundredths } from "../points.ts";
 import {
   type CriterionInput,
   criteriaMax,
   levelsMax,
   rubricTextLengthMax,
   rubricTitleLengthMax,
-} from "../grading/grading-schema.ts";
+} from "./schema.ts";
 
 const texts = { title: z.string(), description: z.string() };
 /** Plain texts of any length, which may be empty. */

@@ -1,10 +1,10 @@
 /** Whatever another system allows in a rubric, the result keeps our rules. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { requireSound, toHundredths } from "#slices/grading/api.ts";
-import { CriterionInput } from "../grading/grading-schema.ts";
+import { requireSound, toHundredths } from "../api.ts";
+import { criteriaOf } from "./changes.ts";
 import { fitRubric } from "./fit-rubric.ts";
-import { criteriaOf } from "./rubrics.ts";
+import { CriterionInput } from "./schema.ts";
 
 const criterion = (title: string, ...levels: [string, number][]) => ({
   title,
