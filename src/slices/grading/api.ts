@@ -126,4 +126,11 @@ export {
   selectScores,
   withScores,
 } from "./scores.ts";
+export {
+  discriminationOf,
+  reliabilityOf,
+  studentsEnough,
+  studentsMin,
+  summaryOfGrades,
+} from "./statistics.ts";
 export type { DeductionRow, RegradeRequestRow, RubricRow, Score, ScoreChange } from "./tables.ts";

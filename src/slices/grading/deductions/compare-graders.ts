@@ -1,4 +1,5 @@
 /** Whether a grader gives fewer or more points than the others. Chance alone should rarely name anyone. */
+import { mean, sampleVariance } from "simple-statistics";
 
 /** With fewer grades on either side, the spread is a guess. */
 const gradesMin = 8;
@@ -22,16 +23,11 @@ export interface GraderComparison {
   readonly verdict: "harsher" | "milder" | "similar" | "too_few";
 }
 
-const meanOf = (shares: readonly number[]) => shares.reduce((sum, each) => sum + each, 0) / shares.length;
+const squaredErrorOf = (shares: number[]) => sampleVariance(shares) / shares.length;
 
-function squaredErrorOf(shares: readonly number[]): number {
-  const mean = meanOf(shares);
-  return meanOf(shares.map((each) => (each - mean) ** 2)) / (shares.length - 1);
-}
-
-function verdictOf(own: readonly number[], others: readonly number[]): GraderComparison["verdict"] {
+function verdictOf(own: number[], others: number[]): GraderComparison["verdict"] {
   if (Math.min(own.length, others.length) < gradesMin) return "too_few";
-  const difference = meanOf(own) - meanOf(others);
+  const difference = mean(own) - mean(others);
   const error = Math.sqrt(squaredErrorOf(own) + squaredErrorOf(others));
   if (Math.abs(difference) < Math.max(differenceMin, standardErrorsMin * error)) return "similar";
   return difference < 0 ? "harsher" : "milder";
@@ -46,8 +42,8 @@ export function compareGraders(given: readonly GivenShare[]): GraderComparison[]
       return {
         graderId,
         grades: own.length,
-        mean: meanOf(own),
-        difference: others.length === 0 ? null : meanOf(own) - meanOf(others),
+        mean: mean(own),
+        difference: others.length === 0 ? null : mean(own) - mean(others),
         verdict: verdictOf(own, others),
       };
     })

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { loadClass, recordAllFacts } from "#slices/activities/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { discriminationOf, fromHundredths, studentsMin, summaryOfGrades } from "#slices/grading/api.ts";
 import { papersReturned } from "../events.ts";
 import { questionsOf } from "../exam/exams.ts";
 import { examRows, isStaffOfExam, managesExam } from "../policy.ts";
@@ -43,8 +43,6 @@ export const returnPapers = operation({
   },
 });
 
-const bars = 10;
-
 const Summary = z
   .object({
     count: z.int(),
@@ -57,6 +55,20 @@ const Summary = z
       .meta({ description: "How many got each tenth of the points. Full points count in the last." }),
   })
   .meta({ id: "PaperPointsSummary" });
+
+const rounded = (figure: number | null) => (figure === null ? null : Math.round(100 * figure) / 100);
+
+function summaryOf(hundredths: readonly number[], hundredthsMax: number): z.output<typeof Summary> {
+  const { mean, median, deviation, distribution } = summaryOfGrades(hundredths, hundredthsMax);
+  return {
+    count: hundredths.length,
+    pointsMax: fromHundredths(hundredthsMax),
+    mean: rounded(mean),
+    median: rounded(median),
+    standardDeviation: rounded(deviation),
+    histogram: distribution,
+  };
+}
 
 export const getStatistics = operation({
   name: "paper-exams.getPaperStatistics",
@@ -72,29 +84,18 @@ export const getStatistics = operation({
           questionId: z.string(),
           label: z.string(),
           summary: Summary,
-          discrimination: z.number().nullable().meta({
-            description: "Its correlation with the rest of the exam, from 5 fully graded papers on.",
-          }),
+          discrimination: z
+            .number()
+            .nullable()
+            .meta({
+              description: `Its correlation with the rest of the exam, from ${studentsMin} fully graded papers on.`,
+            }),
         })
         .meta({ id: "PaperQuestionStatistics" }),
     ),
   }),
   policy: isStaffOfExam,
   async handle({ found: { row: exam }, db }) {
-    const { mean, median, sampleCorrelation, sampleStandardDeviation } = await import("simple-statistics");
-    function summaryOf(all: readonly number[], hundredthsMax: number): z.output<typeof Summary> {
-      const figure = (of: (values: number[]) => number) =>
-        all.length === 0 ? null : fromHundredths(Math.round(of([...all])));
-      const barOf = (each: number) => Math.min(bars - 1, Math.floor((bars * each) / (hundredthsMax || 1)));
-      return {
-        count: all.length,
-        pointsMax: fromHundredths(hundredthsMax),
-        mean: figure(mean),
-        median: figure(median),
-        standardDeviation: all.length < 2 ? null : figure(sampleStandardDeviation),
-        histogram: Array.from({ length: bars }, (_, bar) => all.filter((each) => barOf(each) === bar).length),
-      };
-    }
     const { isCounted } = await loadClass(db, exam.course_id);
     const totals = new Map(
       (await papersOf(db, exam)).flatMap(({ id, is_ready, hundredths, student_id }) =>
@@ -117,15 +118,15 @@ export const getStatistics = operation({
       ),
       questions: (await questionsOf(db, exam)).map(({ id, label, hundredths_max }) => {
         const rows = byQuestion.get(id) ?? [];
-        const whole = rows.filter((row) => totals.get(row.paper_id) !== null);
-        const rest = whole.map((row) => (totals.get(row.paper_id) ?? 0) - row.hundredths);
-        const correlation =
-          whole.length < 5
-            ? Number.NaN
-            : sampleCorrelation(
-                whole.map((row) => row.hundredths),
-                rest,
-              );
+        const discrimination = discriminationOf(
+          rows.map(({ paper_id, hundredths }) => {
+            const total = totals.get(paper_id) ?? null;
+            return {
+              share: hundredths / (hundredths_max || 1),
+              rest: total === null ? null : total - hundredths,
+            };
+          }),
+        );
         return {
           questionId: id,
           label,
@@ -133,7 +134,7 @@ export const getStatistics = operation({
             rows.map((row) => row.hundredths),
             hundredths_max,
           ),
-          discrimination: Number.isFinite(correlation) ? Math.round(100 * correlation) / 100 : null,
+          discrimination: rounded(discrimination?.value ?? null),
         };
       }),
     };

@@ -1,7 +1,7 @@
 /** How well one item works, and whether it looks wrong. */
 import { mean } from "simple-statistics";
+import { discriminationOf, studentsEnough, studentsMin } from "#slices/grading/api.ts";
 import type { ItemContent, ItemResponse } from "#slices/question-bank/api.ts";
-import { discriminationOf, studentsEnough, studentsMin } from "./measures.ts";
 import type { ItemStatistics } from "./statistics-schema.ts";
 
 /** One student's answer to the item. */

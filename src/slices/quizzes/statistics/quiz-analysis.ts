@@ -1,12 +1,11 @@
 /** The statistics of a quiz, from one attempt of each student. */
 import { sum } from "simple-statistics";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { reliabilityOf, studentsEnough, studentsMin, summaryOfGrades } from "#slices/grading/api.ts";
 import type { StoredItem } from "#slices/question-bank/api.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { gradeOfAttempt, type ScoredAttempt } from "../results/grade.ts";
 import type { QuizAnswersTable, QuizzesTable } from "../tables.ts";
 import { analyzeItem, type Observation } from "./item-analysis.ts";
-import { reliabilityOf, spreadOf, studentsEnough, studentsMin } from "./measures.ts";
 import type { QuizStatistics } from "./statistics-schema.ts";
 
 type Answer = Pick<
@@ -41,10 +40,6 @@ export function analyzeQuiz(
   const students = attempts.length;
   const known = attempts.flatMap((attempt) => gradeOfAttempt(quiz, attempt) ?? []);
   const hasTotals = isMostlyGraded(students - known.length, students);
-  const grades = hasTotals ? known : [];
-  const tenths = grades.map((grade) =>
-    Math.min(9, Math.floor((10 * grade) / (quiz.points_max_hundredths || 1))),
-  );
   const pointsByPlace = sheets.map(
     (sheet) =>
       new Map(
@@ -56,9 +51,8 @@ export function analyzeQuiz(
     ungraded: students - known.length,
     sample: students >= studentsEnough ? "enough" : students >= studentsMin ? "small" : "too_small",
     hasDraws: quiz.parts.some(({ slots }) => slots.some(({ draw }) => draw !== null)),
-    ...spreadOf(grades.map(fromHundredths)),
+    ...summaryOfGrades(hasTotals ? known : [], quiz.points_max_hundredths),
     reliability: hasTotals ? reliabilityOf(pointsByPlace) : null,
-    distribution: Array.from({ length: 10 }, (_, at) => tenths.filter((tenth) => tenth === at).length),
     items: items.map(({ itemId, title, content }) => {
       const { waits, ...counts } = countsOf(itemId);
       return {

@@ -1,8 +1,9 @@
 /** How grades are spread, as bars with their numbers. It's a table, so that screen readers get the same. */
 
+import { averagesOf, binsOf } from "#shared/grade-totals/statistics.ts";
 import { text } from "../../ui/text.ts";
 import type { Book, CourseGrade } from "./book.ts";
-import { averagesOf, binsOf, type Figure } from "./figures.ts";
+import { type Figure } from "./figures.ts";
 import { figureText } from "./grade-text.ts";
 import "./settings-messages.ts";
 

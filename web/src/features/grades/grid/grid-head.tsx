@@ -1,6 +1,7 @@
 /** The first and the last lines of the grid: titles with their menus, and the mean and median of the students shown. */
 import { memo } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
+import { averagesOf } from "#shared/grade-totals/statistics.ts";
 import { percentText } from "../../../shared/numbers.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { inOneLine } from "../../../ui/list-text.ts";
@@ -8,7 +9,7 @@ import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Book, Column, Row } from "../book.ts";
 import { ColumnFacts } from "../column-facts.tsx";
-import { averagesOf, type Figure, type Sorting, valuesOf } from "../figures.ts";
+import { type Figure, type Sorting, valuesOf } from "../figures.ts";
 import { figureText } from "../grade-text.ts";
 import type { Layout } from "./layout.ts";
 

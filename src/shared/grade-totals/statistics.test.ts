@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { averagesOf, binsOf } from "./figures.ts";
+import { averagesOf, binsOf } from "./statistics.ts";
 
 test("a grade on a limit is in the higher bar, and full marks and extra credit are in the last", () => {
   const counts = binsOf([0, 2.09, 2.1, 6.3, 7, 9], 7).map(({ count }) => count);

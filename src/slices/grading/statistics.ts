@@ -1,15 +1,12 @@
 /**
- * The measures of classical test theory (Crocker and Algina, "Introduction to Classical and Modern Test Theory", 1986).
+ * The statistics of grades, for every kind of work. Kinds pass the work that `loadClass` counts, so students who have left aren't in them.
+ *
+ * The measures are those of classical test theory (Crocker and Algina, "Introduction to Classical and Modern Test Theory", 1986).
  * Each is null if there are too few students, or no differences between them.
  */
-import {
-  mean,
-  median,
-  sampleCorrelation,
-  sampleStandardDeviation,
-  sampleVariance,
-  sum,
-} from "simple-statistics";
+import { sampleCorrelation, sampleStandardDeviation, sampleVariance, sum } from "simple-statistics";
+import { averagesOf, binsOf } from "#shared/grade-totals/statistics.ts";
+import { fromHundredths } from "./points.ts";
 
 /** With fewer students, correlations are mostly chance. */
 export const studentsMin = 10;
@@ -18,18 +15,21 @@ export const studentsEnough = 30;
 
 const varies = (values: number[]) => values.length >= studentsMin && sampleVariance(values) > 1e-12;
 
-/** The center and spread of grades. */
-export function spreadOf(values: number[]) {
+/** The center and spread of grades in points, and how many are in each tenth of the maximum. The deviation is that of a sample. */
+export function summaryOfGrades(hundredths: readonly number[], hundredthsMax: number) {
+  const sorted = hundredths.toSorted((one, other) => one - other);
+  const averages = averagesOf(sorted);
   return {
-    mean: values.length === 0 ? null : mean(values),
-    median: values.length === 0 ? null : median(values),
-    deviation: values.length < 2 ? null : sampleStandardDeviation(values),
+    mean: averages && fromHundredths(averages.mean),
+    median: averages && fromHundredths(averages.median),
+    deviation: sorted.length < 2 ? null : fromHundredths(sampleStandardDeviation(sorted)),
+    distribution: binsOf(sorted, hundredthsMax || 1).map(({ count }) => count),
   };
 }
 
 /**
- * The correlation between an item and the rest of the quiz, with the upper end of its 90% confidence interval (Fisher,
- * 1921). The item is left out of the total, or it would correlate with itself.
+ * The correlation between a question and the rest of the work, with the upper end of its 90% confidence interval (Fisher,
+ * 1921). The question is left out of the total, or it would correlate with itself.
  */
 export function discriminationOf(
   answers: readonly { readonly share: number; readonly rest: number | null }[],
