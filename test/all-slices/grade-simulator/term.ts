@@ -169,7 +169,8 @@ function stepsOf(play: Play, pieces: readonly Piece[]): Step[] {
     if (play.disagreements.length === 0) await checkPages(play, pieces, chance.pick(play.enrolled()));
   }
   const leaver = chance.pick(play.enrolled());
-  const leavesOn = chance.between(1, 7);
+  // While peer reviews are open, leaving gives classmates other reviews with other dates, which the record can't follow.
+  const leavesOn = chance.between(pieces.some(({ work }) => work.reviewed) ? 4 : 1, 7);
   return [
     ...pieces.flatMap((piece) => [
       ...(piece.planned ?? []),
@@ -204,7 +205,7 @@ function stepsOf(play: Play, pieces: readonly Piece[]): Step[] {
       .filter(({ hasLeft }) => hasLeft)
       .map((student) => sometime(() => joinLate(play, student), 1, 5)),
     // The guides don't say which reviews are owed, and when, after those of someone who left are reassigned.
-    ...(chance.oneIn(2) || pieces.some(({ work }) => work.reviewed)
+    ...(chance.oneIn(2)
       ? []
       : [
           sometime(() => leave(play, leaver), leavesOn, leavesOn + 1),

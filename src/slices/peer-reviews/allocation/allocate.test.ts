@@ -25,9 +25,11 @@ function classWith(reviewsEach: number, groupSize = 1) {
       for (const each of all()) pairings.set(each.id, { ...each, ...change(each) });
     },
     /** Allocates in small steps, as the server does. */
-    settle(size: number) {
+    settle(size: number, { away }: { readonly away?: number } = {}) {
       const students = Array.from({ length: size }, (_, student) => student);
-      const reviewers = new Map(students.map((student) => [String(student), workOf(student)]));
+      const reviewers = new Map(
+        students.filter((student) => student !== away).map((student) => [String(student), workOf(student)]),
+      );
       const contributors = new Map(
         [...Map.groupBy(students, workOf)].map(([id, group]) => [id, new Set(group.map(String))]),
       );
@@ -99,4 +101,17 @@ test("students who have finished are asked for optional reviews of work that wou
     ["work 0", "work 0", "work 12", "work 12"],
   );
   assert.equal(new Set(extras.map(({ reviewerId }) => reviewerId)).size, 4);
+});
+
+test("a missed review stays missed when classmates leave, return or submit late", () => {
+  const round = classWith(3);
+  round.settle(3);
+  round.update(() => ({ isOverdue: true }));
+  const missed = round.all();
+  round.settle(3, { away: 2 });
+  round.settle(4);
+  assert.deepEqual(
+    round.all().filter(({ reviewerId }) => reviewerId !== "3"),
+    missed,
+  );
 });

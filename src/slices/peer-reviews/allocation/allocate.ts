@@ -56,23 +56,19 @@ class Plan {
   *removeObsolete(): Generator<Change> {
     const { pairings, reviewers, reviewsEach } = this.#situation;
     for (const pairing of pairings.filter((each) => !isDone(each))) {
-      const { reviewerId, submissionId, state } = pairing;
-      const isWanted =
-        reviewers.has(reviewerId) &&
-        this.#coverage.has(submissionId) &&
-        this.#required(reviewerId).length <= reviewsEach;
+      const { reviewerId, submissionId, state, isOverdue } = pairing;
+      // A missed review is part of a grade, so it stays even if its reviewer or its author leaves.
+      const isStillOwed = isOverdue || (reviewers.has(reviewerId) && this.#coverage.has(submissionId));
+      const isWanted = isStillOwed && this.#required(reviewerId).length <= reviewsEach;
       if (!this.#isImpartial(reviewerId, submissionId) || (state === "to_do" && !isWanted))
         yield this.#remove(pairing);
     }
   }
 
-  /** Gives each reviewer the submissions with the fewest reviews. Students who have finished get no more. */
+  /** Gives each reviewer the submissions with the fewest reviews. Students who have finished, or whose time is up, get no more. */
   *fill(): Generator<Change> {
     for (const [reviewerId, ownId] of this.#situation.reviewers)
-      while (
-        this.#required(reviewerId).length < this.#situation.reviewsEach &&
-        !this.#hasFinished(reviewerId)
-      ) {
+      while (this.#required(reviewerId).length < this.#situation.reviewsEach && !this.#isOver(reviewerId)) {
         // Starting after their own makes it rare that two students review each other.
         const at = this.#submissionIds.indexOf(ownId);
         const ring = [...this.#submissionIds.slice(at), ...this.#submissionIds.slice(0, at)];
@@ -138,6 +134,12 @@ class Plan {
   #hasFinished(reviewerId: string): boolean {
     const required = this.#required(reviewerId);
     return required.length > 0 && required.every(isDone);
+  }
+
+  /** Another review would start their time again, and so undo what they have missed. */
+  #isOver(reviewerId: string): boolean {
+    const required = this.#required(reviewerId);
+    return required.length > 0 && required.every((each) => isDone(each) || each.isOverdue);
   }
 
   #isImpartial(reviewerId: string, submissionId: string): boolean {
