@@ -2,6 +2,7 @@
  * An update of a school with a term's work can be interrupted at any commit, be it a migration or a later step. A copy of
  * the data folder from that moment is what a killed process leaves behind: the log has the entry, and the database doesn't.
  */
+
 import assert from "node:assert/strict";
 import { cpSync, statSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -10,6 +11,8 @@ import { join } from "node:path";
 import { DatabaseSync, StatementSync } from "node:sqlite";
 import { mock, test } from "node:test";
 import { isThorough } from "#base/thorough.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { slices } from "../slices.ts";
 import { afterUpdate, openSchool, unpack } from "./kept-school.ts";
 import { keptTerms } from "./kept-terms.ts";
 import type { KeptTerm } from "./term/kept-term.ts";
@@ -76,4 +79,20 @@ for (const term of keptTerms)
       await t.test(`at commit ${number} of ${inAll}`, () =>
         afterUpdate(copy, kept.now, (school) => term.compare(school, kept)),
       );
+  });
+
+for (const term of keptTerms)
+  test(`grades from ${term.release} are the same even before the update has compared them`, async (t) => {
+    const folder = await mkdtemp(join(tmpdir(), "lyceum-uncompared-"));
+    t.after(() => rm(folder, { recursive: true, force: true }));
+    const kept = await unpack<KeptTerm>(term.zip, folder);
+    const stalled = slices.map((slice: Slice) => ({
+      ...slice,
+      schedules: (slice.schedules ?? []).filter(({ name }) => name !== "activities.keepOldGrades"),
+    }));
+    const school = await openSchool(folder, kept.now, {}, stalled);
+    await school
+      .finishWork()
+      .then(() => term.compare(school, kept))
+      .finally(school.close);
   });

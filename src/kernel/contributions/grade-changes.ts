@@ -94,7 +94,7 @@ export const gradeChangesOutput = {
 };
 
 /** A command that is being watched. */
-export interface WatchedCommand extends GuardedQuestion, Pick<Step<never>, "emit" | "enqueue"> {
+export interface WatchedCommand extends GuardedQuestion, Pick<Step<never>, "emit" | "enqueue" | "newId"> {
   /** What its handler has emitted. */
   readonly events: readonly NewEvent[];
   /** False if the caller isn't told of the changes. */

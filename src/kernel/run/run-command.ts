@@ -252,8 +252,15 @@ async function runHandler(
         guard(permission, question, operation),
       );
       const { found } = permission;
-      const { emit, enqueue } = context;
-      const compareGrades = await watchGrades(operation, { ...question, found, events, emit, enqueue });
+      const { emit, enqueue, newId } = context;
+      const compareGrades = await watchGrades(operation, {
+        ...question,
+        found,
+        events,
+        emit,
+        enqueue,
+        newId,
+      });
       const handled = await operation.handle({ ...context, found } as never);
       for (const check of checks) await check();
       const ownEvents = [...events];

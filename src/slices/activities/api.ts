@@ -117,7 +117,13 @@ export {
 } from "./standing/dates.ts";
 export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
 export { loadClass } from "./standing/former-students.ts";
-export { LateCost, lateCostOf, requireCostSeen, seenCostFields } from "./standing/late-cost.ts";
+export {
+  LateCost,
+  lateCostOf,
+  type NextAttempt,
+  requireCostSeen,
+  seenCostFields,
+} from "./standing/late-cost.ts";
 export { latePolicyOf, startedDaysLate } from "./standing/lateness.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
 export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";

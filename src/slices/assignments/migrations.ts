@@ -640,4 +640,7 @@ export const migrations = [
     { dropIndex: "grade_changes_by_grade" },
     { dropTable: "grade_changes" },
   ]),
+  migration("assignments/0008-add-latest-at-choice", [
+    { addColumn: "latest_at_choice", to: "submissions", as: "integer" },
+  ]),
 ];

@@ -126,8 +126,10 @@ export const assignmentsTables = declareTables({
       group_id: text.orNull,
       /** When the latest attempt was withdrawn, or null. */
       withdrawn_at: integer.orNull,
-      /** The attempt that counts, if staff have chosen one since the latest came in. */
+      /** The attempt that counts, if staff have chosen one. */
       chosen_attempt: integer.orNull,
+      /** The latest attempt when they chose, or null. Only attempts after it still wait for a grader. */
+      latest_at_choice: integer.orNull,
     },
     key: ["id"],
     parent: { table: "assignments", column: "assignment_id" },

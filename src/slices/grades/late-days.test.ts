@@ -1,4 +1,5 @@
 /** Late days and revisions, as the gradebook and the assignment's own page show them. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs, hourMs } from "#base/time-units.ts";
@@ -7,6 +8,7 @@ import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { deskOf, setting } from "../assignments/testing.ts";
 import { eachCourse } from "../courses/testing.ts";
+import { sendFile } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
 import type { GradeCell, GradeColumn, GradingScheme } from "./schema.ts";
@@ -202,5 +204,48 @@ eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, grade
     );
     await buildSubmission(built(), works[0]);
     assert.equal(await pointsIn(other), 9);
+  });
+
+  test("after a withdrawal, they're told of the days that their earlier attempts take again", async () => {
+    const { works, pass } = await overdue({ latePolicy: "fixed", withdrawal: "until_graded" });
+    pass();
+    for (const _ of ["first", "second"]) await buildSubmission(built(), works[0]);
+    const desk = deskOf(built(), works[0]);
+    await desk.withdraw(2);
+    pass();
+    const told = (await desk.mine()).terms.lateCost?.lateDays;
+    await buildSubmission(built(), works[0]);
+    assert.deepEqual([told, (await desk.mine()).terms.lateDays?.spent], [2, 2]);
+  });
+
+  test("staff are asked before a waiver, or work that they submit for a student, moves late days", async () => {
+    const { works, pass } = await overdue();
+    const { instructor, student } = built().people;
+    const { assignmentId } = works[0];
+    pass();
+    await grade(works[1], 10);
+    async function changesSecondTo(points: number, name: string, input: object) {
+      await assert.rejects(
+        teach(name, { ...input, seenGradeChanges: "none" }),
+        /no grades have changed/,
+        name,
+      );
+      await teach(name, input);
+      assert.equal(await pointsIn(works[1]), points);
+    }
+    const uploadId = await sendFile(built(), instructor, "mailed.md", Buffer.from("Peat is wet."));
+    await changesSecondTo(8, "assignments.submitForStudent", {
+      assignmentId,
+      studentId: student.id,
+      uploadId,
+      reason: "By email",
+    });
+    const given = {
+      submissionId: (await deskOf(built(), works[0]).mine()).submission?.submissionId,
+      points: 7,
+    };
+    await teach("assignments.gradeSubmission", { ...given, version: 1, waivesLateness: true });
+    await changesSecondTo(10, "assignments.releaseGrades", { assignmentId });
+    await changesSecondTo(8, "assignments.gradeSubmission", { ...given, version: 2, reason: "No excuse" });
   });
 });

@@ -263,4 +263,5 @@ export const migrations = [
     },
     { moveRows: "update activities set skips_default_category = 0 where skips_default_category = 1" },
   ]),
+  migration("grades/0008-add-exact-share", [{ addColumn: "exact_share", to: "grade_cells", as: "real" }]),
 ];

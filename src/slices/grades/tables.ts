@@ -1,7 +1,7 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
 
 import { z } from "zod";
-import { flag, integer, json, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, real, text } from "#kernel/declare/column.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
@@ -72,6 +72,8 @@ export const gradesTables = declareTables({
       hundredths_max: integer.orNull,
       excused: flag,
       version: integer,
+      /** Once it was scaled: its unrounded share of the maximum. See `scaleExactly`. */
+      exact_share: real.orNull,
     },
     key: ["column_id", "student_id"],
     indexes: { grade_cells_by_student: ["course_id", "student_id"] },

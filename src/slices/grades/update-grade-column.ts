@@ -1,10 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import type { Step } from "#kernel/declare/step.ts";
-import type { ActivityRow } from "#slices/activities/api.ts";
 import {
   replacesField,
   saveCategory,
@@ -13,13 +10,13 @@ import {
   setActivity,
 } from "#slices/activities/api.ts";
 import { changedBy, courseIdField, manages } from "#slices/courses/api.ts";
+import { fitCells } from "./changes/new-maximum.ts";
 import { columnUpdated } from "./events.ts";
 import { loadBook, requireColumn } from "./gradebook.ts";
 import { isOwnColumn } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
 import { categoryIdField, columnIdField, GradeColumn, pointsField, titleField } from "./schema.ts";
 import { type GradesTables, operation } from "./tables.ts";
-import { writeCell } from "./write-cell.ts";
 
 /**
  * Changes the given settings of a column. The title and points of an assignment's column belong to the assignment.
@@ -73,7 +70,10 @@ export const updateGradeColumn = operation({
     if (input.scalesGrades !== undefined && !manages(context.found.access))
       throw new Refusal("forbidden", "Only an instructor can scale grades.");
     if (hasNewMax || input.scalesGrades !== undefined)
-      await fitCells(context, row, { hundredthsMax: points_max_hundredths, scales });
+      await fitCells({ ...context, by: changedBy(context.actor) }, row, {
+        hundredthsMax: points_max_hundredths,
+        scales,
+      });
     if (hasNewMax && (!scales || row.points_max_hundredths === 0))
       await requireNoGradeAbove(tx, columnId, pointsMax);
     await setActivity(tx, columnId, { posted, title: title.trim(), points_max_hundredths });
@@ -85,38 +85,6 @@ export const updateGradeColumn = operation({
     );
   },
 });
-
-/** Moves the column's cells to a maximum. Extra credit has none, so it's never scaled. */
-async function fitCells(
-  step: Step<GradesTables> & { readonly actor: Actor },
-  { id: columnId, course_id: courseId, points_max_hundredths }: ActivityRow,
-  { hundredthsMax, scales }: { readonly hundredthsMax: number; readonly scales: boolean },
-): Promise<void> {
-  const { tx, actor } = step;
-  const cells =
-    scales && hundredthsMax > 0
-      ? await tx.selectFrom("grade_cells").selectAll().where("column_id", "=", columnId).execute()
-      : [];
-  for (const before of cells) {
-    const earlierMax = before.hundredths_max ?? points_max_hundredths;
-    if (before.hundredths === null || earlierMax === 0) continue;
-    await writeCell(step, {
-      ...{ courseId, columnId, studentId: before.student_id, before, hundredthsMax },
-      after: {
-        hundredths: Math.round((before.hundredths * hundredthsMax) / earlierMax),
-        excused: before.excused,
-      },
-      reason: `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`,
-      by: changedBy(actor),
-      importId: null,
-    });
-  }
-  await tx
-    .updateTable("grade_cells")
-    .set({ hundredths_max: hundredthsMax })
-    .where("column_id", "=", columnId)
-    .execute();
-}
 
 /** Extra credit has no maximum. */
 async function requireNoGradeAbove(

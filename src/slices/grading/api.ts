@@ -26,7 +26,6 @@ export {
   type DeductionChange,
   deduct,
   deductionFields,
-  scaledPoints,
   shownDeductions,
   startOf,
 } from "./deductions/deducted.ts";
@@ -62,7 +61,7 @@ export {
   papersOfKind,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
-export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
+export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 export { regradeRequestColumns } from "./regrade-requests/columns.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
@@ -93,6 +92,7 @@ export {
   pointsOfChoices,
   requireSound,
 } from "./rubric.ts";
+export { scaledParts, scaledScore } from "./scaled-scores.ts";
 export {
   dropScores,
   type ScoredAttempt,

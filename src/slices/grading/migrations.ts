@@ -88,4 +88,7 @@ export const migrations = [
     { createIndex: "score_changes_by_course", on: "score_changes", columns: ["course_id", "activity_id"] },
     { createIndex: "score_changes_by_student", on: "score_changes", columns: ["student_id"] },
   ]),
+  migration("grading/0003-add-exact-share", [
+    { addColumn: "exact_share", to: "part_deductions", as: "real" },
+  ]),
 ];

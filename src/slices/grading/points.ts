@@ -13,11 +13,3 @@ export function fromHundredths(hundredths: number): number {
 export function hasTwoDecimals(points: number): boolean {
   return toHundredths(points) / 100 === points;
 }
-
-export type Scale = (hundredths: number) => number;
-
-/** Converts points to a new maximum. Null if there is nothing to scale. Extra credit has no maximum. */
-export function scaleBetween(earlierMax: number, hundredthsMax: number): Scale | null {
-  if (earlierMax === hundredthsMax || earlierMax === 0 || hundredthsMax === 0) return null;
-  return (hundredths) => Math.round((hundredths * hundredthsMax) / earlierMax);
-}

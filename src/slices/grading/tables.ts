@@ -1,7 +1,7 @@
 /** The tables of the grading slice. Points are whole hundredths. */
 
 import { z } from "zod";
-import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts";
+import { flag, integer, json, real, text, versioned } from "#kernel/declare/column.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { ChosenLevel } from "./chosen-levels.ts";
 import { Deducted } from "./deductions/deducted.ts";
@@ -41,7 +41,7 @@ export const gradingTables = declareTables({
       feedback: text,
       /** A question's rubric has no versions, so its scores keep a copy of their levels instead. */
       chosen_levels: json(z.array(ChosenLevel)).orNull,
-      /** Once a paper's score was scaled: the unrounded shares of the maximum, for `start` and for each deduction by its id. */
+      /** Once it was scaled: the unrounded shares of the maximum, for `start` and for each deduction or criterion by its id. */
       exact_shares: json(z.record(z.string(), z.number())).orNull,
     },
     key: ["work_id", "student_id", "attempt", "part_id"],
@@ -133,6 +133,8 @@ export const gradingTables = declareTables({
       hundredths: integer,
       /** Whether it was ever applied. */
       is_used: flag,
+      /** Once it was scaled: its unrounded share of the maximum. See `scaleExactly`. */
+      exact_share: real.orNull,
       ...versioned,
     },
     key: ["id"],

@@ -76,7 +76,7 @@ export function checkWhatWasTold(
   work: Work,
   student: Player,
   { latePercentNow, lateCost }: OutputOf<"assignments.getMySubmission">["terms"],
-  { before, mayCostLess }: { readonly before: Standing; readonly mayCostLess: boolean },
+  before: Standing,
 ): void {
   const told = `${work.title}, ${student.name} was told`;
   const { latestAmountOff, lateDays } = play.gradeOf(student, "student", work);
@@ -84,13 +84,15 @@ export function checkWhatWasTold(
     work.latePolicy.unit === "points"
       ? [lateCost?.latePoints ?? 0, Math.min(latestAmountOff, work.maximum)]
       : [latePercentNow, latestAmountOff];
-  play.compare(`${told} the late deduction`, mayCostLess ? Math.min(said, cost) : said, cost);
-  if (!lateCost || mayCostLess) return;
+  play.compare(`${told} the late deduction`, said, cost);
+  if (!lateCost) return;
   play.compare(`${told} the late days`, lateCost.lateDays, lateDays);
   for (const other of before.grades.filter((grade) => grade.work !== work && !grade.work.isHidden)) {
     const isNamed = lateCost.otherWork.some(({ activityId }) => activityId === play.idOf(other.work));
     const losesDays = play.gradeOf(student, "student", other.work).lateDays < other.lateDays;
-    play.compare(`${told} that ${other.work.title} loses late days`, isNamed, losesDays);
+    // A make-up's original gives its days back, but it no longer counts, so nothing is lost.
+    const isMadeUp = work.replaces?.isMakeUp && work.replaces.works.includes(other.work);
+    if (!isMadeUp) play.compare(`${told} that ${other.work.title} loses late days`, isNamed, losesDays);
   }
 }
 

@@ -77,17 +77,6 @@ export async function enterGrade(play: Play, work: Work, student: Player): Promi
   else work.entered.set(student, grade);
 }
 
-/** Records a new maximum, and answers the gradebook's question about the grades that were entered there. */
-export async function followMaximum(
-  play: Play,
-  work: Work,
-  maximum: number,
-  scalesGrades: boolean,
-): Promise<void> {
-  await play.course.updateColumn(work.title, { scalesGrades });
-  recordMaximum(work, maximum, scalesGrades);
-}
-
 export function recordMaximum(work: Work, maximum: number, scalesGrades: boolean): void {
   const ratio = maximum / work.maximum;
   const scale = scalesGrades ? ratio : 1;

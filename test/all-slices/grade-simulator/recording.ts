@@ -76,7 +76,6 @@ export function recordAttempt(
     ...given,
   };
   submission.attempts.push(attempt);
-  submission.chosen = null;
   return attempt;
 }
 

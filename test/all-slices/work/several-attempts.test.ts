@@ -7,11 +7,12 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { buildSubmission } from "#slices/assignments/fixtures.ts";
 import type { Assignment } from "#slices/assignments/schema.ts";
-import { setting } from "#slices/assignments/testing.ts";
+import { deskOf, setting } from "#slices/assignments/testing.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 
 const used = slices.filter(({ name }) => ["observers", "materials", "assignments", "grades"].includes(name));
+const asking = { seenGradeChanges: "none" };
 
 eachCourse("grades from several attempts and shared late days", used, (built) => {
   const call = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: Persona = "instructor") =>
@@ -80,7 +81,6 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
     });
     const [first, second] = [await setting(built(), lateBy(3)), await setting(built(), lateBy(2))];
     for (const essay of [first, second]) await submitAndRelease(essay, { points: 8 });
-    const asking = { seenGradeChanges: "none" };
 
     const { columnId } = await call("grades.addGradeColumn", { courseId, title: "Oral exam", pointsMax: 10 });
     const cell = { columnId, studentId: built().people.student.id, excused: false };
@@ -100,5 +100,43 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
       call("activities.updateActivity", { activityId, dueAt, ...asking }),
       /no grades have changed/,
     );
+  });
+
+  test("a student can't end the choice of an attempt, and their new attempt waits for a grader", async () => {
+    const essay = await setting(built(), { resubmission: "after_release", withdrawal: "until_graded" });
+    await submitAndRelease(essay, { points: 5 });
+    const submissionId = await submitAndRelease(essay, { points: 9 });
+    const choice = { submissionId, attempt: 1, version: (await open(submissionId)).work.version };
+    await assert.rejects(
+      call("assignments.chooseAttempt", { ...choice, ...asking }),
+      /no grades have changed/,
+    );
+    await call("assignments.chooseAttempt", choice);
+    await buildSubmission(built(), essay);
+    assert.deepEqual([await pointsIn(essay), (await open(submissionId)).queue], [5, "to_grade"]);
+    await deskOf(built(), essay).withdraw(3);
+    assert.equal(await pointsIn(essay), 5);
+  });
+
+  test("changing the maximum and back loses nothing: not in scores, deductions or entered grades", async () => {
+    const { courseId } = built().course;
+    const [graded, entered] = [
+      await setting(built(), { pointsMax: 100 }),
+      await setting(built(), { pointsMax: 100 }),
+    ];
+    const added = { activityId: graded.assignmentId, title: "No source", points: 0.1 };
+    const { deductionId } = await call("assignments.addDeduction", added);
+    await submitAndRelease(graded, { points: 87.4, deductionIds: [deductionId] });
+    const cell = { columnId: entered.assignmentId, studentId: built().people.student.id, excused: false };
+    await call("grades.setGradeCells", { courseId, cells: [{ ...cell, version: 1, points: 87.3 }] });
+    for (const essay of [graded, entered]) {
+      const { assignmentId, version } = essay;
+      await call("assignments.updateAssignment", { assignmentId, version, pointsMax: 1 });
+      assert.equal(await pointsIn(essay), 0.87);
+      await call("assignments.updateAssignment", { assignmentId, version: version + 1, pointsMax: 100 });
+      assert.equal(await pointsIn(essay), 87.3);
+    }
+    const listed = await call("assignments.listDeductions", { activityId: graded.assignmentId });
+    assert.partialDeepStrictEqual(listed, { items: [{ points: 0.1 }] });
   });
 });

@@ -51,8 +51,6 @@ interface Stage {
 
 interface OldSchool {
   readonly nodes: readonly ChildNode[];
-  /** The number of rows that a query selects. */
-  count(query: string): Promise<number>;
   migrationCount(): Promise<number>;
 }
 
@@ -82,11 +80,9 @@ const sizes: Record<string, (stage: Stage) => Promise<OldSchool>> = {
     environment.LYCEUM_DATABASE_URL = url;
     environment.LYCEUM_BLOBS_URL = blobs;
     environment.LYCEUM_MASTER_KEY = join(first.path, "master.key");
-    const count = async (query: string) => (await rowsOf(url, query)).length;
     return {
       nodes: [await startOld(await folder("a")), await startOld(await folder("b"))],
-      count,
-      migrationCount: () => count("select from store_migrations"),
+      migrationCount: async () => (await rowsOf(url, "select from store_migrations")).length,
     };
   },
 };
@@ -114,7 +110,7 @@ async function proveUpdate(term: TermOfRelease, { seed, print }: ProofOptions): 
       );
     const folder: Stage["folder"] = (name) =>
       namedNodeFolder(parent, name, { "web-root": parent, "public-url": "http://localhost" });
-    const { nodes, count, migrationCount } = await openOldSchool({
+    const { nodes, migrationCount } = await openOldSchool({
       cleanUp,
       parent,
       environment,
@@ -150,9 +146,6 @@ async function proveUpdate(term: TermOfRelease, { seed, print }: ProofOptions): 
     const updated = nodes.map((node) => start(node.folder));
     await Promise.all(updated.map((node) => node.ready()));
     await eventually(async () => (await migrationCount()) === schemaKnown || undefined);
-    // Some of the grades to keep are only found in the background, as the guide says.
-    const unchecked = "select id from activities where update_cursor is not null";
-    await eventually(async () => (await count(unchecked)) === 0 || undefined);
     for (const node of updated) await compareAnswers(term, node, kept);
     for (const node of updated)
       await (await adminOf(node))("courses.createCourse", { code: node.name, title: "New", term: "Summer" });
@@ -192,11 +185,13 @@ function shiftClockOfChildren(library: string, now: number): () => void {
 
 function onSqlite(nodes: readonly ChildNode[]): OldSchool {
   const file = join(present(nodes[0], "a node").folder.path, "store/gen-1/state.db");
-  async function count(query: string) {
-    using database = new DatabaseSync(file, { readOnly: true, timeout: 10_000 });
-    return database.prepare(query).all().length;
-  }
-  return { nodes, count, migrationCount: () => count("SELECT name FROM _migrations") };
+  return {
+    nodes,
+    async migrationCount() {
+      using database = new DatabaseSync(file, { readOnly: true, timeout: 10_000 });
+      return database.prepare("SELECT name FROM _migrations").all().length;
+    },
+  };
 }
 
 async function adminOf({ url }: ChildNode) {

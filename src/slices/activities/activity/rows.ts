@@ -211,6 +211,8 @@ export async function setHidesNames(tx: Database, id: string, hides_names: boole
   const update = tablesOf<ActivitiesTables>(tx).updateTable("activities").set({ hides_names });
   await update.where("id", "=", id).execute();
   await update.where("parent_id", "=", id).execute();
+  // The work of former members of groups only waits for a grader once names are shown.
+  await update.set({ facts_cursor: "" }).where("id", "=", id).where("group_set_id", "is not", null).execute();
 }
 
 /** Moves an activity to the trash with what belongs to it, or takes them out again for null. */

@@ -39,7 +39,7 @@ export async function countWork(
       for (const studentId of studentIds.filter((id) => isCounted(activity, id))) {
         const standing = standings(activity, studentId);
         const { ownerId, isAssigned, isExcused, isMissing } = standing;
-        if (standing.isSubmitted) submitted.set(ownerId, standing);
+        if (standing.isSubmitted) submitted.set(ownerId, together(standing, submitted.get(ownerId)));
         else if (isEnrolled(studentId) && ownerId !== null && isAssigned && !isExcused) {
           expected.add(ownerId);
           if (isMissing) missing.add(ownerId);
@@ -56,6 +56,11 @@ export async function countWork(
       return [activity.id, counts];
     }),
   );
+}
+
+/** The members of a group can have taken part in different attempts. Its work waits, or is late, if that of any member is. */
+function together(one: Standing, other = one): Standing {
+  return { ...one, toGrade: Math.max(one.toGrade, other.toGrade), isLate: one.isLate || other.isLate };
 }
 
 const sumOf = <Item>(items: readonly Item[], value: (item: Item) => number) =>
@@ -93,6 +98,8 @@ export async function waitingWork(
       const counted = (byActivity.get(activity.id) ?? []).filter(
         (row) => isCounted(activity, row.owner_id) && isInQueue(activity, row.owner_id),
       );
+      // The last row stands for a group, so those that wait for a grade come last.
+      counted.sort((one, other) => one.to_grade - other.to_grade);
       const work = [...new Map(counted.map((row) => [row.group_id ?? row.owner_id, row])).values()];
       const toGrade = work.filter((row) => row.to_grade > 0);
       const toRelease = work.filter(

@@ -1,16 +1,16 @@
 /** What submitting now costs a student. They see it first, and nothing is submitted that costs more than they have seen. */
 
 import { z } from "zod";
+import { dayMs } from "#base/time-units.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { spendLateDays } from "#shared/grade-totals/late-days.ts";
 import { deductionForDays, type Work } from "#shared/grade-totals/work-grade.ts";
 import { changedBy, courseTimeZone } from "#slices/courses/api.ts";
 import { latePointsField, shownDeduction } from "../activity/late-settings.ts";
-import type { ActivityRow } from "../tables.ts";
-import { coursesWithLateDays, lateWorkOf } from "./late-days.ts";
+import type { ActivityRow, Facts } from "../tables.ts";
+import { coursesWithLateDays } from "./late-days.ts";
 import { latePolicyOf, startedDaysLate } from "./lateness.ts";
-import { ownStandings } from "./load-standings.ts";
+import { loadStandings, ownReader } from "./load-standings.ts";
 
 const OtherLateWork = z
   .object({
@@ -61,15 +61,23 @@ function lossOf({ attempts, latePolicy }: Work, daysBefore: number, daysAfter: n
     .findLast(({ old, next }) => (next.latePoints ?? next.latePercent) > (old.latePoints ?? old.latePercent));
 }
 
-/** What one more attempt of the actor would cost, or null if it would be on time. `dueAt` is their own due date. */
+/** An attempt that the actor may submit now. */
+export interface NextAttempt {
+  readonly activity: ActivityRow;
+  /** Their own due date. */
+  readonly dueAt: number | null;
+  /** Their facts once it has arrived at this time. Without this function, it's their only attempt. */
+  factsAfter?(submittedAt: number): Promise<Partial<Facts>>;
+}
+
+/** What the attempt would cost, or null if it would be on time. It runs the calculation with and without it. */
 export async function lateCostOf(
   asking: Asking,
-  activity: ActivityRow,
-  dueAt: number | null,
+  { activity, dueAt, factsAfter }: NextAttempt,
 ): Promise<LateCost | null> {
   const timeZone = await courseTimeZone(asking.database, activity.course_id);
   const daysLate = startedDaysLate({ dueAt, receivedAt: asking.now, timeZone });
-  if (daysLate === 0) return null;
+  if (dueAt === null || daysLate === 0) return null;
   const costWith = (lateDays: number) => ({
     ...shownDeduction(deductionForDays(latePolicyOf(activity), daysLate - lateDays)),
     lateDays,
@@ -77,40 +85,36 @@ export async function lateCostOf(
   const course = (await coursesWithLateDays(asking, [activity])).get(activity.course_id);
   if (course === undefined) return { ...costWith(0), otherWork: [] };
 
-  const standingIn = await ownStandings(asking, course.activities);
-  const works = lateWorkOf(course, (id) => standingIn({ id }));
-  // A new attempt ends the choice of an earlier one.
-  const withAttempt = (work: Work): Work => ({
-    ...work,
-    counts: activity.counted_attempt,
-    attempts: [...work.attempts, { attempt: Infinity, daysLate, givenHundredths: null }],
-  });
-  const rule = course.ruleFor(changedBy(asking.actor));
-  const before = spendLateDays(rule, works);
-  const after = spendLateDays(
-    rule,
-    works.map((each) => (each.id === activity.id ? { ...each, work: withAttempt(each.work) } : each)),
-  );
-  const otherWork = works.flatMap(({ id: activityId, work }) => {
-    const loss = lossOf(work, before.get(activityId)?.spent ?? 0, after.get(activityId)?.spent ?? 0);
-    if (activityId === activity.id || loss === undefined) return [];
+  // Any time on the same day of lateness costs the same. The exact one would keep the read from being cached.
+  const submittedAt = dueAt + (daysLate - 0.5) * dayMs;
+  const facts = (await factsAfter?.(submittedAt)) ?? { is_submitted: true, submitted_at: submittedAt };
+  const studentId = changedBy(asking.actor);
+  const activities = [activity, ...course.activities];
+  const question = { studentIds: [studentId], reader: ownReader(asking.actor) };
+  const before = await loadStandings(asking, activities, question);
+  const corrected = { facts: [{ activityId: activity.id, studentId, facts }] };
+  const after = await loadStandings(asking, activities, { ...question, corrected });
+  const otherWork = course.activities.flatMap(({ id, title }) => {
+    const { work, lateDays } = after({ id }, studentId);
+    const loss =
+      work && lateDays && lossOf(work, before({ id }, studentId).lateDays?.spent ?? 0, lateDays.spent);
+    if (id === activity.id || !loss) return [];
     const { old, next } = loss;
-    const title = course.activities.find(({ id }) => id === activityId)?.title ?? "";
     return {
-      activityId,
+      activityId: id,
       title,
       latePercentBefore: old.latePercent,
       latePointsBefore: old.latePoints,
       ...next,
     };
   });
-  return { ...costWith(after.get(activity.id)?.spent ?? 0), otherWork };
+  return { ...costWith(after(activity, studentId).lateDays?.spent ?? 0), otherWork };
 }
 
 /** Refuses with `late_now` if submitting costs more than the student has seen. */
 export async function requireCostSeen(
   asking: Asking,
-  { activity, dueAt }: { readonly activity: ActivityRow; readonly dueAt: number | null },
+  attempt: NextAttempt,
   {
     seenLatePercent,
     seenLatePoints = Infinity,
@@ -118,7 +122,7 @@ export async function requireCostSeen(
   }: z.output<z.ZodObject<typeof seenCostFields>>,
 ): Promise<void> {
   if (seenLatePercent === undefined) return;
-  const cost = await lateCostOf(asking, activity, dueAt);
+  const cost = await lateCostOf(asking, attempt);
   if (cost === null) return;
   const { latePercent: percent, latePoints: points, lateDays, otherWork } = cost;
   if (otherWork.length > 0 && (seenLatePercent === null || lateDays > seenLateDays))

@@ -57,7 +57,7 @@ export async function coursesWithLateDays(
 }
 
 /** One student's work that takes late days. An excuse or an entered grade has no deduction, so days would gain nothing there. */
-export function lateWorkOf({ activities }: CourseLateDays, standingIn: (id: string) => Standing): LateWork[] {
+function lateWorkOf({ activities }: CourseLateDays, standingIn: (id: string) => Standing): LateWork[] {
   return activities.flatMap(({ id }) => {
     const { work, usualDueAt, isExcused, isOverride } = standingIn(id);
     return work === null || isExcused || isOverride ? [] : { id, usualDueAt, work };

@@ -19,7 +19,7 @@ import {
 } from "#slices/courses/api.ts";
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
-import { loadKeptGrades } from "../kept-grades/kept-grades.ts";
+import { loadKeptDuringUpdate } from "../kept-grades/old-calculation.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
@@ -35,10 +35,10 @@ export interface StandingsQuestion {
   readonly reader: Reader;
   /** Leaves out the grades that were kept from an earlier version, to show today's. */
   readonly isCorrected?: boolean;
-  /** Replaces what is stored, to preview the corrections after the update from 0.3. */
+  /** Replaces what is stored, to preview a change: a late attempt, or the corrections after an update. */
   readonly corrected?: {
     readonly facts: readonly CorrectedFacts[];
-    readonly since: ReadonlyMap<string, number>;
+    readonly since?: ReadonlyMap<string, number>;
   };
 }
 
@@ -83,7 +83,7 @@ export async function loadStandings(
     }),
   );
   const cells = new Map(cellRows.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
-  const kept = await loadKeptGrades(looking, isCorrected ? [] : all, studentIds);
+  const kept = await loadKeptDuringUpdate(looking, isCorrected ? [] : all, studentIds, loadStandings);
   const deducting = new Set(all.flatMap((row) => (row.late_policy === "none" ? [] : row.course_id)));
   const timeZones = new Map(
     await gather([...deducting].sort(), async (id) => [[id, await courseTimeZone(database, id)] as const]),
@@ -120,7 +120,7 @@ export async function loadStandings(
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,
       formerGroups: ownerId === null ? (formerGroups.get(gradeKey(setId ?? "", studentId)) ?? []) : [],
-      since: Math.max(corrected?.since.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
+      since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
       absences,
       stoppedAt,
       facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,

@@ -5,21 +5,17 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { isScalable } from "#shared/grade-totals/scaling.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
 import { changedBy, manages } from "#slices/courses/api.ts";
 import {
-  fromHundredths,
-  type Scale,
-  type Score,
+  deduct,
   type ScoredAttempt,
-  scaleBetween,
   scaleDeductions,
-  scaledPoints,
+  scaledParts,
+  scaledScore,
   scoredAttempts,
-  scorePoints,
   selectScores,
-  startOf,
-  toHundredths,
 } from "#slices/grading/api.ts";
 import { changeScores } from "../grading/change-scores.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
@@ -29,27 +25,6 @@ export const scalesGradesField = z.boolean().default(true).meta({
     "If the maximum changes: whether grades keep their percentage. With false, they keep their points.",
 });
 
-/** Levels get their points from the rubric, so only points between them are scaled. */
-function scaledLevels(levels: Score["levels"], scaled: Scale): Score["levels"] {
-  return (
-    levels?.map((choice) =>
-      choice.points === undefined
-        ? choice
-        : { ...choice, points: fromHundredths(scaled(toHundredths(choice.points))) },
-    ) ?? null
-  );
-}
-
-/** A score for the new maximum. */
-export function scaledScore(score: Score, scaled: Scale, hundredths_max: number): Score {
-  const applied = (score.deductions?.applied ?? []).map((each) => ({
-    ...each,
-    hundredths: scaled(each.hundredths),
-  }));
-  const points = scorePoints(scaled(startOf(score)), applied);
-  return { ...score, ...points, hundredths_max, levels: scaledLevels(score.levels, scaled) };
-}
-
 /** Each grade gets an entry in its history. */
 export async function scaleGrades(
   command: ActivityCommand,
@@ -58,8 +33,8 @@ export async function scaleGrades(
 ): Promise<void> {
   const { actor, now, newId, emit } = command;
   const { id, points_max_hundredths: earlierMax } = assignment;
-  const scaled = scaleBetween(earlierMax, hundredthsMax);
-  if (scaled === null) return;
+  const maxima = [earlierMax, hundredthsMax] as const;
+  if (!isScalable(maxima)) return;
   const tx = tablesOf<AssignmentsTables>(command.tx);
   const scores = await selectScores(tx).where("activity_id", "=", id).execute();
   if (scores.length > 0 && !manages(command.found.access))
@@ -67,30 +42,24 @@ export async function scaleGrades(
   const by = changedBy(actor);
 
   const reason = `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`;
-  const changed = scores.map((score) => scaledScore(score, scaled, hundredthsMax));
-  await changeScores({ tx, now, by, newId, emit }, changed, {
-    kind: "scaled",
-    reason,
-    maxima: [earlierMax, hundredthsMax],
-  });
+  const changed = scores.map((score) => scaledScore(score, maxima));
+  await changeScores({ tx, now, by, newId, emit }, changed, { kind: "scaled", reason, maxima });
   const provisional = await tx
     .selectFrom("provisional_grades")
     .selectAll()
     .where("assignment_id", "=", id)
     .execute();
   for (const { submission_id, grader_id, points_hundredths, ...grade } of provisional) {
-    const { hundredths, deductions } = scaledPoints(
-      { hundredths: points_hundredths, deductions: grade.deductions },
-      scaled,
-    );
+    const { start, applied, levels } = scaledParts({ ...grade, hundredths: points_hundredths }, maxima);
+    const { hundredths, deductions } = deduct(start, applied);
     await tx
       .updateTable("provisional_grades")
-      .set({ points_hundredths: hundredths, deductions, levels: scaledLevels(grade.levels, scaled) })
+      .set({ points_hundredths: hundredths, deductions, levels })
       .where("submission_id", "=", submission_id)
       .where("grader_id", "=", grader_id)
       .execute();
   }
-  await scaleDeductions({ tx, by, now }, { activity: assignment, partId: "" }, scaled);
+  await scaleDeductions({ tx, by, now }, { activity: assignment, partId: "" }, maxima);
   // Graders who have a paper open must not save points out of the old maximum.
   await tx
     .updateTable("submissions")

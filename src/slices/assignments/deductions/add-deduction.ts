@@ -42,6 +42,7 @@ export const addDeduction = operation({
       position: gap < 0 ? others.length : gap,
       ...checkedDeduction(input, { others, hundredthsMax }),
       is_used: false,
+      exact_share: null,
       ...nextVersion({ version: 0 }, changedBy(actor), now),
     };
     await insertDeduction(tx, row);

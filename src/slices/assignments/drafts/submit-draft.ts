@@ -7,6 +7,7 @@ import { gradesSharingLateDays, requireCostSeen, seenCostFields } from "#slices/
 import { submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
+import { nextAttempt } from "../submissions/next-attempt.ts";
 import { draftVersionField, SubmissionReceipt } from "../submissions/submission-schema.ts";
 import {
   loadSubmissionContext,
@@ -61,8 +62,7 @@ export const submitDraft = operation({
     const files = await filesInDraft(tx, submitter);
     const text = row === undefined || row.text.trim() === "" ? null : row.text;
     requireWork(submitter.assignment, files, text);
-    const due = { activity: found.row, dueAt: submitter.dates.dueAt };
-    await requireCostSeen({ database: tx, actor, now, slices }, due, input);
+    await requireCostSeen({ database: tx, actor, now, slices }, nextAttempt(tx, submitter, personId), input);
     const context = { tx, now, newId, random, emit, blobs };
     const work = { files, text, queuedAt: input.queuedAt };
     const receipt = await takeAttempt(context, submitter, personId, work, facts.sign);

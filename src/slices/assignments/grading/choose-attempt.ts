@@ -1,20 +1,18 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { scoredAttempts } from "#slices/grading/api.ts";
-import { gradeChanged } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
+import { gradesOfSubmission } from "../release/changed-grades.ts";
 import { recordWork } from "../submissions/facts.ts";
 import { SubmittedWork, submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
 import { addChange } from "./change-scores.ts";
 import { loadScores } from "./counted-grades.ts";
-import { gradeFacts } from "./grade-facts.ts";
 import { workAfterGrading, workToGrade } from "./grade-work.ts";
 import { gradesOf } from "./grade-writer.ts";
 
-/** The choice ends with the next attempt. Attempts that have no points no longer wait for a grader. */
+/** Only staff can end the choice. The attempts so far no longer wait for a grader, but later ones do. */
 export const chooseAttempt = operation({
   name: "assignments.chooseAttempt",
   summary: "Chooses which attempt of a submission counts, or lets the assignment's rule decide again.",
@@ -36,8 +34,7 @@ export const chooseAttempt = operation({
     withdrawn: "failed_precondition",
     names_hidden: "failed_precondition",
   },
-  announcesGrades: ({ found: { row }, ...school }) =>
-    gradesSharingLateDays(school, { ...row, id: row.assignment_id }, row.student_id),
+  changesGrades: ({ database, found }) => gradesOfSubmission(database, found.row),
   async handle({ input: { attempt, version }, found: { row }, actor, tx, now, newId, emit, slices }) {
     const context = { tx, now, newId, emit, slices, by: changedBy(actor) };
     const toGrade = await workToGrade(context, row, { version, attempt: attempt ?? undefined });
@@ -52,20 +49,20 @@ export const chooseAttempt = operation({
     );
     if (attempt !== null && concerned.length === 0)
       throw invalidField("attempt", "This attempt has no points yet. Grade it first.");
-    await tx.updateTable("submissions").set({ chosen_attempt: attempt }).where("id", "=", row.id).execute();
+    const choice = { chosen_attempt: attempt, latest_at_choice: attempt === null ? null : row.attempt };
+    await tx.updateTable("submissions").set(choice).where("id", "=", row.id).execute();
     for (const { grade, chosen } of concerned) {
       const reason =
         attempt === null
           ? `Attempt ${chosen.attempt} is no longer the chosen one.`
           : `Attempt ${attempt} was chosen to count.`;
       await addChange(context, grade, chosen, { kind: "graded", reason, from: chosen.hundredths });
-      if (grade.released_at !== null) emit(gradeChanged, await gradeFacts(tx, grade));
     }
     await recordWork(
       tx,
       row.assignment_id,
       grades.map((grade) => grade.student_id),
     );
-    return workAfterGrading(context, { ...toGrade, work: { ...row, chosen_attempt: attempt } });
+    return workAfterGrading(context, { ...toGrade, work: { ...row, ...choice } });
   },
 });

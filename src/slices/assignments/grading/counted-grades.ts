@@ -140,7 +140,8 @@ export async function loadWorkToCount(
     const grade = gradeOf(placeOfWork(work));
     const parts = newParts(work.id, work.student_id, grade.scores);
     const withTests = parts.length === 0 ? grade : grade.recount(withScores(grade.scores, parts));
-    const isWaiting = !grade.isChosen && withTests.scored.at(-1)?.attempt !== work.attempt;
+    const isWaiting =
+      work.latest_at_choice !== work.attempt && withTests.scored.at(-1)?.attempt !== work.attempt;
     return {
       grade,
       withTests,

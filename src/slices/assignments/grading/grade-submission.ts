@@ -1,10 +1,10 @@
 import type { Kysely } from "kysely";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { scoresOfWork } from "#slices/grading/api.ts";
 import { submissionProvisionallyGraded } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
+import { gradesMovedByWaiver } from "../release/changed-grades.ts";
 import { alreadyAgreed } from "../submissions/submission.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
@@ -39,8 +39,7 @@ export const gradeSubmission = operation({
     already_agreed: "failed_precondition",
     first_grade_missing: "failed_precondition",
   },
-  announcesGrades: ({ found: { row }, ...school }) =>
-    gradesSharingLateDays(school, { ...row, id: row.assignment_id }, row.student_id),
+  changesGrades: gradesMovedByWaiver,
   async handle({ input, found: { row }, actor, tx, now, newId, emit, slices }) {
     const by = changedBy(actor);
     const context = { tx, now, by, newId, emit, slices };

@@ -158,6 +158,7 @@ async function endSubmission(
       student_id: merge.into,
       withdrawn_at: newer.withdrawn_at,
       chosen_attempt: null,
+      latest_at_choice: null,
       version: Math.max(older.version, newer.version) + 1,
       updated_by: newer.updated_by,
       updated_at: newer.updated_at,

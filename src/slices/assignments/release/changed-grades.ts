@@ -1,10 +1,13 @@
-/** Assignments tell of a changed grade with `grade.changed`, which names the submission. */
+/** Which released grades a grader can change, and the event `grade.changed` that tells of it. */
 
-import { tablesOf } from "#engines/store/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { ActivityKind } from "#slices/activities/api.ts";
+import { scoresOfWork } from "#slices/grading/api.ts";
 import { gradeChanged } from "../events.ts";
-import type { AssignmentsTables } from "../tables.ts";
+import { countedFor } from "../submissions/take-part.ts";
+import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
 export const changedGrades: NonNullable<ActivityKind["changedGrades"]> = {
   when: on([gradeChanged], (facts) => ({ ...facts, activityId: facts.assignmentId })),
@@ -26,3 +29,24 @@ export const changedGrades: NonNullable<ActivityKind["changedGrades"]> = {
     return submissions.keys();
   },
 };
+
+/** The grades of everyone a submission counts for, which includes former members of its group. */
+export async function gradesOfSubmission(database: Database, work: SubmissionsTable): Promise<GradeScope> {
+  const studentIds = work.group_id === null ? [work.student_id] : await countedFor(tablesOf(database), work);
+  return { courseId: work.course_id, activityIds: [work.assignment_id], studentIds };
+}
+
+/** Points never move late days, so grading only changes other work if it gives or removes a waiver. */
+export async function gradesMovedByWaiver({
+  database,
+  input,
+  found: { row },
+}: {
+  readonly database: Database;
+  readonly input: { readonly waivesLateness: boolean };
+  readonly found: { readonly row: SubmissionsTable };
+}): Promise<GradeScope | null> {
+  const hasWaiver =
+    input.waivesLateness || (await scoresOfWork(database, [row.id])).some((score) => score.waives_lateness);
+  return hasWaiver ? { ...(await gradesOfSubmission(database, row)), onlyOtherWork: true } : null;
+}

@@ -40,7 +40,7 @@ export const hideGrades = operation({
     .meta({ id: "HiddenGrades" }),
   policy: managesAssignment,
   refusals: { reason_required: "failed_precondition", release_running: "conflict" },
-  announcesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
+  changesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId, releaseId, submissionIds, reason } = input;
     if ((releaseId === undefined) === (submissionIds === undefined))

@@ -43,7 +43,7 @@ export const releaseGrades = operation({
     .meta({ id: "ReleasedGrades" }),
   policy: managesAssignment,
   refusals: { not_graded: "failed_precondition" },
-  announcesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
+  changesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId } = input;
     const chosen = input.submissionIds === undefined ? null : [...new Set(input.submissionIds)];

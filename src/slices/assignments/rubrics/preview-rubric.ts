@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { fromHundredths, scaleBetween } from "#slices/grading/api.ts";
-import { scaledScore, scalesGradesField } from "../assignment/scale-grades.ts";
+import { isScalable } from "#shared/grade-totals/scaling.ts";
+import { fromHundredths, scaledScore } from "#slices/grading/api.ts";
+import { scalesGradesField } from "../assignment/scale-grades.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
@@ -57,7 +58,7 @@ export const previewRubric = operation({
     const { next } = await rubricsInForce(db, assignmentId);
     if (next === null) throw new Refusal("not_found", "There is no proposed change to this rubric.");
     const [earlierMax, hundredthsMax] = [found.row.points_max_hundredths, next.row.points_max_hundredths];
-    const scaled = input.scalesGrades ? scaleBetween(earlierMax, hundredthsMax) : null;
+    const isScaled = input.scalesGrades && isScalable([earlierMax, hundredthsMax]);
     const rows = await db
       .selectFrom("grades")
       .selectAll()
@@ -71,7 +72,7 @@ export const previewRubric = operation({
       if (earlierMax === hundredthsMax && grade.scores.every((score) => score.rubric_version === null))
         return [];
       const given = grade.scores.map((score) =>
-        scaled === null ? score : scaledScore(score, scaled, hundredthsMax),
+        isScaled ? scaledScore(score, [earlierMax, hundredthsMax]) : score,
       );
       const moved = given.map((score) =>
         score.rubric_version === null ? score : movedScore(score, next.row),

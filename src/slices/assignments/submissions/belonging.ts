@@ -21,11 +21,13 @@ export interface CountedWork {
   readonly receivedAt: number;
   /** It was withdrawn and nothing has replaced it. */
   readonly isWithdrawn: boolean;
-  /** Whether they took part in its latest attempt, and have no grade for that or a chosen one. */
+  /** Whether their last attempt has no grade, and staff haven't chosen another instead. */
   readonly isToGrade: boolean;
   /** The number of the submission's latest attempt, and of the one that staff have chosen. */
   readonly attempt: number;
   readonly chosenAttempt: number | null;
+  /** The last attempt that they took part in. It's an earlier one if the group has submitted again without them. */
+  readonly ownAttempt: number;
   readonly grade: Pick<GradesTable, (typeof gradeColumns)[number]> | null;
 }
 
@@ -80,13 +82,9 @@ export async function partsOf(
   { assignments: assignmentIds, studentIds }: WorkQuestion,
 ): Promise<Map<string, CountedWork[]>> {
   if (studentIds?.length === 0 || assignmentIds.length === 0) return new Map();
-  const latest = db
+  const attempts = db
     .selectFrom("submissions")
-    .innerJoin("submission_attempts", (join) =>
-      join
-        .onRef("submission_attempts.submission_id", "=", "submissions.id")
-        .onRef("submission_attempts.attempt", "=", "submissions.attempt"),
-    )
+    .innerJoin("submission_attempts as made", "made.submission_id", "submissions.id")
     .select([
       "submissions.assignment_id as assignmentId",
       "submissions.id as submissionId",
@@ -94,7 +92,9 @@ export async function partsOf(
       "submissions.withdrawn_at as withdrawnAt",
       "submissions.attempt as attempt",
       "submissions.chosen_attempt as chosenAttempt",
-      "submission_attempts.received_at as receivedAt",
+      "submissions.latest_at_choice as latestAtChoice",
+      "made.attempt as ownAttempt",
+      "made.received_at as receivedAt",
     ]);
   const courseIds =
     studentIds?.length === 1
@@ -103,34 +103,39 @@ export async function partsOf(
   const isSome = studentIds !== undefined;
   const ids = studentIds ?? [];
   // Each query names the student in the table that it starts from, so that classmates' work doesn't repeat the read.
-  const own = latest
+  const own = attempts
+    .whereRef("made.attempt", "=", "submissions.attempt")
     .where("submissions.assignment_id", "in", assignmentIds)
     .select("submissions.student_id as studentId")
     .where("submissions.group_id", "is", null);
-  const shared = latest
+  const shared = attempts
     .innerJoin("submission_members", (join) =>
       join
         .onRef("submission_members.submission_id", "=", "submissions.id")
-        .onRef("submission_members.attempt", "=", "submissions.attempt"),
+        .onRef("submission_members.attempt", "=", "made.attempt"),
     )
     .select("submission_members.student_id as studentId")
     .where("submission_members.assignment_id", "in", assignmentIds)
-    .where("submissions.group_id", "is not", null);
-  // If a student leaves and the group then submits again, the student keeps the grade for the attempt they took part
-  // in. It is as old as that attempt.
-  const graded = latest
-    .innerJoin("grades", "grades.submission_id", "submissions.id")
-    .innerJoin("submission_attempts as graded", (join) =>
-      join
-        .onRef("graded.submission_id", "=", "grades.submission_id")
-        .onRef("graded.attempt", "=", "grades.attempt"),
+    .where("submissions.group_id", "is not", null)
+    // Members who have left keep their attempts, unless `takePart` has found that nothing counts for them.
+    .where((each) =>
+      each("made.attempt", "=", each.ref("submissions.attempt")).or(
+        each("made.withdrawn_at", "is", null).and(
+          each.exists(
+            each
+              .selectFrom("counted_submissions as counted")
+              .select("counted.student_id")
+              .whereRef("counted.assignment_id", "=", "submission_members.assignment_id")
+              .whereRef("counted.student_id", "=", "submission_members.student_id"),
+          ),
+        ),
+      ),
+    );
+  const graded = attempts
+    .innerJoin("grades", (join) =>
+      join.onRef("grades.submission_id", "=", "submissions.id").onRef("grades.attempt", "=", "made.attempt"),
     )
-    .select([
-      "grades.student_id as studentId",
-      "grades.attempt as gradedAttempt",
-      "graded.received_at as gradedReceivedAt",
-    ])
-    .select(gradeColumns);
+    .select(["grades.student_id as studentId", ...gradeColumns]);
   const parts = [
     ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
     ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
@@ -142,37 +147,18 @@ export async function partsOf(
     .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", ["", ...courseIds]))
     .execute();
   const work = new Map(
-    parts.map((part) => [gradeKey(part.submissionId, part.studentId), ungradedPart(part)]),
+    parts
+      .sort((one, other) => one.ownAttempt - other.ownAttempt)
+      .map((part) => [gradeKey(part.submissionId, part.studentId), ungradedPart(part)]),
   );
-  for (const {
-    gradedAttempt,
-    gradedReceivedAt,
-    assignmentId,
-    submissionId,
-    studentId,
-    groupId,
-    withdrawnAt,
-    attempt,
-    chosenAttempt,
-    receivedAt: _,
-    ...grade
-  } of grades) {
-    const row = {
-      assignmentId,
-      submissionId,
-      studentId,
-      groupId,
-      withdrawnAt,
-      attempt,
-      chosenAttempt,
-      receivedAt: gradedReceivedAt,
-    };
+  for (const { graded_at, graded_by, released_at, ...row } of grades) {
     const key = gradeKey(row.submissionId, row.studentId);
     const known = work.get(key);
     work.set(key, {
       ...(known ?? ungradedPart(row)),
-      isToGrade: known?.isToGrade === true && gradedAttempt < attempt && chosenAttempt === null,
-      grade: grade,
+      isToGrade:
+        known?.isToGrade === true && known.ownAttempt > Math.max(row.ownAttempt, row.latestAtChoice ?? 0),
+      grade: { graded_at, graded_by, released_at },
     });
   }
   return Map.groupBy(work.values(), (part) => gradeKey(part.assignmentId, part.studentId));
@@ -180,9 +166,11 @@ export async function partsOf(
 
 function ungradedPart({
   withdrawnAt,
+  latestAtChoice: _,
   ...row
 }: Omit<CountedWork, "isWithdrawn" | "isToGrade" | "grade"> & {
   readonly withdrawnAt: number | null;
+  readonly latestAtChoice: number | null;
 }): CountedWork {
   return { ...row, isWithdrawn: withdrawnAt !== null, isToGrade: withdrawnAt === null, grade: null };
 }

@@ -26,6 +26,7 @@ import {
 } from "../tables.ts";
 import { attemptKey, filesOfAttempts, staffSubmissionOf } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
+import { nextAttempt } from "./next-attempt.ts";
 import { ownAttempts } from "./own-attempts.ts";
 import { submissionOf } from "./owners.ts";
 import { refusalOf, submit } from "./submission.ts";
@@ -182,7 +183,7 @@ async function termsOf(
     submit(state, allowance);
   });
   const isOfOthers = row !== undefined && row.withdrawn_at === null && row.id !== countedId;
-  const lateCost = await lateCostOf(asking, assignment, dates.dueAt);
+  const lateCost = await lateCostOf(asking, nextAttempt(db, submitter, personOf(asking.actor).personId));
   const people = await peopleByIds(db, [...owner.memberIds]);
   return {
     ...dates,

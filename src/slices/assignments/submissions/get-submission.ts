@@ -40,7 +40,7 @@ import { attemptRows } from "./attempts.ts";
 import { submissionListFields } from "./list-submissions.ts";
 import { listedStudents, neighboursOf, nextMatching } from "./submission-list.ts";
 import { attemptToGradeField, SubmittedWork, submissionIdField } from "./submission-schema.ts";
-import { countedMembers } from "./take-part.ts";
+import { countedMembers, formerMembersToGrade } from "./take-part.ts";
 import { workOf } from "./work.ts";
 
 /** Returns a submission with its rubric, grades, regradeRequests and feedback files, and the ones before and after it. */
@@ -75,6 +75,10 @@ export const getSubmission = operation({
           description:
             "For group work: each member's points before late deductions. Empty while names are hidden.",
         }),
+      formerMembersToGrade: z.array(z.object({ name: z.string(), attempt: z.int() })).meta({
+        description:
+          "Students who left the group before its latest attempt, and whose own last attempt has no grade. Empty while names are hidden.",
+      }),
       provisionalGrades: z
         .array(ProvisionalGrade)
         .meta({ description: "The graders' grades that you can see, of up to two." }),
@@ -134,9 +138,17 @@ export const getSubmission = operation({
     const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
     const options = { filter: input.filter, sort: input.sort, search: input.search, among };
     const isGraded =
-      row.chosen_attempt !== null ||
+      row.latest_at_choice === row.attempt ||
       memberGrades.some((grade) => grade.scored.at(-1)?.attempt === row.attempt);
-    const needsGrade = settings.workflow === "single" && !isGraded;
+    const former = (await formerMembersToGrade(db, assignment)).filter(
+      ({ submissionId }) => submissionId === row.id,
+    );
+    const formerNames = await nameView(
+      db,
+      assignment.id,
+      former.map(({ studentId }) => studentId),
+    );
+    const needsGrade = settings.workflow === "single" && (!isGraded || former.length > 0);
     const queue = queueOf({ needsGrade, hasRequest: regradeRequests.some(({ state }) => state === "open") });
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
@@ -161,6 +173,10 @@ export const getSubmission = operation({
                 points: raw === null ? null : fromHundredths(raw),
               };
             }),
+      formerMembersToGrade: former.map((each) => ({
+        name: formerNames.nameOf(each.studentId),
+        attempt: each.ownAttempt,
+      })),
       provisionalGrades: provisionalGrades
         .filter(({ place }) => seen.has(place))
         .map((provisional) => ({

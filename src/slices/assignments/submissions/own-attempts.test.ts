@@ -11,19 +11,65 @@ import { assignmentsSlice } from "../slice.ts";
 import { deskOf, setting } from "../testing.ts";
 
 eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice], (built) => {
-  test("gets only their own attempts and the feedback on them: on the page, as files and in the export", async () => {
-    const { test: kernel, people, course } = built();
-    const { instructor, student, classmate } = people;
-    const teach = <Output>(name: string, input: object) =>
-      kernel.must<Output>(instructor.token, name, { ...input });
+  const teach = <Output>(name: string, input: object) =>
+    built().test.must<Output>(built().people.instructor.token, name, { ...input });
+  /** An assignment for a group of two, of which the first will leave. */
+  async function groupWork(name: string) {
+    const { student, classmate } = built().people;
     const { groupSetId } = await teach<{ groupSetId: string }>("courses.createGroupSet", {
-      ...{ courseId: course.courseId, name: "Benches", groupCount: 1 },
+      ...{ courseId: built().course.courseId, name, groupCount: 1 },
     });
     const { items } = await teach<{ items: { groupId: string }[] }>("courses.listGroups", { groupSetId });
     for (const { id: personId } of [student, classmate])
       await teach("courses.setGroupOfPerson", { groupSetId, groupId: items[0]?.groupId, personId });
-    const assignment = await setting(built(), { groupSetId, resubmission: "after_release" });
-    const [leaver, stayer] = [deskOf(built(), assignment), deskOf(built(), assignment, "classmate")];
+    const assignment = await setting(built(), {
+      groupSetId,
+      resubmission: "after_release",
+      withdrawal: "until_graded",
+    });
+    const leave = () =>
+      teach("courses.setGroupOfPerson", { groupSetId, groupId: null, personId: student.id });
+    return {
+      assignment,
+      leave,
+      leaver: deskOf(built(), assignment),
+      stayer: deskOf(built(), assignment, "classmate"),
+    };
+  }
+
+  test("keeps their attempt if the group submits again, and it waits until it's graded", async () => {
+    const {
+      assignment: { assignmentId },
+      leave,
+      leaver,
+      stayer,
+    } = await groupWork("Pairs");
+    const { submissionId } = await leaver.submit((await leaver.add("first.md")).version);
+    await leave();
+    await stayer.submit((await stayer.add("second.md")).version);
+    assert.equal((await leaver.mine()).submission?.isSubmitted, true);
+    assert.match(await stayer.code("withdrawSubmission", { attempt: 2 }), /has left your group/);
+    const { version } = await buildGrade(built(), { submissionId }, { points: 9 });
+    const listed = () => teach("assignments.listSubmissions", { assignmentId });
+    assert.partialDeepStrictEqual(await listed(), { items: [{ submissionId, state: "submitted" }] });
+    assert.partialDeepStrictEqual(await teach("activities.getActivity", { activityId: assignmentId }), {
+      counts: { toGrade: 1 },
+    });
+    assert.partialDeepStrictEqual(await teach("assignments.getSubmission", { submissionId }), {
+      formerMembersToGrade: [{ attempt: 1 }],
+    });
+
+    await teach("assignments.gradeSubmission", { submissionId, version, attempt: 1, points: 6 });
+    await teach("assignments.releaseGrades", { assignmentId });
+    assert.partialDeepStrictEqual(await listed(), { items: [{ submissionId, state: "released" }] });
+    assert.equal((await leaver.mine()).submission?.grade?.points, 6);
+    assert.equal((await stayer.mine()).submission?.grade?.points, 9);
+  });
+
+  test("gets only their own attempts and the feedback on them: on the page, as files and in the export", async () => {
+    const { test: kernel, people } = built();
+    const { instructor, student } = people;
+    const { assignment, leave, leaver, stayer } = await groupWork("Benches");
     const first = await leaver.submit((await leaver.add("first.md")).version);
     const { submissionId } = first;
     const giveBack = async (name: string) => {
@@ -33,7 +79,7 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
     await giveBack("on-first.md");
     await buildGrade(built(), first);
     await teach("assignments.releaseGrades", { assignmentId: assignment.assignmentId });
-    await teach("courses.setGroupOfPerson", { groupSetId, groupId: null, personId: student.id });
+    await leave();
     kernel.clock.advance(1_000);
     await stayer.submit((await stayer.add("second.md")).version);
     const { feedbackFileId } = await giveBack("on-second.md");

@@ -13,7 +13,7 @@ import { everyoneElse, isAmong, studentsQuery } from "#slices/courses/api.ts";
 import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import type { SubmissionListState } from "./submission-list-schema.ts";
-import { countsForAnyone } from "./take-part.ts";
+import { countsForAnyone, formerMembersToGrade } from "./take-part.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type Flag = 0 | 1;
@@ -58,6 +58,7 @@ export async function submissionListLines(
     isAmong("studentId", new Set(some.map((cell) => cell.student_id)));
   const entered = isOneOf(cells.filter((cell) => cell.hundredths !== null));
   const excused = isOneOf(cells.filter((cell) => cell.excused));
+  const former = await formerMembersToGrade(db, assignment);
   return db
     .selectFrom(
       workLines(db, assignment, hidesNames, deadlineOf)
@@ -85,6 +86,8 @@ export async function submissionListLines(
         .then(
           sql<SubmissionListState>`case "grades_given" when 0 then 'submitted' when 1 then 'one_grade' else 'to_agree' end`,
         )
+        .when(isAmong("submissionId", new Set(former.map(({ submissionId }) => submissionId))))
+        .then(sql<SubmissionListState>`'submitted'`)
         .when("releasedAt", "is", null)
         .then(sql<SubmissionListState>`'graded'`)
         .else(sql<SubmissionListState>`'released'`)
@@ -170,10 +173,10 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
         .whereRef("provisional.submission_id", "=", "work.id")
         .whereRef("provisional.attempt", "=", "work.attempt")
         .as("grades_given"),
-      // Once staff have chosen an attempt, later ones need no grade.
+      // Once staff have chosen an attempt, the others that they chose from need no grade.
       sql<
         number | null
-      >`case when "work"."chosen_attempt" is null or "grade"."attempt" is null then "grade"."attempt" else "work"."attempt" end`.as(
+      >`case when "work"."latest_at_choice" > "grade"."attempt" then "work"."latest_at_choice" else "grade"."attempt" end`.as(
         "gradeAttempt",
       ),
       "grade.released_at as releasedAt",

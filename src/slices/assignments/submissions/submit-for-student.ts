@@ -51,7 +51,7 @@ export const submitForStudent = operation({
     no_files: "failed_precondition",
     names_hidden: "failed_precondition",
   },
-  announcesGrades: ({ found, input, ...school }) => gradesSharingLateDays(school, found.row, input.studentId),
+  changesGrades: ({ found, input, ...school }) => gradesSharingLateDays(school, found.row, input.studentId),
   async prepare({ found, blob, services }) {
     const file = uploadOf({ blob });
     requireTaken(found.row);

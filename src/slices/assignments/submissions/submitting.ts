@@ -134,7 +134,6 @@ export async function takeAttempt(
       present(countedIds[0], "it counts for someone"),
     attempt,
     withdrawn_at: null,
-    chosen_attempt: null,
     version: next.version,
     updated_by: submittedBy,
     updated_at: now,

@@ -6,8 +6,9 @@ import { gradeKey } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { ActivityKind } from "#slices/activities/api.ts";
+import type { ActivityKind, ActivityRow } from "#slices/activities/api.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
+import { rolesIn } from "#slices/courses/api.ts";
 import { dropScores } from "#slices/grading/api.ts";
 import { peopleOfAttempt } from "../assignment/whom-it-concerns.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
@@ -45,6 +46,48 @@ export function countsForAnyone(db: Db, assignmentId: string, alias: string) {
 }
 
 /**
+ * The work of enrolled students whose group has submitted again without them, and whose own last attempt has no grade. While names are
+ * hidden it doesn't wait yet, because staff know who has changed groups.
+ */
+export async function formerMembersToGrade(db: Db, assignment: ActivityRow): Promise<CountedWork[]> {
+  if (assignment.group_set_id === null || assignment.hides_names) return [];
+  const former = await db
+    .selectFrom("counted_submissions as counted")
+    .innerJoin("submissions as work", "work.id", "counted.submission_id")
+    .leftJoin("submission_members as member", (join) =>
+      join
+        .onRef("member.submission_id", "=", "work.id")
+        .onRef("member.attempt", "=", "work.attempt")
+        .onRef("member.student_id", "=", "counted.student_id"),
+    )
+    .select("counted.student_id")
+    .where("counted.assignment_id", "=", assignment.id)
+    .where("member.student_id", "is", null)
+    .execute();
+  return ungradedWorkOf(
+    db,
+    assignment,
+    former.map((row) => row.student_id),
+  );
+}
+
+/** What still has to be graded for these students, if they're enrolled. */
+export async function ungradedWorkOf(
+  db: Db,
+  assignment: ActivityRow,
+  studentIds: readonly string[],
+): Promise<CountedWork[]> {
+  if (studentIds.length === 0) return [];
+  const roles = await rolesIn(db, assignment.course_id, studentIds);
+  const works = await workThatCounts(db, { assignments: [assignment.id], studentIds });
+  return [...works.values()].filter((work) => work.isToGrade && roles.get(work.studentId) === "student");
+}
+
+/** Whether an attempt of this submission wouldn't count for a student, because they have seen a grade for another group's. */
+export const keepsEarlierWork = (counted: CountedWork | undefined, submissionId: string | undefined) =>
+  counted?.submissionId !== submissionId && counted?.grade?.released_at != null;
+
+/**
  * Call it before a group's attempt is stored. It counts for each member, who then leaves any other group's work. Only a
  * member who has already seen a grade for that keeps it. Returns for whom it counts, and whose facts change.
  */
@@ -58,16 +101,16 @@ export async function takePart(
   const changedIds = [...new Set([...memberIds, ...earlierIds])];
   const before = await workThatCounts(tx, { assignments: [assignmentId], studentIds: changedIds });
   const workOf = (studentId: string) => before.get(gradeKey(assignmentId, studentId));
-  const countedIds = memberIds.filter(
-    (id) => workOf(id)?.submissionId === submissionId || workOf(id)?.grade?.released_at == null,
-  );
+  const countedIds = memberIds.filter((id) => !keepsEarlierWork(workOf(id), submissionId));
   if (countedIds.length === 0)
     throw new Refusal(
       "already_graded",
       "You already have a grade for the work of your earlier group, so this wouldn't count. Ask your instructor.",
     );
-  // Without a grade, someone who has left the group has no part in it once it submits again.
-  const leftIds = earlierIds.filter((each) => !memberIds.includes(each) && !workOf(each)?.grade);
+  // Someone who left the group while its work was withdrawn has submitted nothing, unless they have a grade.
+  const leftIds = earlierIds.filter(
+    (id) => !memberIds.includes(id) && workOf(id)?.isWithdrawn && !workOf(id)?.grade,
+  );
   const parts = await partsOf(tx, { assignments: [assignmentId], studentIds: leftIds });
   for (const id of leftIds) {
     await tx

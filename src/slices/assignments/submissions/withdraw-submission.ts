@@ -16,7 +16,7 @@ import { recordWork } from "./facts.ts";
 import { submissionOf } from "./owners.ts";
 import { Draft } from "./submission-schema.ts";
 import { allowanceOf, loadSubmissionContext, stateOf } from "./submitting.ts";
-import { countedFor, returnToEarlierWork } from "./take-part.ts";
+import { countedFor, returnToEarlierWork, ungradedWorkOf } from "./take-part.ts";
 import { withdrawn } from "./withdrawal.ts";
 
 /**
@@ -58,6 +58,13 @@ export const withdrawSubmission = operation({
       );
     const allowance = await allowanceOf(tx, assignment, extension, dates, row);
     const next = withdrawn(submitter, await stateOf(tx, row), allowance, now);
+    const countedIds = await countedFor(tx, row);
+    const formerIds = countedIds.filter((id) => !owner.memberIds.includes(id));
+    if ((await ungradedWorkOf(tx, assignment, formerIds)).length > 0)
+      throw new Refusal(
+        "withdrawal_closed",
+        "This submission also counts for someone who has left your group, so you can't withdraw it.",
+      );
     const changes = { withdrawn_at: now, version: next.version, updated_by: personId, updated_at: now };
     await tx.updateTable("submissions").set(changes).where("id", "=", row.id).execute();
     const attempt = await tx
@@ -69,7 +76,6 @@ export const withdrawSubmission = operation({
       .executeTakeFirstOrThrow();
     const facts = { assignmentId: assignment.id, courseId: assignment.course_id, submissionId: row.id };
     const studentIds = await studentsOfAttempt(tx, row, personId);
-    const countedIds = await countedFor(tx, row);
     await returnToEarlierWork(tx, row);
     await recordWork(tx, assignment.id, [...studentIds, ...countedIds]);
     emit(submissionWithdrawn, { ...facts, studentId: personId, studentIds, attempt: row.attempt });

@@ -14,12 +14,27 @@ import {
 } from "#slices/activities/api.ts";
 import { rolesIn, studentIdsOf } from "#slices/courses/api.ts";
 import type { GradesTables } from "../tables.ts";
+import { followNewMaximums } from "./new-maximum.ts";
 import { reportOf } from "./report.ts";
 import { changedGrades, changedTotals, loadSeen } from "./seen-grades.ts";
 
 export const gradeWatcher = gradeWatchers(async (command, scope) => {
+  const work = await affectedWork(command, scope);
+  const compare = await startComparison(command, scope, work);
+  return async () => {
+    // What only concerns some students can't change a maximum.
+    if (scope.studentIds === undefined) await followNewMaximums(command, work.named);
+    return compare();
+  };
+});
+
+/** Calculates what students see now. What it returns calculates that again, and announces and reports the difference. */
+async function startComparison(
+  command: WatchedCommand,
+  scope: GradeScope,
+  { named, all }: Awaited<ReturnType<typeof affectedWork>>,
+) {
   const { courseId } = scope;
-  const { named, all } = await affectedWork(command, scope);
   const { columnIds, withTotals, anonymousWork } = await whatToCompare(command, scope, all);
   if (columnIds.size === 0 && !withTotals) return async () => null;
   const studentIds = await studentsIn(command, scope, named);
@@ -42,7 +57,7 @@ export const gradeWatcher = gradeWatchers(async (command, scope) => {
     const totals = changedTotals(before.byStaff, after.byStaff);
     return command.isReported ? reportOf(command, scope, { grades, totals, anonymousWork }) : null;
   };
-});
+}
 
 /** Only work in which students can have seen a grade is calculated, so before a release, nothing is. */
 async function whatToCompare(command: WatchedCommand, scope: GradeScope, work: readonly ActivityRow[]) {

@@ -122,9 +122,8 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
       version: report.version,
       pointsMax: 100,
     });
-    assert.deepEqual([(await typed()).points, (await typed()).earlierPointsMax], [8, 10]);
-    for (const _ of ["once", "again"])
-      await call("updateGradeColumn", { columnId: report.assignmentId, scalesGrades: true });
+    assert.deepEqual([(await typed()).points, (await typed()).earlierPointsMax], [80, undefined]);
+    await call("updateGradeColumn", { columnId: report.assignmentId, scalesGrades: true });
     assert.deepEqual([(await typed()).points, (await typed()).earlierPointsMax], [80, undefined]);
 
     const essay = await setting(built(), {});

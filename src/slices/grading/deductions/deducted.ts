@@ -105,12 +105,3 @@ export function shownDeductions(grade: DeductedPoints): {
     startPoints: fromHundredths(startOf(grade)),
   };
 }
-
-/** A grade and its deductions for another maximum. */
-export function scaledPoints(grade: DeductedPoints, scale: (hundredths: number) => number): DeductedPoints {
-  const applied = (grade.deductions?.applied ?? []).map((each) => ({
-    ...each,
-    hundredths: scale(each.hundredths),
-  }));
-  return deduct(scale(startOf(grade)), applied);
-}

@@ -29,7 +29,11 @@ export function deductionsPart({ kind, choice }: { readonly kind: string; readon
     idOf: (row) => row.id,
     portable: {
       name: `${kind}_deductions`,
-      schema: rowSchema(gradingTables.part_deductions, { title: deductionTitleField, is_used: reset(false) }),
+      schema: rowSchema(gradingTables.part_deductions, {
+        title: deductionTitleField,
+        is_used: reset(false),
+        exact_share: reset(null),
+      }),
       // Each question has its own list.
       max: 30 * deductionsMax,
       owners: [kind],
@@ -49,6 +53,7 @@ export function deductionsPart({ kind, choice }: { readonly kind: string; readon
             activity_id: newIdOf(row.activity_id),
             part_id: partId,
             is_used: false,
+            exact_share: null,
             ...nextVersion({ version: 0 }, by, now),
           })
           .execute();

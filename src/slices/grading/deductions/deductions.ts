@@ -1,4 +1,5 @@
 /** The list of deductions that the graders of an assignment or question share. */
+
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { cleanLine } from "#base/folding.ts";
@@ -6,6 +7,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { allow, denyForbidden, denyNotFound } from "#kernel/declare/policy.ts";
+import { type Maxima, scaleExactly } from "#shared/grade-totals/scaling.ts";
 import { activitiesByIds } from "#slices/activities/api.ts";
 import { courseRow, idField, manages, nextVersion, teaches } from "#slices/courses/api.ts";
 import { fromHundredths, hasTwoDecimals, toHundredths } from "../points.ts";
@@ -150,12 +152,14 @@ export async function dropDeduction(tx: Database, id: string): Promise<void> {
 export async function scaleDeductions(
   { tx, by, now }: { readonly tx: Database; readonly by: string; readonly now: number },
   part: GradedPart,
-  scaled: (hundredths: number) => number,
+  maxima: Maxima,
 ): Promise<void> {
-  for (const row of await deductionsOf(tx, part))
+  for (const row of await deductionsOf(tx, part)) {
+    const { hundredths, share } = scaleExactly(row.hundredths, maxima, row.exact_share);
     await tablesOf<GradingTables>(tx)
       .updateTable("part_deductions")
-      .set({ hundredths: scaled(row.hundredths), ...nextVersion(row, by, now) })
+      .set({ hundredths, exact_share: share, ...nextVersion(row, by, now) })
       .where("id", "=", row.id)
       .execute();
+  }
 }

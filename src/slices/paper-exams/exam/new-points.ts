@@ -1,10 +1,10 @@
 /** What happens to grades at once when questions get other points. `settlePaper` scales them afterward, unless they're kept. */
 
 import { Refusal } from "#kernel/declare/errors.ts";
+import { isScalable } from "#shared/grade-totals/scaling.ts";
 import {
   fromHundredths,
   keepQuestionPoints,
-  scaleBetween,
   scaleDeductions,
   scoresOfQuestion,
 } from "#slices/grading/api.ts";
@@ -27,8 +27,9 @@ export async function changePoints(
 ): Promise<void> {
   if (earlier.hundredths_max === hundredthsMax) return;
   if (!scalesGrades && hundredthsMax > 0) await keepPoints(step, earlier, hundredthsMax);
-  const scaled = scalesGrades ? scaleBetween(earlier.hundredths_max, hundredthsMax) : null;
-  if (scaled !== null) await scaleDeductions({ ...step, by }, { activity: exam, partId: earlier.id }, scaled);
+  const maxima = [earlier.hundredths_max, hundredthsMax] as const;
+  if (scalesGrades && isScalable(maxima))
+    await scaleDeductions({ ...step, by }, { activity: exam, partId: earlier.id }, maxima);
   // Graders who have an answer open must not save points out of the old maximum.
   await step.tx
     .updateTable("paper_answers")

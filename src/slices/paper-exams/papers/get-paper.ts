@@ -195,7 +195,7 @@ export const getMyPaper = operation({
       ),
       submittedAt: paper?.submitted_at ?? null,
       closedBecause: await whyClosed(db, exam, { studentId: personId, paper }, now),
-      lateCost: await lateCostOf(asking, exam, standing.dueAt),
+      lateCost: await lateCostOf(asking, { activity: exam, dueAt: standing.dueAt }),
     };
     return { paper: null, homework };
   },

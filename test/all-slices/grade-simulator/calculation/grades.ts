@@ -86,7 +86,7 @@ const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
 /**
- * "Submissions stay with the people who were in the group at the latest attempt", and with anyone who had a grade by then. A new
+ * "They keep the attempts that they took part in", unless they left without a grade while the work was withdrawn. A new
  * group's work counts instead, unless they had a released grade.
  */
 export function submissionOf(work: Work, student: Student): Submission | null {
@@ -95,9 +95,10 @@ export function submissionOf(work: Work, student: Student): Submission | null {
   );
   let counting: Submission | null = null;
   for (const { submission, attempt } of all.sort((a, b) => a.attempt.number - b.attempt.number)) {
+    const previous = submission.attempts[submission.attempts.indexOf(attempt) - 1];
     const grade = attempt.gradesBefore.get(student);
     if (attempt.students.includes(student) && grade !== "released") counting = submission;
-    else if (counting === submission && !grade) counting = null;
+    else if (counting === submission && !grade && previous?.isWithdrawn) counting = null;
   }
   const isInLatest = ({ attempts }: Submission) => attempts.at(-1)?.students.includes(student);
   return counting ?? work.submissions.find(isInLatest) ?? null;

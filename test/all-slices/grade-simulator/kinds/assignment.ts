@@ -6,7 +6,7 @@ import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import { checkWhatWasTold } from "../checks.ts";
 import { dateActions, policyInput, somePolicy } from "../dates.ts";
 import { deductionsOf } from "../deductions.ts";
-import { followMaximum } from "../gradebook.ts";
+import { recordMaximum } from "../gradebook.ts";
 import type { Action, Piece, Play, Player, Shown } from "../play.ts";
 import { handGrade, recordAttempt, recordWork } from "../recording.ts";
 import { addRubric } from "./rubric.ts";
@@ -49,7 +49,6 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
   async function submit(student: Player) {
     const { terms } = await mine(student);
     const before = play.standing(student, "student");
-    const earlier = submissionOf(work, student);
     const prints = tests?.someProgram();
     play.tell(`${title}: ${student.name} submits${prints ? ` a program that prints ${prints}` : ""}`);
     const submissionId = await (prints
@@ -59,13 +58,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     ids.set((work.isForTeams && student.team) || student, submissionId);
     if (prints) tests?.note(attempt, prints);
     const submission = submissionOf(work, student);
-    // Lyceum doesn't foresee that an earlier team's work or a make-up's original gives its late days back, or that attempts
-    // from before a withdrawal take some again.
-    const mayCostLess =
-      (earlier !== null && (earlier !== submission || earlier.attempts.at(-2)?.isWithdrawn === true)) ||
-      work.replaces?.isMakeUp === true;
-    if (submission?.attempts.includes(attempt))
-      checkWhatWasTold(play, work, student, terms, { before, mayCostLess });
+    if (submission?.attempts.includes(attempt)) checkWhatWasTold(play, work, student, terms, before);
     if (chance.oneIn(8)) await withdraw(student, attempt);
   }
 
@@ -250,5 +243,5 @@ async function changeMaximum(play: Play, work: Work): Promise<void> {
   await play.staff.change(work.title, { pointsMax, scalesGrades });
   for (const { byHand } of work.submissions.flatMap(({ attempts }) => attempts))
     if (byHand && scalesGrades) byHand.scale *= pointsMax / work.maximum;
-  await followMaximum(play, work, pointsMax, scalesGrades);
+  recordMaximum(work, pointsMax, scalesGrades);
 }

@@ -1,7 +1,7 @@
 /** Work that no one grades: surveys, games, SCORM lessons and external tools. */
 import { rounded } from "../calculation/points.ts";
 import { changePolicy, dateActions } from "../dates.ts";
-import { followMaximum } from "../gradebook.ts";
+import { recordMaximum } from "../gradebook.ts";
 import type { Piece, Play } from "../play.ts";
 import { attemptsBy, recordAttempt, recordWork } from "../recording.ts";
 
@@ -54,7 +54,7 @@ export async function addLesson(play: Play, title: string): Promise<Piece> {
     await play.teach("scorm.updateScormPackage", { packageId, version, pointsMax, isGraded: work.isCounted });
     for (const attempt of work.submissions.flatMap(({ attempts }) => attempts))
       attempt.score = rounded(((attempt.score ?? 0) * pointsMax) / work.maximum);
-    await followMaximum(play, work, pointsMax, true);
+    recordMaximum(work, pointsMax, true);
   }
 
   return {

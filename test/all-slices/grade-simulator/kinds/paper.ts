@@ -5,7 +5,7 @@ import { sum } from "../calculation/points.ts";
 import type { Question, Submission } from "../calculation/record.ts";
 import { changePolicy, dateActions } from "../dates.ts";
 import { deductionsOf } from "../deductions.ts";
-import { followMaximum } from "../gradebook.ts";
+import { recordMaximum } from "../gradebook.ts";
 import type { Piece, Play, Player, Shown } from "../play.ts";
 import { handGrade, recordAttempt, recordWork } from "../recording.ts";
 
@@ -97,7 +97,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     deductions.scale(points / first.points);
     first.points = points;
     await play.finishWork();
-    await followMaximum(play, work, sum(pointsEach()), true);
+    recordMaximum(work, sum(pointsEach()), true);
   }
 
   async function pagesOf(student: Player): Promise<Shown[]> {

@@ -10,6 +10,8 @@ type LateCost = MySubmission["terms"]["lateCost"];
 interface LateCostProps {
   readonly cost: LateCost;
   readonly work: WorkWithLatePolicy | undefined;
+  /** Whether the other members of a group spend late days on it too. */
+  readonly costsGroup?: boolean;
 }
 
 function titleOf(cost: NonNullable<LateCost>): string {
@@ -19,7 +21,7 @@ function titleOf(cost: NonNullable<LateCost>): string {
     : text("submit.costsPointsNow", { amount: lateAmountText(cost) });
 }
 
-export function LateCostNotice({ cost, work }: LateCostProps) {
+export function LateCostNotice({ cost, work, costsGroup }: LateCostProps) {
   if (!cost) return null;
   const rule = work && lateRuleText(work);
   return (
@@ -40,6 +42,7 @@ export function LateCostNotice({ cost, work }: LateCostProps) {
           </strong>
         </p>
       ))}
+      {costsGroup && <p>{text("late.costsGroup")}</p>}
     </Notice>
   );
 }

@@ -104,7 +104,13 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
         </Notice>
       ))}
       <ErrorNotice error={error ?? notQueued} />
-      {terms.window === "late" && <LateCostNotice cost={terms.lateCost} work={assignment} />}
+      {terms.window === "late" && (
+        <LateCostNotice
+          cost={terms.lateCost}
+          work={assignment}
+          costsGroup={terms.lateDays !== null && terms.members.length > 1}
+        />
+      )}
       <div className="row">
         <Button
           look="primary"

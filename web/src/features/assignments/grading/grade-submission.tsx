@@ -156,6 +156,13 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
             {work.late && <Badge tone="danger">{text("grading.late")}</Badge>}
           </div>
           <ChooseAttempt work={work} onOpen={onOpen} />
+          {found.formerMembersToGrade.map(({ name, attempt }) => (
+            <Notice
+              key={`${attempt} ${name}`}
+              tone="warm"
+              title={text("attempts.formerMember", { name, attempt })}
+            />
+          ))}
           {typeof work.queuedAt === "number" && (
             <Notice
               title={text("grading.queuedAt", { when: dateTimeIn(work.queuedAt, assignment.timeZone) })}

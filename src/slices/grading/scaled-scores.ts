@@ -1,0 +1,38 @@
+/** What a score becomes when its work or question gets another maximum. Pure. */
+
+import { type Maxima, scaleExactly } from "#shared/grade-totals/scaling.ts";
+import { type DeductedPoints, startOf } from "./deductions/deducted.ts";
+import { fromHundredths, toHundredths } from "./points.ts";
+import { scorePoints } from "./scores.ts";
+import type { Score } from "./tables.ts";
+
+/** The grader's points, each deduction and any points between levels, each scaled by itself, with the shares to store. */
+export function scaledParts(
+  given: DeductedPoints & Partial<Pick<Score, "levels" | "exact_shares">>,
+  maxima: Maxima,
+  start = startOf(given),
+) {
+  const exact_shares: Record<string, number> = {};
+  function scaled(key: string, before: number): number {
+    const { hundredths, share } = scaleExactly(before, maxima, given.exact_shares?.[key]);
+    if (share !== null) exact_shares[key] = share;
+    return hundredths;
+  }
+  const applied = (given.deductions?.applied ?? []).map((each) => ({
+    ...each,
+    hundredths: scaled(each.deductionId, each.hundredths),
+  }));
+  // Levels get their points from the rubric, so only points between them are scaled.
+  const levels = given.levels?.map((choice) =>
+    choice.points === undefined
+      ? choice
+      : { ...choice, points: fromHundredths(scaled(choice.criterionId, toHundredths(choice.points))) },
+  );
+  return { start: scaled("start", start), applied, levels: levels ?? null, exact_shares };
+}
+
+/** A submission's score for the new maximum. */
+export function scaledScore(score: Score, maxima: Maxima): Score {
+  const { start, applied, ...columns } = scaledParts(score, maxima);
+  return { ...score, ...columns, ...scorePoints(start, applied), hundredths_max: maxima[1] };
+}
