@@ -252,7 +252,7 @@ async function runHandler(
         guard(permission, question, operation),
       );
       const { found } = permission;
-      const { facts, emit, enqueue } = context;
+      const { facts, emit, enqueue, newId } = context;
       const compareGrades = await watchGrades(operation, {
         ...question,
         found,
@@ -260,6 +260,7 @@ async function runHandler(
         events,
         emit,
         enqueue,
+        newId,
       });
       const handled = await operation.handle({ ...context, found } as never);
       for (const check of checks) await check();

@@ -26,7 +26,6 @@ export {
   type DeductionChange,
   deduct,
   deductionFields,
-  scaledPoints,
   shownDeductions,
   startOf,
 } from "./deductions/deducted.ts";
@@ -64,7 +63,7 @@ export {
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
 export { requireNotOwn } from "./own-work.ts";
-export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
+export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 export { acceptRequest, answerRequest, reopenRequest, requestRowsOf } from "./regrade-requests/answers.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
@@ -116,6 +115,7 @@ export {
   selectRubrics,
   updateRubric,
 } from "./rubrics/versions.ts";
+export { scaledParts, scaledScore } from "./scaled-scores.ts";
 export {
   dropScores,
   type ScoredAttempt,

@@ -88,7 +88,10 @@ export const migrations = [
     { createIndex: "score_changes_by_course", on: "score_changes", columns: ["course_id", "activity_id"] },
     { createIndex: "score_changes_by_student", on: "score_changes", columns: ["student_id"] },
   ]),
-  migration("grading/0003-add-regrade-requests", [
+  migration("grading/0003-add-exact-share", [
+    { addColumn: "exact_share", to: "part_deductions", as: "real" },
+  ]),
+  migration("grading/0004-add-regrade-requests", [
     {
       createTable: "part_regrade_requests",
       columns: {
@@ -124,7 +127,7 @@ export const migrations = [
     { createIndex: "part_regrade_requests_by_course", on: "part_regrade_requests", columns: ["course_id"] },
     { createIndex: "part_regrade_requests_by_student", on: "part_regrade_requests", columns: ["student_id"] },
   ]),
-  migration("grading/0004-add-rubric-versions", [
+  migration("grading/0005-add-rubric-versions", [
     {
       createTable: "rubric_versions",
       columns: {

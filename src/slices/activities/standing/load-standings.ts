@@ -20,7 +20,7 @@ import {
 } from "#slices/courses/api.ts";
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
-import { loadKeptGrades } from "../kept-grades/kept-grades.ts";
+import { loadKeptDuringUpdate } from "../kept-grades/old-calculation.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
@@ -38,10 +38,10 @@ export interface StandingsQuestion {
   readonly isCorrected?: boolean;
   /** Shows the standings as they will be once a job has given these points. */
   readonly forecast?: GradeForecast | undefined;
-  /** Replaces what is stored, to preview the corrections after the update from 0.3. */
+  /** Replaces what is stored, to preview a change: a late attempt, or the corrections after an update. */
   readonly corrected?: {
     readonly facts: readonly CorrectedFacts[];
-    readonly since: ReadonlyMap<string, number>;
+    readonly since?: ReadonlyMap<string, number>;
   };
 }
 
@@ -88,7 +88,7 @@ export async function loadStandings(
     }),
   );
   const cells = new Map(cellRows.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
-  const kept = await loadKeptGrades(looking, isCorrected ? [] : all, studentIds);
+  const kept = await loadKeptDuringUpdate(looking, isCorrected ? [] : all, studentIds, loadStandings);
   const deducting = new Set(all.flatMap((row) => (row.late_policy === "none" ? [] : row.course_id)));
   const timeZones = new Map(
     await gather([...deducting].sort(), async (id) => [[id, await courseTimeZone(database, id)] as const]),
@@ -125,7 +125,7 @@ export async function loadStandings(
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,
       formerGroups: ownerId === null ? (formerGroups.get(gradeKey(setId ?? "", studentId)) ?? []) : [],
-      since: Math.max(corrected?.since.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
+      since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
       absences,
       stoppedAt,
       facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,

@@ -1,7 +1,7 @@
 /** The first and the last lines of the grid: titles with their menus, and the mean and median of the students shown. */
 import { memo } from "react";
 import { Button as AriaButton } from "react-aria-components/Button";
-import { averagesOf } from "#shared/grade-totals/statistics.ts";
+import { averagesOf } from "../../../../../src/shared/grade-totals/statistics.ts";
 import { percentText } from "../../../shared/numbers.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { inOneLine } from "../../../ui/list-text.ts";
