@@ -4,7 +4,9 @@
  */
 
 import { z } from "zod";
+import type { Database } from "#engines/store/port.ts";
 import type { GuardedQuestion } from "../access/guards.ts";
+import { anonymous } from "../declare/actor.ts";
 import type { Step } from "../declare/step.ts";
 import type { NewEvent } from "../events/event-log.ts";
 import { contributionPoint } from "./point.ts";
@@ -23,6 +25,26 @@ export interface ForecastPoints {
   readonly attempts?: readonly { readonly attempt: number; readonly hundredths: number }[];
 }
 
+/** The grades in one activity that a job is about to release or hide. */
+interface ReleaseForecast {
+  readonly activityId: string;
+  readonly studentIds: ReadonlySet<string>;
+  readonly isReleased: boolean;
+}
+
+/** The cells of the gradebook that a job is about to set. */
+interface CellsForecast {
+  readonly cells: readonly {
+    readonly column_id: string;
+    readonly student_id: string;
+    readonly hundredths: number | null;
+    readonly excused: boolean;
+  }[];
+}
+
+/** What a command leaves to a job. The job tells the students, as it gets to them. */
+export type JobForecast = GradeForecast | ReleaseForecast | CellsForecast;
+
 /** The grades that a command can change. Work that shares late days with them is always compared too. */
 export interface GradeScope {
   readonly courseId: string;
@@ -37,8 +59,8 @@ export interface GradeScope {
   readonly onlyOtherWork?: true;
   /** Whether the input gives this very grade. The caller knows about it then, so it's no reason to ask. */
   isGiven?(activityId: string, studentId: string): boolean;
-  /** For a command that leaves the grades to a job. It's called after the handler, and the comparison uses its points. */
-  forecast?(): GradeForecast | Promise<GradeForecast>;
+  /** For a command that leaves the grades to a job. It's called after the handler, and the comparison uses its result. */
+  forecast?(): JobForecast | Promise<JobForecast>;
 }
 
 /** Runs after the policy and before the handler. Returns null if this call can't change a grade. */
@@ -134,3 +156,20 @@ export const gradeWatchers =
   contributionPoint<
     (command: WatchedCommand, scope: GradeScope) => Promise<() => Promise<GradeComparison | null>>
   >();
+
+/** What `announcesGrades` does for a command, for one step of a job. Call it before the step's changes, and what it returns after them. */
+export async function watchGradesInStep(
+  {
+    tx: database,
+    ...step
+  }: Pick<Step<never>, "now" | "emit" | "enqueue" | "newId"> & { readonly tx: Database },
+  slices: WatchedCommand["slices"],
+  scope: GradeScope | null,
+): Promise<() => Promise<unknown>> {
+  const [watch] = gradeWatchers.of(slices);
+  if (watch === undefined || scope === null) return async () => null;
+  return watch(
+    { ...step, database, slices, actor: anonymous, input: {}, events: [], isReported: false },
+    scope,
+  );
+}

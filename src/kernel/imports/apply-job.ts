@@ -4,8 +4,8 @@
  */
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import type { Contributors } from "../contributions/point.ts";
 import { jobFor, lanes } from "../declare/job.ts";
+import type { Slice } from "../declare/slice.ts";
 import type { Step } from "../declare/step.ts";
 import { endingOf } from "./ending.ts";
 import type { CountColumns, ImporterSpec } from "./spec.ts";
@@ -23,7 +23,7 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
   async function applyNext(
     step: Step<Tables>,
     importId: string,
-    slices: Contributors,
+    slices: readonly Slice[],
   ): Promise<number | null> {
     const { tx, now } = step;
     const row = await tables.find(tx, importId);

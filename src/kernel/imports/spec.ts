@@ -5,6 +5,7 @@ import type { Kysely, SelectQueryBuilder } from "kysely";
 import type { Contributors } from "../contributions/point.ts";
 import type { Actor } from "../declare/actor.ts";
 import type { JobRun } from "../declare/job.ts";
+import type { Slice } from "../declare/slice.ts";
 import type { Step } from "../declare/step.ts";
 import type { TablesWith } from "../declare/table.ts";
 import type { ImportColumns, ImportLineColumns } from "./tables.ts";
@@ -48,7 +49,12 @@ export interface Applier<Tables, Row, Line> {
    * Applies lines in order, and returns what to save with each: `{}`, or `{ skipped }` if things have changed since the
    * preview. If the step gets too large, it can stop after any line.
    */
-  apply(step: Step<Tables>, row: Row, lines: readonly Line[], slices: Contributors): Promise<Partial<Line>[]>;
+  apply(
+    step: Step<Tables>,
+    row: Row,
+    lines: readonly Line[],
+    slices: readonly Slice[],
+  ): Promise<Partial<Line>[]>;
   /**
    * What to save with the import after the lines in `done`, so that `pending` continues after `position`. `previewed` has
    * the same lines as they were before.

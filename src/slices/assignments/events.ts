@@ -32,8 +32,8 @@ export const submissionGraded = eventType<SubmissionFacts>("submission.graded");
 /** With `hidesNames`, the student's id must not leave the school: graders know whose grade they have just handled. */
 export type GradeFacts = AssignmentFacts & { submissionId: string; studentId: string; hidesNames: boolean };
 export const gradeReleased = eventType<GradeFacts>("grade.released");
-/** A released grade has changed. */
-export const gradeChanged = eventType<GradeFacts>("grade.changed");
+/** A released grade has changed. With `hasSamePoints`, that was only its feedback, or an attempt that doesn't count. */
+export const gradeChanged = eventType<GradeFacts & { hasSamePoints?: true }>("grade.changed");
 /** A released grade is hidden again. */
 export const gradeHidden = eventType<GradeFacts>("grade.hidden");
 /** One of two graders has graded the submission. There is no final grade until they agree. */

@@ -9,6 +9,7 @@ import {
   assignmentAssigned,
   assignmentPublished,
   extensionGranted,
+  gradeChanged,
   gradeReleased,
   regradeRequestAnswered,
   regradeRequestOpened,
@@ -50,6 +51,16 @@ export const assignmentsNotifications = [
     })),
     mail: "at_once",
     line: (title) => `Your grade is available: ${title}`,
+    because: "you submitted this work",
+  }),
+  notification({
+    kind: "feedback_changed",
+    about: assignmentSubject,
+    when: on([gradeChanged], ({ courseId, assignmentId: id, studentId, hasSamePoints }, position) =>
+      hasSamePoints ? { courseId, id, to: { personId: studentId }, oncePer: position } : null,
+    ),
+    mail: "at_once",
+    line: (title) => `You have new feedback: ${title}`,
     because: "you submitted this work",
   }),
   // Receipts are the only notifications about something you did yourself. The rest of your group gets them too.

@@ -50,7 +50,7 @@ export const setGradeCells = operation({
   }),
   policy: keepsGradebook,
   refusals: { stale_version: "conflict" },
-  changesGrades: gradesOfCells,
+  changesGrades: ({ input }) => gradesOfCells(input.courseId, input.cells),
   async handle({ input, actor, tx, now, newId, emit, slices }) {
     const { courseId, cells, reason } = input;
     const book = await loadBook(tx, courseId, slices);

@@ -1,6 +1,5 @@
 /** What staff do in the gradebook, and with the course's members. */
 import { present } from "#base/assert.ts";
-import { rounded } from "./calculation/points.ts";
 import type { Curve, Scheme, Work } from "./calculation/record.ts";
 import type { Action, Play, Player } from "./play.ts";
 
@@ -82,10 +81,9 @@ export function recordMaximum(work: Work, maximum: number, scalesGrades: boolean
   const scale = scalesGrades ? ratio : 1;
   work.maximum = maximum;
   // "The points that a curve adds always follow the maximum."
-  if (work.curve?.method === "add")
-    work.curve = { ...work.curve, amount: rounded(work.curve.amount * ratio) };
+  if (work.curve?.method === "add") work.curve = { ...work.curve, amount: work.curve.amount * ratio };
   for (const [student, grade] of work.entered)
-    if (grade !== "excused") work.entered.set(student, rounded(grade * scale));
+    if (grade !== "excused") work.entered.set(student, grade * scale);
 }
 
 export function columnActions(play: Play, work: Work): Action[] {

@@ -83,6 +83,6 @@ export const attemptsBy = (work: Work, student: Student) =>
   work.submissions.find(({ owner }) => owner === student)?.attempts ?? [];
 
 export const handGrade = (points: number, given: Partial<HandGrade> = {}): HandGrade => ({
-  ...{ points, deductions: [], memberDifferences: new Map(), scale: 1, scoreSeen: null },
+  ...{ points, deductions: [], memberPoints: new Map(), scoreSeen: null },
   ...given,
 });

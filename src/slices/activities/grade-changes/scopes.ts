@@ -1,13 +1,12 @@
 /** The usual answers to `changesGrades` and `announcesGrades`: which grades a command can change. */
 
 import { gradebookFacts } from "#contributions/gradebook.ts";
-import type { Looking, School } from "#contributions/subject.ts";
+import type { School } from "#contributions/subject.ts";
 import type { GradeForecast, GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { groupsOfPersonAnywhere, membersOfGroup, studentIdsOf } from "#slices/courses/api.ts";
-import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
+import { groupsOfPersonAnywhere, membersOfGroup } from "#slices/courses/api.ts";
+import { activitiesIn } from "../activity/rows.ts";
 import { kindOf } from "../kind.ts";
-import { loadStandings } from "../standing/load-standings.ts";
 import type { ActivityRow, ExtensionRow } from "../tables.ts";
 
 type Address = Pick<ActivityRow, "id" | "course_id">;
@@ -99,29 +98,19 @@ export async function hasLateDays({ database, slices }: School, courseId: string
   return rules.length > 0;
 }
 
-/**
- * For submitting, waiving and releasing: the other work that can lose or gain late days. It's that of the student and their group
- * or, for null, of everyone who was late. In a course without late days, it takes one lookup.
- */
+/** For submitting and withdrawing: the other work of the student and their group, which can lose or gain late days. */
 export async function gradesSharingLateDays(
-  looking: Looking,
-  { id, course_id }: Address,
-  studentId: string | null,
+  school: School,
+  activity: ActivityRow,
+  studentId: string,
 ): Promise<GradeScope | null> {
-  const [activity] = (await hasLateDays(looking, course_id))
-    ? await activitiesByIds(looking.database, [id])
-    : [];
-  if (activity === undefined) return null;
-  const studentIds = await (studentId === null
-    ? lateStudents(looking, activity)
-    : withGroup(looking, activity, studentId));
-  return { ...gradesIn(activity), studentIds, onlyOtherWork: true };
-}
-
-async function lateStudents(looking: Looking, activity: ActivityRow): Promise<readonly string[]> {
-  const studentIds = [...(await studentIdsOf(looking.database, activity.course_id))];
-  const standings = await loadStandings(looking, [activity], { studentIds, reader: "counter" });
-  return studentIds.filter((id) => standings(activity, id).isLate);
+  // Most courses have none, and a whole class submits at the same time, so this comes before any other lookup.
+  if (!(await hasLateDays(school, activity.course_id))) return null;
+  return {
+    ...gradesIn(activity),
+    studentIds: await withGroup(school, activity, studentId),
+    onlyOtherWork: true,
+  };
 }
 
 async function withGroup({ database }: School, { group_set_id: setId }: ActivityRow, studentId: string) {

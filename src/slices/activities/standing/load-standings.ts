@@ -6,7 +6,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
-import type { GradeForecast } from "#kernel/contributions/grade-changes.ts";
+import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
@@ -36,8 +36,8 @@ export interface StandingsQuestion {
   readonly reader: Reader;
   /** Leaves out the grades that were kept from an earlier version, to show today's. */
   readonly isCorrected?: boolean;
-  /** Shows the standings as they will be once a job has given these points. */
-  readonly forecast?: GradeForecast | undefined;
+  /** Shows the standings as they will be once a job has done this. */
+  readonly forecast?: JobForecast | undefined;
   /** Replaces what is stored, to preview a change: a late attempt, or the corrections after an update. */
   readonly corrected?: {
     readonly facts: readonly CorrectedFacts[];
@@ -88,6 +88,8 @@ export async function loadStandings(
     }),
   );
   const cells = new Map(cellRows.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
+  for (const cell of forecast && "cells" in forecast ? forecast.cells : [])
+    cells.set(gradeKey(cell.column_id, cell.student_id), { ...cell, hundredths_max: null, version: 1 });
   const kept = await loadKeptDuringUpdate(looking, isCorrected ? [] : all, studentIds, loadStandings);
   const deducting = new Set(all.flatMap((row) => (row.late_policy === "none" ? [] : row.course_id)));
   const timeZones = new Map(
@@ -147,9 +149,14 @@ export async function loadStandings(
   return ({ id }, studentId) => standings(id, studentId);
 }
 
-/** A student's facts with the points that they are about to get. */
-function withForecast(row: FactsRow, forecast: GradeForecast | undefined): Facts {
-  const points = forecast?.activityId === row.activity_id ? forecast.points.get(row.owner_id) : undefined;
+/** A student's facts as a job is about to leave them. */
+function withForecast(row: FactsRow, forecast: JobForecast | undefined): Facts {
+  if (forecast === undefined || "cells" in forecast || forecast.activityId !== row.activity_id) return row;
+  if ("isReleased" in forecast)
+    return forecast.studentIds.has(row.owner_id)
+      ? { ...row, released_at: forecast.isReleased ? 0 : null }
+      : row;
+  const points = forecast.points.get(row.owner_id);
   if (points === undefined) return row;
   const attempts = row.attempts?.map((each) => ({
     ...each,

@@ -31,7 +31,7 @@ export async function scaleGrades(
   assignment: AssignmentsTable,
   hundredthsMax: number,
 ): Promise<void> {
-  const { actor, now, newId, emit } = command;
+  const { actor, now, newId, emit, slices } = command;
   const { id, points_max_hundredths: earlierMax } = assignment;
   const maxima = [earlierMax, hundredthsMax] as const;
   if (!isScalable(maxima)) return;
@@ -43,7 +43,7 @@ export async function scaleGrades(
 
   const reason = `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`;
   const changed = scores.map((score) => scaledScore(score, maxima));
-  await changeScores({ tx, now, by, newId, emit }, changed, { kind: "scaled", reason, maxima });
+  await changeScores({ tx, now, by, newId, emit, slices }, changed, { kind: "scaled", reason, maxima });
   const provisional = await tx
     .selectFrom("provisional_grades")
     .selectAll()

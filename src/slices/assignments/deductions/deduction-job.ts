@@ -30,7 +30,7 @@ export const deductionJob = jobFor<AssignmentsTables>()({
       progress(done / total, `${done} of ${total} grades`);
       await write(async (step) => {
         const row = await deductionById(step.tx, deductionId);
-        await papers.update(step, id, {
+        await papers.update({ ...step, slices: services.slices }, id, {
           deductionId,
           current: row === undefined ? null : appliedOf(row),
           by,

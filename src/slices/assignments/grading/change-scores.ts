@@ -3,14 +3,14 @@
 import type { Kysely } from "kysely";
 import type { JsonObject } from "#base/json.ts";
 import { gradeKey } from "#contributions/grades.ts";
+import type { School } from "#contributions/subject.ts";
 import type { EventType } from "#kernel/declare/event.ts";
 import type { Score, ScoreChange, ScoredAttempt } from "#slices/grading/api.ts";
 import { addToHistory, saveScore, scoredAttempts, withScores } from "#slices/grading/api.ts";
-import { gradeChanged } from "../events.ts";
+import { watchReleasedGrades } from "../release/changed-grades.ts";
 import { recordWork } from "../submissions/facts.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
 import { loadScores } from "./counted-grades.ts";
-import { gradeFacts } from "./grade-facts.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -74,11 +74,11 @@ export async function markAllAsChanged(
  * if they have seen it. Returns how many those are. `maxima` are the assignment's points before and after.
  */
 export async function changeScores(
-  context: GradeContext,
+  context: GradeContext & Pick<School, "slices">,
   changed: readonly Score[],
   { maxima: [maxBefore, maxAfter], ...change }: Change & { readonly maxima: readonly [number, number] },
 ): Promise<number> {
-  const { tx, emit } = context;
+  const { tx } = context;
   const [first] = changed;
   if (first === undefined) return 0;
   const submissionIds = [...new Set(changed.map((each) => each.work_id))];
@@ -89,8 +89,9 @@ export async function changeScores(
     .where("submission_id", "in", submissionIds)
     .execute();
   const scoresOf = await loadScores(tx, grades);
+  const announce = await watchReleasedGrades(context, grades);
   for (const score of changed) await saveScore(tx, score);
-  let count = 0;
+  const changedIds = new Set<string>();
   for (const grade of grades) {
     const own = byGrade.get(gradeKey(grade.submission_id, grade.student_id)) ?? [];
     const before = new Map(scoredAttempts(scoresOf(grade), maxBefore).map((each) => [each.attempt, each]));
@@ -104,9 +105,7 @@ export async function changeScores(
         ...change,
         from: before.get(each.attempt)?.hundredths ?? null,
       });
-    if (differing.length === 0) continue;
-    count += 1;
-    if (grade.released_at !== null) emit(gradeChanged, await gradeFacts(tx, grade));
+    if (differing.length > 0) changedIds.add(grade.student_id);
   }
   await recordWork(
     tx,
@@ -114,5 +113,6 @@ export async function changeScores(
     changed.map((each) => each.student_id),
   );
   await markAllAsChanged(context, submissionIds);
-  return count;
+  await announce(changedIds);
+  return changedIds.size;
 }

@@ -19,13 +19,13 @@ import {
   toHundredths,
   withScores,
 } from "#slices/grading/api.ts";
-import { gradeChanged, submissionGraded } from "../events.ts";
+import { submissionGraded } from "../events.ts";
+import { watchReleasedGrades } from "../release/changed-grades.ts";
 import { recordWork } from "../submissions/facts.ts";
 import { requireWithin } from "../submissions/submission.ts";
 import { countedFor, countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { addChange, type Change, type GradeContext } from "./change-scores.ts";
-import { gradeFacts } from "./grade-facts.ts";
 import type { NameView } from "./pseudonyms.ts";
 import { loadNewTestParts } from "./test-scores.ts";
 
@@ -191,7 +191,8 @@ export async function putGrades(
   const members = authors.union(new Set(await countedFor(tx, work)));
   if (decision !== null && authors.size === 0)
     throw invalidField("attempt", "This attempt no longer counts for anyone.");
-  const grades = await gradesOf(tx, submissionId);
+  const announce = await watchReleasedGrades(context, [...(await gradesOf(tx, submissionId)).values()]);
+  const gradedIds = new Set<string>();
   const scores = Map.groupBy(await scoresOfWork(tx, [submissionId]), (each) => each.student_id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
   const graded = { graded_by: by, graded_at: now };
@@ -238,9 +239,10 @@ export async function putGrades(
       from,
     });
     emit(submissionGraded, { assignmentId, courseId, submissionId, studentId, attempt });
-    if (grades.get(studentId)?.released_at != null) emit(gradeChanged, await gradeFacts(tx, place));
+    gradedIds.add(studentId);
   }
   await recordWork(tx, assignmentId, members);
+  await announce(gradedIds);
 }
 
 /** The grades of a submission by student, also those for earlier attempts. */

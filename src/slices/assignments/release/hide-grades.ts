@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
 import { reasonField } from "#slices/grading/api.ts";
 import { undoMs } from "../grading/grading-schema.ts";
@@ -8,6 +7,7 @@ import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { releaseMax, submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
+import { gradesOfRelease } from "./affected-grades.ts";
 import { beginRelease } from "./release.ts";
 
 /**
@@ -40,7 +40,7 @@ export const hideGrades = operation({
     .meta({ id: "HiddenGrades" }),
   policy: managesAssignment,
   refusals: { reason_required: "failed_precondition", release_running: "conflict" },
-  changesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
+  changesGrades: gradesOfRelease,
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId, releaseId, submissionIds, reason } = input;
     if ((releaseId === undefined) === (submissionIds === undefined))

@@ -1,12 +1,12 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { managesAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { releaseMax, submissionIdField } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
+import { gradesOfRelease } from "./affected-grades.ts";
 import { beginRelease } from "./release.ts";
 
 /**
@@ -43,7 +43,7 @@ export const releaseGrades = operation({
     .meta({ id: "ReleasedGrades" }),
   policy: managesAssignment,
   refusals: { not_graded: "failed_precondition" },
-  changesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
+  changesGrades: gradesOfRelease,
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
     const { assignmentId } = input;
     const chosen = input.submissionIds === undefined ? null : [...new Set(input.submissionIds)];

@@ -2,6 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { setHidesNames } from "#slices/activities/api.ts";
@@ -18,6 +19,7 @@ import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { recordWork } from "../submissions/facts.ts";
 import { countsForAnyone } from "../submissions/take-part.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
+import { gradesLeft, gradesMovedByRelease } from "./affected-grades.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -81,21 +83,6 @@ async function setShown(
     .execute();
 }
 
-/** The grades that are left to show or hide. Only those that existed when the release was created. */
-function gradesLeft(
-  db: Db,
-  release: Pick<GradeReleasesTable, "assignment_id" | "made_at" | "kind" | "undoes" | "chosen">,
-) {
-  let select = db
-    .selectFrom("grades")
-    .where("assignment_id", "=", release.assignment_id)
-    .where("graded_at", "<=", release.made_at);
-  if (release.chosen !== null) select = select.where("submission_id", "in", release.chosen);
-  if (release.kind === "release") return select.where("released_at", "is", null);
-  if (release.undoes !== null) select = select.where("release_id", "=", release.undoes);
-  return select.where("released_at", "is not", null).where("released_at", "<=", release.made_at);
-}
-
 /**
  * Starts a release with its first step. The rest follows in the background. Returns how many grades there are and how
  * many are done.
@@ -124,12 +111,20 @@ export const releaseJob = jobFor<AssignmentsTables>()<Input, { done: number }>({
   name: "assignments.releaseGrades",
   title: "Release or hide grades",
   inputSchema: z.object({ releaseId: z.string() }),
-  async run({ input, write, signal, progress }) {
+  async run({ input, write, signal, progress, services: { slices } }) {
     for (let done = 0; ; ) {
       signal.throwIfAborted();
       const { release, step } = await write(async (context) => {
         const release = await releaseRow(context.tx, input.releaseId);
-        return { release, step: await releaseStep({ ...context, by: release.made_by }, release) };
+        const scope = await gradesMovedByRelease(
+          { database: context.tx, slices },
+          release.course_id,
+          release.assignment_id,
+        );
+        const announce = await watchGradesInStep(context, slices, scope);
+        const step = await releaseStep({ ...context, by: release.made_by }, release);
+        await announce();
+        return { release, step };
       });
       done += step;
       progress((release.done + step) / release.total, `${release.done + step} of ${release.total} grades`);

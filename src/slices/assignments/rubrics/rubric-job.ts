@@ -2,6 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import type { School } from "#contributions/subject.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import {
@@ -34,7 +35,7 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
   name: "assignments.applyRubric",
   title: "Update grades to a changed rubric",
   inputSchema: z.object({ assignmentId: z.string(), version: z.int(), by: z.string() }),
-  async run({ input, read, write, signal, progress }) {
+  async run({ input, read, write, signal, progress, services: { slices } }) {
     const row = await read((db) => rubricRow(db, input));
     if (row.state !== "applying") return { moved: 0 };
     const { criteria } = row;
@@ -44,7 +45,9 @@ export const applyRubricJob = jobFor<AssignmentsTables>()<Input, { moved: number
     let after = "";
     for (;;) {
       signal.throwIfAborted();
-      const step: Moved = await write((context) => moveGrades(context, { ...input, rubric: row, after }));
+      const step: Moved = await write((context) =>
+        moveGrades({ ...context, slices }, { ...input, rubric: row, after }),
+      );
       moved += step.moved;
       if (step.last === null) break;
       const { grades_done: done, grades: total } = await read((db) => rubricRow(db, input));
@@ -78,7 +81,7 @@ interface Moved {
 }
 
 async function moveGrades(
-  step: Step<AssignmentsTables>,
+  step: Step<AssignmentsTables> & Pick<School, "slices">,
   job: Input & { readonly rubric: RubricRow; readonly after: string },
 ): Promise<Moved> {
   const { tx } = step;

@@ -1,5 +1,6 @@
 /** Which grades the gradebook's own commands can change. */
 
+import { gradeKey } from "#contributions/grades.ts";
 import type { School } from "#contributions/subject.ts";
 import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { hasLateDays } from "#slices/activities/api.ts";
@@ -18,16 +19,15 @@ export async function gradesOfScheme(
 }
 
 /** An excuse or an entered grade gives the work's late days to other work. */
-export function gradesOfCells({
-  input: { courseId, cells },
-}: Asking<{
-  readonly cells: readonly { readonly columnId: string; readonly studentId: string }[];
-}>): GradeScope {
+export function gradesOfCells(
+  courseId: string,
+  cells: readonly { readonly columnId: string; readonly studentId: string }[],
+): GradeScope {
+  const given = new Set(cells.map(({ columnId, studentId }) => gradeKey(columnId, studentId)));
   return {
     courseId,
-    activityIds: cells.map(({ columnId }) => columnId),
-    studentIds: cells.map(({ studentId }) => studentId),
-    isGiven: (activityId, studentId) =>
-      cells.some((cell) => cell.columnId === activityId && cell.studentId === studentId),
+    activityIds: [...new Set(cells.map(({ columnId }) => columnId))],
+    studentIds: [...new Set(cells.map(({ studentId }) => studentId))],
+    isGiven: (activityId, studentId) => given.has(gradeKey(activityId, studentId)),
   };
 }

@@ -2,7 +2,7 @@
 
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { GradeForecast } from "#kernel/contributions/grade-changes.ts";
+import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
 import { loadBook, loadLines } from "../gradebook.ts";
 import type { CourseGrade, GradeColumn } from "../schema.ts";
 import type { GradesTables } from "../tables.ts";
@@ -12,7 +12,7 @@ export interface SeenQuestion {
   readonly studentIds: readonly string[];
   readonly columnIds: ReadonlySet<string>;
   readonly withTotals: boolean;
-  readonly forecast?: GradeForecast | undefined;
+  readonly forecast?: JobForecast | undefined;
 }
 
 interface SeenLine {

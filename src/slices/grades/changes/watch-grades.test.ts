@@ -1,4 +1,5 @@
 /** What staff and students learn when a command changes released grades. */
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
@@ -9,6 +10,7 @@ import type { Assignment } from "../../assignments/schema.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
 import { setting } from "../../assignments/testing.ts";
 import { eachCourse } from "../../courses/testing.ts";
+import { sendFile } from "../../materials/fixtures.ts";
 import { materialsSlice } from "../../materials/slice.ts";
 import { notificationsSlice } from "../../notifications/slice.ts";
 import { observersSlice } from "../../observers/slice.ts";
@@ -36,7 +38,7 @@ eachCourse("changes of released grades", slices, (built) => {
     return answer.failure.gradeChanges;
   }
 
-  async function notifications() {
+  async function notifications(wanted = "grade_changed") {
     // The second time delivers the events of jobs.
     await built().test.kernel.settle();
     await built().test.kernel.settle();
@@ -45,7 +47,7 @@ eachCourse("changes of released grades", slices, (built) => {
       "notifications.listNotifications",
       { limit: 100 },
     );
-    return items.flatMap(({ kind, title }) => (kind === "grade_changed" ? title : []));
+    return items.flatMap(({ kind, title }) => (kind === wanted ? title : []));
   }
 
   /** The titles in the student's notifications about grades that `change` has changed. */
@@ -190,5 +192,36 @@ eachCourse("changes of released grades", slices, (built) => {
       changes,
     );
     assert.deepEqual(await toldOf(() => teach("activities.setExtension", extension(first))), ["Second"]);
+  });
+
+  test("an import asks before it moves late days, and notifies the student", async (t) => {
+    const [first, second] = await overdue(t);
+    for (const each of [first, second]) await release(each);
+    const { instructor, student } = built().people;
+    const uploadId = await sendFile(
+      built(),
+      instructor,
+      "grades.csv",
+      Buffer.from(`Email,First\n${student.email},7\n`),
+    );
+    const { importId } = await teach<{ importId: string }>(
+      "grades.uploadGradeImport",
+      inCourse({ uploadId }),
+    );
+    await built().test.kernel.settle();
+    await teach("grades.resolveGradeConflicts", { importId, choice: "file" });
+    assert.deepEqual(linesOf(await asked("grades.applyGradeImport", { importId })), [
+      "First: 10 → 7",
+      "Second: 9 → 10",
+    ]);
+    assert.deepEqual(await toldOf(() => teach("grades.applyGradeImport", { importId })), ["First", "Second"]);
+  });
+
+  test("a worse attempt brings new feedback, and no changed grade", async () => {
+    const essay = await setting(built(), { title: "Revised", resubmission: "after_release" });
+    await release(essay);
+    const revision = await buildSubmission(built(), essay);
+    assert.deepEqual(await toldOf(() => buildGrade(built(), revision, { points: 4 })), []);
+    assert.deepEqual(await notifications("feedback_changed"), ["Revised"]);
   });
 });

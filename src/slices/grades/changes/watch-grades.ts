@@ -3,7 +3,12 @@
 import { gradeKey } from "#contributions/grades.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { type GradeScope, gradeWatchers, type WatchedCommand } from "#kernel/contributions/grade-changes.ts";
+import {
+  type GradeScope,
+  gradeWatchers,
+  type JobForecast,
+  type WatchedCommand,
+} from "#kernel/contributions/grade-changes.ts";
 import {
   type ActivityRow,
   activitiesIn,
@@ -44,15 +49,13 @@ async function startComparison(
 
   return async () => {
     const forecast = await scope.forecast?.();
-    const isLeftToJob = (activityId: string, studentId: string) =>
-      forecast?.activityId === activityId && forecast.points.has(studentId);
     const after = await loadSeen(command, { ...question, forecast });
     const grades = changedGrades(before.byStaff, after.byStaff).filter(({ hidesNames }) => !hidesNames);
     const known = new Set(grades.map(({ activityId, studentId }) => gradeKey(activityId, studentId)));
     await announceGradeChanges(
       command,
       changedGrades(before.byStudents, after.byStudents).flatMap(({ activityId, studentId, pointsAfter }) =>
-        pointsAfter === null || isLeftToJob(activityId, studentId)
+        pointsAfter === null || (forecast && isLeftToJob(forecast, activityId, studentId))
           ? []
           : { activityId, studentId, isConcealed: !known.has(gradeKey(activityId, studentId)) },
       ),
@@ -60,6 +63,13 @@ async function startComparison(
     const totals = changedTotals(before.byStaff, after.byStaff);
     return command.isReported ? reportOf(command, scope, { grades, totals, anonymousWork }) : null;
   };
+}
+
+/** Whether the job, and not the command, tells the student of this changed grade. */
+function isLeftToJob(forecast: JobForecast, activityId: string, studentId: string): boolean {
+  if ("cells" in forecast) return true;
+  if ("isReleased" in forecast) return forecast.studentIds.has(studentId);
+  return forecast.activityId === activityId && forecast.points.has(studentId);
 }
 
 /** Only work in which students can have seen a grade is calculated, so before a release, nothing is. */

@@ -4,6 +4,7 @@ import { applyRefusals } from "#kernel/imports/importer.ts";
 import { idField } from "#slices/courses/api.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import { operation } from "../tables.ts";
+import { gradesOfImport } from "./apply-lines.ts";
 import { gradeImporter, openConflictsOf } from "./importer.ts";
 import { GradeImport } from "./schema.ts";
 
@@ -22,6 +23,7 @@ export const applyGradeImport = operation({
     ...applyRefusals,
     conflicts_open: "failed_precondition",
   },
+  changesGrades: ({ found, ...school }) => gradesOfImport(school, found.row),
   handle: (context) =>
     gradeImporter.apply(context, async (row) => {
       const openConflicts = openConflictsOf(row);

@@ -3,11 +3,16 @@
  * graders never overwrite each other.
  */
 
-import type { Contributors } from "#kernel/contributions/point.ts";
+import type { School } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { type GradeScope, watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier, LineQuery } from "#kernel/imports/spec.ts";
+import { hasLateDays } from "#slices/activities/api.ts";
 import { loadCourseAccess, manages, studentIdsOf } from "#slices/courses/api.ts";
 import { activeActor, unlessAllowed } from "#slices/identity/api.ts";
+import { gradesOfCells } from "../changes/scopes.ts";
 import { type Line, loadBook, loadLines, requireColumn } from "../gradebook.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
@@ -20,7 +25,7 @@ type Cell = GradeImportCellsTable;
 
 export const gradeApplier: Applier<GradesTables, GradeImportsTable, Cell> = {
   problem: unlessAllowed(keepsGradebookOfImport),
-  pending: nextCells,
+  pending: (cells, row) => cellsToSet(cells, row).limit(cellsPerStepMax),
   apply: setCells,
   advance: (row, position, done) => ({
     applied_to: position,
@@ -32,7 +37,7 @@ async function setCells(
   step: Step<GradesTables>,
   row: GradeImportsTable,
   cells: readonly Cell[],
-  slices: Contributors,
+  slices: readonly Slice[],
 ) {
   const { tx, now } = step;
   const book = await loadBook(tx, row.course_id, slices);
@@ -47,6 +52,7 @@ async function setCells(
   const present = await studentIdsOf(tx, row.course_id);
   const by = row.applied_by ?? row.made_by;
   const isInstructor = manages(await loadCourseAccess(tx, await activeActor(tx, by), row.course_id));
+  const announce = await watchGradesInStep(step, slices, scopeOf(row, cells));
   const results: Partial<Cell>[] = [];
   for (const cell of cells) {
     const line = lines.get(cell.student_id);
@@ -68,11 +74,29 @@ async function setCells(
       importId: row.id,
     });
   }
+  await announce();
   return results;
 }
 
+const scopeOf = ({ course_id }: GradeImportsTable, cells: readonly Cell[]) =>
+  gradesOfCells(
+    course_id,
+    cells.map((cell) => ({ columnId: cell.column_id, studentId: cell.student_id })),
+  );
+
+/** The grades that applying can change. The preview has shown the cells themselves, and only late days can change others. */
+export async function gradesOfImport(school: School, row: GradeImportsTable): Promise<GradeScope | null> {
+  if (!(await hasLateDays(school, row.course_id))) return null;
+  const all = tablesOf<GradesTables>(school.database)
+    .selectFrom("grade_import_cells as line")
+    .selectAll()
+    .where("import_id", "=", row.id);
+  const cells = await cellsToSet(all, row).execute();
+  return cells.length === 0 ? null : { ...scopeOf(row, cells), forecast: () => ({ cells }) };
+}
+
 /** The cells to set: changes, and conflicts resolved in favor of the file. */
-function nextCells(cells: LineQuery<Cell>, row: GradeImportsTable): LineQuery<Cell> {
+function cellsToSet(cells: LineQuery<Cell>, row: GradeImportsTable): LineQuery<Cell> {
   return cells
     .where("position", ">", row.applied_to)
     .where((each) =>
@@ -85,8 +109,7 @@ function nextCells(cells: LineQuery<Cell>, row: GradeImportsTable): LineQuery<Ce
             : each("choice", "=", "file"),
         ]),
       ]),
-    )
-    .limit(cellsPerStepMax);
+    );
 }
 
 /** Why a cell is skipped, or null if it hasn't changed since the preview. */

@@ -47,7 +47,7 @@ export interface GradedPapers {
   forecast(read: ReadSnapshot, part: GradedPart, change: DeductionChange): Promise<GradeForecast>;
   /** Updates one paper with `afterChange`, and adds that to its history. Safe to repeat. */
   update(
-    step: Omit<Step<never>, "tx"> & { readonly tx: Database },
+    step: Omit<Step<never>, "tx"> & { readonly tx: Database } & Pick<Looking, "slices">,
     paperId: string,
     change: DeductionChange & { readonly by: string },
   ): Promise<void>;

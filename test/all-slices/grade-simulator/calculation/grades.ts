@@ -133,7 +133,7 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
     : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestAmountOff: 0 };
   const entered = work.entered.get(student);
   const isExcused = entered === "excused";
-  const points = isExcused ? null : (entered ?? own.ownPoints);
+  const points = isExcused ? null : entered === undefined ? own.ownPoints : rounded(entered);
   const isMissing = work.canBeMissing && isOverdue && !submission && !isExcused && points === null;
   return {
     ...own,
@@ -155,7 +155,11 @@ function isReleased({ student, now }: View, work: Work, submission: Submission):
 function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvailable: number): OwnGrade {
   const { term, student, reader } = view;
   const isSeen = reader === "staff" || isReleased(view, work, submission);
-  const attempts = attemptsOf(submission, student);
+  // "While work is withdrawn, only its attempts that have points take any."
+  const attempts = attemptsOf(submission, student).filter(
+    (attempt) =>
+      !submission.attempts.at(-1)?.isWithdrawn || pointsOf(work, submission, attempt, student) !== null,
+  );
   const chosen = attempts.find(
     (attempt) =>
       isSeen && attempt === submission.chosen && pointsOf(work, submission, attempt, student) !== null,

@@ -6,9 +6,7 @@ export const sum = (numbers: readonly number[]) => numbers.reduce((total, number
 export const rounded = (number: number) => Math.round(number * 100 + 1e-7) / 100;
 
 const deducted = (points: number, grade: HandGrade) =>
-  rounded(
-    Math.max(0, rounded(points) - sum(grade.deductions.map((one) => rounded(one.points)))) * grade.scale,
-  );
+  rounded(Math.max(0, rounded(points) - sum(grade.deductions.map((one) => rounded(one.points)))));
 
 /** The points of an attempt before its late deduction, or null if it has none yet. */
 export function pointsOf(
@@ -27,12 +25,8 @@ export function pointsOf(
   const isCarriedOver = attempt.number > graded.number && score !== null && !replacesScore(graded.byHand);
   const grade = attempt.byHand ?? (isCarriedOver ? graded.byHand : null);
   if (!grade) return null;
-  const difference = grade.memberDifferences.get(student);
-  if (difference !== undefined)
-    return Math.min(
-      work.maximum,
-      Math.max(0, rounded(deducted(grade.points, grade) + difference * grade.scale)),
-    );
+  const own = grade.memberPoints.get(student);
+  if (own !== undefined) return Math.min(work.maximum, deducted(own, grade));
   if (score === null || replacesScore(grade)) return deducted(grade.points, grade);
   const added = grade.points - (grade.scoreSeen ?? 0);
   return deducted(Math.min(work.maximum, Math.max(0, Math.min(score, work.maximum) + added)), grade);
@@ -73,6 +67,9 @@ export function attendancePointsOf({ attendance, maximum }: Work, student: Stude
 
 export function curved({ curve, maximum }: Work, points: number): number {
   if (!curve) return points;
-  const result = Math.max(0, rounded(curve.method === "add" ? points + curve.amount : points * curve.amount));
+  const result = Math.max(
+    0,
+    rounded(curve.method === "add" ? points + rounded(curve.amount) : points * curve.amount),
+  );
   return curve.isCapped && maximum > 0 ? Math.min(result, Math.max(points, maximum)) : result;
 }

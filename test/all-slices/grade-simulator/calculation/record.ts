@@ -158,10 +158,8 @@ export interface Answer {
 export interface HandGrade {
   /** What the grader entered, or the rubric's total. Without any, it's the maximum at that time. */
   points: number;
-  /** For members of a team who got other points than the rest: how many more. */
-  readonly memberDifferences: ReadonlyMap<Student, number>;
-  /** What the grade has been multiplied by since, because the maximum changed. */
-  scale: number;
+  /** For members of a team who got other points than the rest: their own, before the deductions. */
+  readonly memberPoints: Map<Student, number>;
   readonly deductions: readonly Deduction[];
   /** The tests' score that the grader saw, if their points are on top of it. */
   readonly scoreSeen: number | null;

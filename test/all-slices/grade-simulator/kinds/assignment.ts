@@ -1,7 +1,7 @@
 /** Assignments: alone or in teams, and graded with points, a rubric or tests. */
 import { present } from "#base/assert.ts";
 import { gradeStateOf, submissionOf } from "../calculation/grades.ts";
-import { pointsOf, sum } from "../calculation/points.ts";
+import { pointsOf, rounded, sum } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import { checkWhatWasTold } from "../checks.ts";
 import { dateActions, policyInput, somePolicy } from "../dates.ts";
@@ -109,9 +109,10 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     tests?.recordScores(submission);
     // A rubric's points are added to the score. Points that are typed include it.
     const scoreSeen = attempt.score && (levels ? 0 : Math.min(attempt.score, work.maximum));
-    const forTeam = Math.max(0, points - sum(applied.deductions.map((each) => each.points)));
-    const memberDifferences = new Map([...memberPoints].map(([member, own]) => [member, own - forTeam]));
-    attempt.byHand = handGrade(points, { ...applied, memberDifferences, scoreSeen });
+    const deducted = sum(applied.deductions.map((each) => rounded(each.points)));
+    const differing = [...memberPoints].filter(([, own]) => own !== rounded(Math.max(0, points - deducted)));
+    const beforeDeductions = new Map(differing.map(([member, own]) => [member, own + deducted]));
+    attempt.byHand = handGrade(points, { ...applied, memberPoints: beforeDeductions, scoreSeen });
     attempt.isWaived = waivesLateness;
   }
 
@@ -187,7 +188,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       () => changeCountedAttempt(play, work),
       ...dateActions(play, work, "dueAt"),
       ...(tests?.actions ?? []),
-      ...(gradedBy === "points" ? [() => changeMaximum(play, work)] : []),
+      ...(gradedBy === "points" ? [() => changeMaximum(play, work, deductions.scale)] : []),
     ],
     finishing: () => [
       ...(tests
@@ -234,14 +235,24 @@ async function changeCountedAttempt(play: Play, work: Work): Promise<void> {
   work.countedAttempt = countedAttempt;
 }
 
-async function changeMaximum(play: Play, work: Work): Promise<void> {
+async function changeMaximum(
+  play: Play,
+  work: Work,
+  scaleDeductions: (factor: number) => void,
+): Promise<void> {
   const pointsMax = play.chance.pick([10, 20, 25, 50, 100].filter((points) => points !== work.maximum));
   const scalesGrades = play.chance.oneIn(2);
   play.tell(
     `${work.title}: now has ${pointsMax} points, and grades ${scalesGrades ? "are scaled" : "keep their points"}`,
   );
   await play.staff.change(work.title, { pointsMax, scalesGrades });
-  for (const { byHand } of work.submissions.flatMap(({ attempts }) => attempts))
-    if (byHand && scalesGrades) byHand.scale *= pointsMax / work.maximum;
+  const factor = scalesGrades ? pointsMax / work.maximum : 1;
+  scaleDeductions(factor);
+  for (const grade of work.submissions.flatMap(({ attempts }) =>
+    attempts.flatMap(({ byHand }) => byHand ?? []),
+  )) {
+    grade.points *= factor;
+    for (const [member, own] of grade.memberPoints) grade.memberPoints.set(member, own * factor);
+  }
   recordMaximum(work, pointsMax, scalesGrades);
 }

@@ -91,7 +91,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     const points = chance.pick([3, 5, 10, 20].filter((each) => each !== first.points));
     play.tell(`${title}: question 1 now has ${points} points`);
     await saveQuestions(pointsEach().with(0, points));
-    // "On paper, the grader's points and each deduction in the grade are scaled and rounded separately."
+    // "The grader's points and each deduction in the grade are scaled and rounded separately."
     for (const [answer] of work.submissions.map(answersOf))
       if (answer?.byHand) answer.byHand.points *= points / first.points;
     deductions.scale(points / first.points);

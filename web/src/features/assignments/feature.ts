@@ -15,6 +15,7 @@ export const feature: Feature = {
     grade_released: { icon: "grade", role: "student" },
     submission_received: { icon: "check", role: "student" },
     extension_granted: { icon: "clock", role: "student" },
+    feedback_changed: { icon: "grade", role: "student" },
     grade_changed: { icon: "grade", role: "student" },
     regrade_request_opened: { icon: "grade", role: "teacher" },
     answer_regrade_requested: { icon: "grade", role: "teacher" },
