@@ -133,7 +133,7 @@ function entryOf(cell: BareCell, column: Terms["columns"][number]): Entry {
     columnId: cell.columnId,
     placeId: cell.columnId,
     categoryId: column.categoryId,
-    counts: column.counts,
+    counts: column.counts && !cell.hasHiddenMakeUp,
     replaces: column.replaces,
     hundredthsMax: hundredthsOf(column.pointsMax),
     hundredths: cell.points === null ? null : hundredthsOf(cell.points),

@@ -109,6 +109,9 @@ export async function loadLines(
   const extraLateDays = book.scheme.lateDays === 0 ? null : await extraLateDaysIn(db, book.courseId);
   const isStaff = question.reader === "staff";
   const columns = book.columns.filter(({ posted }) => isStaff || posted);
+  const hiddenIds = new Set(
+    book.columns.flatMap(({ posted, columnId }) => (isStaff || posted ? [] : columnId)),
+  );
   const calculate = calculator(book);
   return new Map(
     question.studentIds.map((studentId) => {
@@ -118,6 +121,11 @@ export async function loadLines(
       const cells = columns.flatMap((column): BareCell | [] => {
         const own = standingIn(column.columnId);
         lateDaysLeft = own.lateDays?.left ?? lateDaysLeft;
+        // A peer review keeps its grade if the work that it follows has a make-up.
+        const isOriginal = (id: string) =>
+          requireColumn(book, id).replaces?.activityIds.includes(column.columnId);
+        if (own.makeUpId !== undefined && hiddenIds.has(own.makeUpId) && isOriginal(own.makeUpId))
+          return { ...cellOf(column, own, isStaff), hasHiddenMakeUp: true };
         if (own.hundredths !== null || own.isAssigned) return cellOf(column, own, isStaff);
         return isStaff ? { ...cellOf(column, own, isStaff), isUnassigned: true } : [];
       });
@@ -149,7 +157,7 @@ function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff:
     isOverride: own.isOverride && assignmentId !== null,
     isReleased: own.isReleased,
     isMissing: own.isMissing,
-    isExcused: own.isExcused && !own.isMadeUp,
+    isExcused: own.isExcused && own.makeUpId === undefined,
     version: own.cellVersion,
     ...(isToGrade && { isToGrade }),
     ...(own.isLate && { isLate: true }),

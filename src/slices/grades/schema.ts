@@ -199,6 +199,10 @@ export const GradeCell = z
     isOptional: mark.meta({
       description: "True for a make-up for the whole class that the student hasn't taken.",
     }),
+    hasHiddenMakeUp: mark.meta({
+      description:
+        "True if a make-up replaces it, and the student can't see that column yet. Then neither counts.",
+    }),
     lateDays: z.int().optional().meta({ description: "The late days spent on it, if any." }),
     curvedPoints: z
       .number()

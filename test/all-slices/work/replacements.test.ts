@@ -64,6 +64,23 @@ eachCourse("work that replaces other work", used, (built) => {
     const cell = (await grades("classmate")).cells.find(({ columnId }) => columnId === exam);
     assert.deepEqual([cell?.fate, cell?.replacedBy, cell?.isExcused], ["made_up", copy, false]);
 
+    await enter(exam, "classmate", 2);
+    await inCourse("grades.updateGradeColumn", { columnId: copy, posted: false });
+    assert.deepEqual(
+      await totals(),
+      [100, null],
+      "the original doesn't count while the make-up's column is hidden",
+    );
+    await inCourse("grades.updateGradeColumn", { columnId: copy, posted: true });
+    const cleared = {
+      columnId: exam,
+      studentId: built().people.classmate.id,
+      version: 2,
+      points: null,
+      excused: false,
+    };
+    await inCourse("grades.setGradeCells", { cells: [cleared] });
+
     await trash(copy);
     assert.deepEqual(await totals(), [100, 0]);
     await call("activities.restoreActivity", { activityId: copy });

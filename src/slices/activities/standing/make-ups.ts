@@ -15,10 +15,10 @@ type StandingIn = (activityId: string, studentId: string) => Standing;
 const notMissed = { isMissing: false, missingAfter: null } as const;
 
 /** Work that a make-up replaces is like excused work. What the student has done in it stays. */
-function madeUp(standing: Standing): Standing {
+function madeUp(standing: Standing, makeUpId: string): Standing {
   if (standing.isExcused) return standing;
   const state = standing.isDone || standing.isInProgress ? standing.state : "excused";
-  return { ...standing, ...notMissed, state, isExcused: true, isDone: true, isMadeUp: true };
+  return { ...standing, ...notMissed, state, isExcused: true, isDone: true, makeUpId };
 }
 
 /** No one owes a make-up that is for the whole class. */
@@ -91,7 +91,7 @@ export async function loadMakeUps(
           const hasBoth = isTheirs(theirs) && isTheirs(before(original.id, studentId));
           return hasBoth && !theirs.isExcused && !isUntaken(row, theirs);
         });
-      return counting === undefined || counting === own ? standing : madeUp(standing);
+      return counting === undefined || counting === own ? standing : madeUp(standing, counting.row.id);
     };
   return { related: makeUps.flatMap(({ row, original }) => [row, original]), apply };
 }

@@ -83,8 +83,8 @@ export interface Standing extends Dates {
   /** Null unless the course has late days, and this work takes them. */
   readonly lateDays: LateDays | null;
   readonly isExcused: boolean;
-  /** Set if it's only excused because they have a make-up for it. */
-  readonly isMadeUp?: true;
+  /** The id of their make-up for it, if that's the only reason why it's excused. */
+  readonly makeUpId?: string;
   /** Set for a make-up that is for the whole class, until they take it. */
   readonly isOptional?: true;
   /** Whether they no longer owe it: it's submitted, graded or excused. */

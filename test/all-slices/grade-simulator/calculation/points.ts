@@ -27,7 +27,7 @@ export function pointsOf(
   if (!grade) return null;
   const own = grade.memberPoints.get(student);
   if (own !== undefined) return Math.min(work.maximum, deducted(own, grade));
-  if (score === null || replacesScore(grade)) return deducted(grade.points, grade);
+  if (score === null || replacesScore(grade)) return Math.min(work.maximum, deducted(grade.points, grade));
   const added = grade.points - (grade.scoreSeen ?? 0);
   return deducted(Math.min(work.maximum, Math.max(0, Math.min(score, work.maximum) + added)), grade);
 }
