@@ -12,7 +12,7 @@ import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
-import { minuteMs } from "#base/time-units.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
@@ -148,11 +148,13 @@ async function openWorld(swapped: boolean): Promise<World> {
   kernel.clock.advance(1_000);
   return { kernel, school, scenes, known: new Map() };
 
-  /** The submission opens a material for its author. */
+  /** One student is late and the other submits nothing. The submission opens a material for its author. */
   async function onlyOneSubmitted(): Promise<Scene> {
     const assignmentId = await make(teacher, "assignments.createAssignment", "assignmentId", {
       ...{ courseId, title: "Anonymous", pointsMax: 10, published: true, isAnonymous: true },
+      dueAt: kernel.clock.now() + 1,
     });
+    kernel.clock.advance(2);
     await kernel.kernel.settle();
     const materialId = idIn(school, "materials.getMaterial", "materialId");
     const { version } = await kernel.must<{ version: number }>(teacher.token, "materials.getMaterial", {
@@ -163,6 +165,10 @@ async function openWorld(swapped: boolean): Promise<World> {
     });
     const disguises = await disguise(kernel, assignmentId, [...authors, friend]);
     const submissionId = await submit(authors[0] ?? student, assignmentId, "The only one.");
+    // An extension has a name, so any count or preview that follows it reveals whether that student was late or missing.
+    await kernel.must(teacher.token, "assignments.grantExtension", {
+      ...{ assignmentId, studentId: student.id, dueAt: kernel.clock.now() + dayMs },
+    });
     const ids = {
       assignmentId,
       submissionId,

@@ -72,10 +72,16 @@ export const WorkCounts = z
   .object({
     expected: z.int().meta({ description: "The number of students, or of groups with members." }),
     submitted: z.int(),
-    late: z.int().meta({ description: "The number of late submissions, by each student's own due date." }),
+    late: z
+      .int()
+      .meta({
+        description:
+          "The number of late submissions, by each student's own due date. 0 while names are hidden.",
+      }),
     toGrade: z.int().meta({ description: "The number of submissions whose latest attempt has no grade." }),
     missing: z.int().meta({
-      description: "The number of students or groups who missed their due date and haven't submitted.",
+      description:
+        "The number of students or groups who missed their due date and haven't submitted. 0 while names are hidden.",
     }),
   })
   .meta({ id: "WorkCounts" });

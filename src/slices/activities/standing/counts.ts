@@ -53,7 +53,8 @@ export async function countWork(
         toGrade: sumOf(work, ({ toGrade }) => toGrade),
         missing: missing.difference(submitted).size,
       };
-      return [activity.id, counts];
+      // Staff can change one student's dates, so counts that follow dates would reveal who was late with anonymous work.
+      return [activity.id, activity.hides_names ? { ...counts, late: 0, missing: 0 } : counts];
     }),
   );
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { isAmong, PersonName, visibleStudents } from "#slices/courses/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
 import { dueAtField, namesInPreviewMax, untilAtField } from "../assignment/settings-schema.ts";
-import { nameView } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { ownerKey } from "../submissions/work.ts";
@@ -11,10 +11,8 @@ import { loadDeadlines } from "./extensions.ts";
 
 const Moved = z
   .object({
-    count: z.int(),
-    people: z
-      .array(PersonName)
-      .meta({ description: `The first ${namesInPreviewMax} names. Empty while names are hidden.` }),
+    count: z.int().meta({ description: "0 while names are hidden." }),
+    people: z.array(PersonName).meta({ description: `The first ${namesInPreviewMax} names.` }),
   })
   .meta({ id: "MovedWork" });
 
@@ -35,7 +33,10 @@ export const previewDates = operation({
       submitted: z.int().meta({ description: "The number of submissions." }),
       unmoved: z
         .int()
-        .meta({ description: "The number of students or groups who keep a due date of their own." }),
+        .meta({
+          description:
+            "The number of students or groups who keep a due date of their own. 0 while names are hidden.",
+        }),
     })
     .meta({ id: "DatesPreview" }),
   policy: isStaffOfAssignment,
@@ -59,30 +60,30 @@ export const previewDates = operation({
       .where(isAmong("submissions.student_id", await visibleStudents(db, { courseId, access })))
       .orderBy("submissions.id")
       .execute();
-    const deadlineOf = await loadDeadlines(db, [assignment], work.map(ownerKey));
+    // By trying dates and extensions, graders could find out when each student submitted anonymous work.
+    const compared = assignment.hides_names ? [] : work;
+    const deadlineOf = await loadDeadlines(db, [assignment], compared.map(ownerKey));
     const moved = { ...assignment, due_at: dueAt, closes_at: untilAt };
     const late: string[] = [];
     const onTime: string[] = [];
-    for (const row of work) {
+    for (const row of compared) {
       const before = isLate(deadlineOf(assignment, ownerKey(row)).dates.dueAt, row.receivedAt);
       const after = isLate(deadlineOf(moved, ownerKey(row)).dates.dueAt, row.receivedAt);
       if (before !== after) (after ? late : onTime).push(row.student_id);
     }
-    const names = await nameView(db, assignment.id, [
+    const nameOf = await namesForStaff(db, [
       ...late.slice(0, namesInPreviewMax),
       ...onTime.slice(0, namesInPreviewMax),
     ]);
-    // By trying dates, graders could find out when each anonymous submission came in.
-    const shownMax = names.hidesNames ? 0 : namesInPreviewMax;
     const movedOf = (ids: readonly string[]) => ({
       count: ids.length,
-      people: ids.slice(0, shownMax).map((id) => ({ personId: names.idOf(id), name: names.nameOf(id) })),
+      people: ids.slice(0, namesInPreviewMax).map((id) => ({ personId: id, name: nameOf(id) })),
     });
     return {
       becomeLate: movedOf(late),
       becomeOnTime: movedOf(onTime),
       submitted: work.length,
-      unmoved: work.filter((row) => deadlineOf(moved, ownerKey(row)).dates.dueAt !== dueAt).length,
+      unmoved: compared.filter((row) => deadlineOf(moved, ownerKey(row)).dates.dueAt !== dueAt).length,
     };
   },
 });

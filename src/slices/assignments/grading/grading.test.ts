@@ -270,8 +270,7 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
       dates,
     );
     hides(preview);
-    assert(preview.becomeLate.count > 0);
-    assert.deepEqual(preview.becomeLate.people, []);
+    assert.deepEqual(preview.becomeLate, { count: 0, people: [] });
     // Extensions name people, so nothing in them may lead to a pseudonym.
     const { items } = await must<{ items: Extension[] }>("assistant", "listExtensions", { assignmentId });
     assert.deepEqual(
