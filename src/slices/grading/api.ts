@@ -62,6 +62,14 @@ export {
   papersOfKind,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
+export {
+  hiddenNames,
+  type NameView,
+  namesForGraders,
+  newPseudonymKey,
+  openNames,
+  pseudonymOf,
+} from "./names.ts";
 export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
 export { regradeRequestColumns } from "./regrade-requests/columns.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";

@@ -84,6 +84,25 @@ eachCourse("grading as a team", usedSlices, (built) => {
     assert.deepEqual((await today("assistant")).regradeRequests, []);
   });
 
+  test("a grader who hides the names in a quiz is sent none, not even in a file's name", async () => {
+    const { student } = built().people;
+    const { itemId } = await buildItem(built(), { type: "file_upload", text: "Draw the sky." });
+    const quizId = await buildQuiz(built(), [{ itemId }]);
+    const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
+    const uploadId = await sendFile(built(), student, `${student.name}.txt`, Buffer.from("Blue."));
+    const { fileId } = await call("quizzes.addAnswerFile", { attemptId, uploadId }, "student");
+    const response = { fileIds: [fileId] };
+    await call("quizzes.saveAnswer", { attemptId, position: 0, sequence: 1, response }, "student");
+    await call("quizzes.submitAttempt", { attemptId }, "student");
+    for (const hidesNames of [false, true]) {
+      const sent = JSON.stringify([
+        await call("quizzes.getAnswerToGrade", { quizId, itemId, hidesNames }),
+        await call("quizzes.getAnswerFile", { fileId, hidesNames }),
+      ]);
+      for (const clue of [student.name, attemptId]) assert.equal(sent.includes(clue), !hidesNames);
+    }
+  });
+
   test("equal answers share a grade, and follow its deduction", async () => {
     const { quizId, itemId, answerId, equalAnswers, reviewed } = await essayQuiz();
     const deduction = { title: "No reason", points: 4 };

@@ -6,6 +6,7 @@ import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/pagin
 import { personOf } from "#kernel/declare/policy.ts";
 import { activitiesIn, ownReader } from "#slices/activities/api.ts";
 import { courseIdField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
+import { hiddenNames, openNames } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -13,7 +14,7 @@ import { assignmentSubject } from "../subjects.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import { GradeEntry } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
-import { hiddenAssignments, hiddenNames, openNames, pseudonymKeys } from "./pseudonyms.ts";
+import { hiddenAssignments, pseudonymKeys } from "./pseudonyms.ts";
 import { loadShownGrades } from "./shown-grades.ts";
 
 /** Lists grades: all of the course for instructors, and for students their own released ones. */

@@ -6,7 +6,7 @@ import { present } from "#base/assert.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
-import { acceptsField, deductionIdsField, reasonField } from "#slices/grading/api.ts";
+import { acceptsField, deductionIdsField, type NameView, reasonField } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { acceptRequest } from "../regrade-requests/answer-regrade-request.ts";
 import { attemptRows } from "../submissions/attempts.ts";
@@ -31,7 +31,7 @@ import {
 } from "./grade-writer.ts";
 import { adjustmentsMax, ChosenLevelInput, criteriaMax, type GradingWorkflow } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
-import { type NameView, nameView } from "./pseudonyms.ts";
+import { nameView } from "./pseudonyms.ts";
 
 export const GradeInput = z.strictObject({
   submissionId: submissionIdField,

@@ -8,6 +8,7 @@ import {
   applyDeductions,
   bestOf,
   deduct,
+  type NameView,
   pointsOfChoices,
   saveScore,
   scoredAttempts,
@@ -25,7 +26,6 @@ import { countedFor, countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { addChange, type Change, type GradeContext } from "./change-scores.ts";
 import { gradeFacts } from "./grade-facts.ts";
-import type { NameView } from "./pseudonyms.ts";
 import { loadNewTestParts } from "./test-scores.ts";
 
 type Db = Kysely<AssignmentsTables>;

@@ -4,7 +4,14 @@ import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activitiesByIds, copiedIds, withActivities } from "#slices/activities/api.ts";
-import { bestOf, Criterion, Level, regradeRequestDaysMax, requireSound } from "#slices/grading/api.ts";
+import {
+  bestOf,
+  Criterion,
+  Level,
+  newPseudonymKey,
+  regradeRequestDaysMax,
+  requireSound,
+} from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { assignmentsTables } from "../tables.ts";
 import {
@@ -15,7 +22,6 @@ import {
   rubricTitleLengthMax,
 } from "./grading-schema.ts";
 import { putGradingRow } from "./grading-settings.ts";
-import { newPseudonymKey } from "./pseudonyms.ts";
 
 const texts = {
   title: z.string().max(rubricTitleLengthMax),

@@ -3,12 +3,11 @@
 import type { Kysely } from "kysely";
 import { setHidesNames } from "#slices/activities/api.ts";
 import { nextVersion } from "#slices/courses/api.ts";
-import { regradeRequestDaysUsual } from "#slices/grading/api.ts";
+import { newPseudonymKey, regradeRequestDaysUsual } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import type { GradingSettings } from "./grading-schema.ts";
 import type { AssignmentGradingTable } from "./grading-tables.ts";
-import { newPseudonymKey } from "./pseudonyms.ts";
 
 type Db = Kysely<AssignmentsTables>;
 

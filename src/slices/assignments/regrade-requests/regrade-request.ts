@@ -3,11 +3,11 @@
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
-import { selectChanges, threadReader } from "#slices/grading/api.ts";
+import { type NameView, openNames, selectChanges, threadReader } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { RegradeRequest } from "../grading/grading-schema.ts";
 import type { RegradeRequestsTable } from "../grading/grading-tables.ts";
-import { type NameView, nameView, openNames } from "../grading/pseudonyms.ts";
+import { nameView } from "../grading/pseudonyms.ts";
 import { submissionSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
 

@@ -1,7 +1,7 @@
 /** Names in archives are safe on every file system, and unique. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hiddenNames, newPseudonymKey, pseudonymOf } from "../grading/pseudonyms.ts";
+import { hiddenNames, newPseudonymKey, pseudonymOf } from "#slices/grading/api.ts";
 import { safeName, uniqueNames } from "./archive-names.ts";
 
 test("a name is safe on every file system, and still reads as it was", () => {

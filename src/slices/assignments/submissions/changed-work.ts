@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { requireVersion } from "#slices/courses/api.ts";
-import type { NameView } from "../grading/pseudonyms.ts";
+import type { NameView } from "#slices/grading/api.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
 /** Refuses with `stale_version` if the submission or its grade has changed since the grader saw it. */

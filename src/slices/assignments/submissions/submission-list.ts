@@ -5,10 +5,10 @@ import { foldText } from "#base/folding.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { fromHundredths, type NameView, pseudonymOf } from "#slices/grading/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
-import { type NameView, nameView, pseudonymKeyOf, pseudonymOf } from "../grading/pseudonyms.ts";
+import { nameView, pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { type StatedRow, submissionListLines } from "./submission-list-query.ts";
 import type {

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField } from "#slices/courses/api.ts";
+import { hidesNamesField, namesInAttempt, shownFile } from "../results/hidden-names.ts";
 import { operation } from "../tables.ts";
 import { seesAnswerFile } from "./policy.ts";
 
@@ -11,8 +11,9 @@ export const getAnswerFile = operation({
   summary: "Downloads a file from an answer in a quiz.",
   kind: "read",
   returns: "blob",
-  input: z.strictObject({ fileId: idField("the file") }),
+  input: z.strictObject({ fileId: idField("the file"), hidesNames: hidesNamesField }),
   output: FileReference,
   policy: seesAnswerFile,
-  handle: async ({ found }) => fileOf(found.row),
+  handle: async ({ input, found: { row }, db }) =>
+    shownFile(await namesInAttempt(db, row, input.hidesNames), row),
 });

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
@@ -35,6 +34,7 @@ import { operation } from "../tables.ts";
 import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
 import { pointsOf } from "./grade.ts";
 import { equalAnswerIds } from "./grade-equal-answers.ts";
+import { hidesNamesField, namesInAttempt, shownFile } from "./hidden-names.ts";
 import { accessToQuestion } from "./question-graders.ts";
 import { responseText } from "./response-text.ts";
 
@@ -53,7 +53,7 @@ const AnswerGrade = z
 const AnswerToGrade = z
   .object({
     answerId: z.string(),
-    attemptId: z.string(),
+    attemptId: z.string().meta({ description: "Empty with `hidesNames`." }),
     studentName: z.string(),
     title: z.string(),
     item: ShownItem,
@@ -93,10 +93,18 @@ export const getAnswerToGrade = operation({
     sectionId: sectionFilterField,
     itemId: itemIdField,
     answerId: idField("the answer, by default the first that needs a grade").optional(),
+    hidesNames: hidesNamesField,
   }),
   output: AnswerToGrade,
   policy: isStaffOfQuiz,
-  async handle({ input: { quizId, itemId, answerId, sectionId }, found, actor, db, slices, now }) {
+  async handle({
+    input: { quizId, itemId, answerId, sectionId, hidesNames },
+    found,
+    actor,
+    db,
+    slices,
+    now,
+  }) {
     const { row: quiz } = found;
     const inCourse = await accessToQuestion(db, found, { quiz_id: quizId, item_id: itemId });
     const newest = await requireAsked(db, quiz, itemId);
@@ -131,10 +139,11 @@ export const getAnswerToGrade = operation({
       .where("attempt_id", "=", answer.attempt_id)
       .orderBy("id")
       .execute();
-    const nameOf = await namesForStaff(db, [
-      answer.student_id,
-      ...grades.flatMap((row) => row.changed_by ?? []),
-    ]);
+    const names = await namesInAttempt(db, answer, hidesNames);
+    const nameOf = await namesForStaff(
+      db,
+      grades.flatMap((row) => row.changed_by ?? []),
+    );
     const { modelAnswer, graderNotes } = newest.content;
     const contentOf = await loadContents(db, [answer]);
     const variant = variantOf({ ...contentOf(answer), modelAnswer, graderNotes }, answer.seed);
@@ -156,13 +165,13 @@ export const getAnswerToGrade = operation({
     return {
       ...question,
       answerId: id,
-      attemptId: answer.attempt_id,
-      studentName: nameOf(answer.student_id),
+      attemptId: hidesNames ? "" : answer.attempt_id,
+      studentName: names.nameOf(answer.student_id),
       title: newest.title,
       response,
       files: files
         .filter((row) => response?.fileIds.includes(row.id))
-        .map((row) => ({ fileId: row.id, file: fileOf(row) })),
+        .map((row) => ({ fileId: row.id, file: shownFile(names, row) })),
       criteria: criteriaOf(newest.content),
       images: await imagesFor(db, quiz.course_id, question),
       points: pointsOf(answer.points_hundredths),

@@ -1,10 +1,11 @@
 /** The grader: all answers to one question, one after the other. */
 
+import { useQuery } from "@tanstack/react-query";
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
-import { useRead } from "../../../client/data.ts";
+import { readQuery, useRead } from "../../../client/data.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
@@ -37,11 +38,16 @@ export function GraderPage() {
   const [hidesNames, setHidesNames] = useState(false);
   const quiz = useRead("quizzes.getQuiz", { quizId }).data;
   const section = useSectionFilter(courseId);
-  const found = useRead("quizzes.getAnswerToGrade", {
-    quizId,
-    itemId,
-    ...section,
-    ...(answerId && { answerId }),
+  const found = useQuery({
+    ...readQuery("quizzes.getAnswerToGrade", {
+      quizId,
+      itemId,
+      hidesNames,
+      ...section,
+      ...(answerId && { answerId }),
+    }),
+    // The answer stays on the screen while it's loaded with or without its name, so that the checkbox keeps the focus.
+    placeholderData: (shown) => (shown?.answerId === answerId ? shown : undefined),
   });
   const path = quizPath({ courseId, quizId });
   const address = `${path}/grade/${itemId}?answer=`;
@@ -60,7 +66,7 @@ export function GraderPage() {
   /** Leads to the next answer that waits for the same as this one did. */
   async function goOn(graded: Answer, hasGradedMore: boolean) {
     const { answerId } = graded;
-    const input = { quizId, itemId, answerId, ...section };
+    const input = { quizId, itemId, answerId, hidesNames, ...section };
     const { nextUngradedId } = hasGradedMore ? await read("quizzes.getAnswerToGrade", input) : graded;
     const id = graded.points === null ? nextUngradedId : graded.nextId;
     const hadRequest = graded.regradeRequests.some(({ state }) => state === "open");
@@ -115,10 +121,7 @@ export function GraderPage() {
               <GradeWithAi courseId={courseId} workId={quizId} partId={itemId} />
             )}
           </div>
-          <Work
-            answer={answer}
-            name={hidesNames ? text("grader.answer", { number: answer.place }) : answer.studentName}
-          />
+          <Work answer={answer} hidesNames={hidesNames} />
         </section>
         <aside className="grade-side stack" aria-label={text("quiz.tab.grading")}>
           {answer.correction !== null && (
@@ -150,13 +153,13 @@ export function GraderPage() {
   );
 }
 
-function Work({ answer, name }: { readonly answer: Answer; readonly name: string }) {
+function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesNames: boolean }) {
   const { item, response, images, points } = answer;
   return (
     <div className="stack">
       <section className="card stack" aria-labelledby="graded-answer">
         <div className="row row-apart">
-          <h2 id="graded-answer">{name}</h2>
+          <h2 id="graded-answer">{answer.studentName}</h2>
           <Badge tone={points === null ? "warm" : undefined}>
             {points === null ? text("results.notGraded") : gradeText(points, answer.pointsMax)}
           </Badge>
@@ -166,12 +169,12 @@ function Work({ answer, name }: { readonly answer: Answer; readonly name: string
         {answer.files
           .filter(({ file }) => /\.(?:png|jpe?g|webp|gif)$/i.test(file.fileName))
           .map(({ fileId }) => (
-            <UploadedImage key={fileId} fileId={fileId} />
+            <UploadedImage key={fileId} fileId={fileId} hidesNames={hidesNames} />
           ))}
         <AttachmentList
           items={answer.files}
           keyOf={({ fileId }) => fileId}
-          linkOf={({ fileId }) => read("quizzes.getAnswerFile", { fileId })}
+          linkOf={({ fileId }) => read("quizzes.getAnswerFile", { fileId, hidesNames })}
         />
       </section>
       {(["solution", "graderNotes"] as const).map(
@@ -187,8 +190,8 @@ function Work({ answer, name }: { readonly answer: Answer; readonly name: string
   );
 }
 
-function UploadedImage({ fileId }: { readonly fileId: string }) {
-  const { data: file } = useRead("quizzes.getAnswerFile", { fileId });
+function UploadedImage({ fileId, hidesNames }: { readonly fileId: string; readonly hidesNames: boolean }) {
+  const { data: file } = useRead("quizzes.getAnswerFile", { fileId, hidesNames });
   if (file === undefined || kindOf(file) !== "image") return null;
   return (
     <div>

@@ -1,0 +1,95 @@
+/**
+ * What graders see of a student. While names are hidden, a pseudonym replaces the name, the id and the names of files.
+ * A pseudonym comes from a key, so a student has a different one wherever the key differs.
+ */
+import { createHmac } from "node:crypto";
+import type { Database } from "#engines/store/port.ts";
+import { namesForStaff, type Person } from "#slices/identity/api.ts";
+
+const keyBytes = 32;
+/** Crockford's digits, which are hard to confuse. */
+const digits = "0123456789abcdefghjkmnpqrstvwxyz";
+const nameDigits = 8;
+
+/** A random key for pseudonyms, in hexadecimal digits. */
+export function newPseudonymKey(random: (count: number) => Uint8Array): string {
+  return Buffer.from(random(keyBytes)).toString("hex");
+}
+
+interface Pseudonym {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** A student's pseudonym under this key. */
+export function pseudonymOf(key: string, studentId: string): Pseudonym {
+  const bytes = createHmac("sha256", Buffer.from(key, "hex")).update(studentId).digest();
+  const name = [...bytes.subarray(0, nameDigits)].map((byte) => digits[byte % digits.length]).join("");
+  return {
+    id: `anonymous-${bytes.subarray(0, 16).toString("hex")}`,
+    name: `Student ${name.slice(0, 4)}-${name.slice(4)}`,
+  };
+}
+
+/** How graders see students and their work. */
+export interface NameView {
+  /** If true, times and lateness must be hidden too, because they would reveal the student. */
+  readonly hidesNames: boolean;
+  idOf(studentId: string): string;
+  nameOf(studentId: string): string;
+  /** The name of a student's file. `place` tells several files apart. */
+  fileNameOf(studentId: string, fileName: string, place?: number): string;
+  /** The number of an attempt. Always 1 for hidden names, because graders know who has extra attempts. */
+  attemptOf(attempt: number): number;
+  /** The version of a submission. For hidden names, a number that doesn't reveal how many attempts there were. */
+  versionOf(work: { readonly id: string; readonly version: number }): number;
+  /** Whom the work counts for. For hidden names only the first, because everyone knows how large each group is. */
+  membersOf(studentId: string, memberIds: readonly string[]): readonly string[];
+}
+
+/** How graders see these students. With a key, names are hidden and aren't even read. */
+export async function namesForGraders(
+  database: Database,
+  key: string | null,
+  studentIds: Iterable<string>,
+): Promise<NameView> {
+  if (key !== null) return hiddenNames(key);
+  return { ...openNames(new Map()), nameOf: await namesForStaff(database, studentIds) };
+}
+
+/** The view with real names, for callers that have already loaded the people. */
+export function openNames(people: ReadonlyMap<string, Pick<Person, "name">>): NameView {
+  return {
+    hidesNames: false,
+    idOf: (studentId) => studentId,
+    nameOf: (studentId) => people.get(studentId)?.name ?? "",
+    fileNameOf: (_studentId, fileName) => fileName,
+    attemptOf: (attempt) => attempt,
+    versionOf: ({ version }) => version,
+    membersOf: (_studentId, memberIds) => memberIds,
+  };
+}
+
+/** The view with pseudonyms. */
+export function hiddenNames(key: string): NameView {
+  return {
+    hidesNames: true,
+    idOf: (studentId) => pseudonymOf(key, studentId).id,
+    nameOf: (studentId) => pseudonymOf(key, studentId).name,
+    fileNameOf(studentId, fileName, place = 1) {
+      const ending = /\.[A-Za-z0-9]{1,8}$/.exec(fileName)?.[0].toLowerCase() ?? "";
+      return `${pseudonymOf(key, studentId).name.replaceAll(" ", "-").toLowerCase()}-${place}${ending}`;
+    },
+    attemptOf: () => 1,
+    versionOf: ({ id, version }) => sealedVersion(key, `${id} ${version}`),
+    membersOf: (studentId) => [studentId],
+  };
+}
+
+const sealedVersionMin = 2 ** 52;
+
+/** The same for the same version, and a whole number that JSON can carry. */
+function sealedVersion(key: string, version: string): number {
+  const bytes = createHmac("sha256", Buffer.from(key, "hex")).update(`version ${version}`).digest();
+  return sealedVersionMin + bytes.readUIntBE(0, 6);
+}
