@@ -496,6 +496,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       removeGradingComment: { commentId },
       listSubmissions: { assignmentId },
       getSubmission: { submissionId },
+      claimSubmission: { assignmentId, submissionId },
       downloadSubmissions: { assignmentId },
       listObservedWork: { courseId, studentId: student.id },
       addAssignmentAttachment: { assignmentId, uploadId: "any" },

@@ -6,6 +6,9 @@ export const uncoveredTables: Excuses = {
   "Only staff read it. `test/all-slices/work/assistant-effects.test.ts` checks what it opens.": [
     "quiz_graders",
   ],
+  "No read uses it. `test/all-slices/anonymous-grading.test.ts` compares what graders are offered.": [
+    "grader_claims",
+  ],
   "Only the update from 0.4 writes it. `standingOf` treats a kept grade like the one that it replaces.": [
     "kept_grades",
   ],

@@ -45,6 +45,7 @@ import { submitDraft } from "./drafts/submit-draft.ts";
 import { addFeedbackFile } from "./grading/add-feedback-file.ts";
 import { agreeGrade } from "./grading/agree-grade.ts";
 import { chooseAttempt } from "./grading/choose-attempt.ts";
+import { claimSubmission } from "./grading/claim-submission.ts";
 import { downloadFeedbackFile } from "./grading/download-feedback-file.ts";
 import { getGradeHistory } from "./grading/get-grade-history.ts";
 import { getGrades } from "./grading/get-grades.ts";
@@ -166,6 +167,7 @@ export const assignmentsSlice = {
     getGradingReport,
     submitForStudent,
     chooseAttempt,
+    claimSubmission,
   ],
   staysOpen: [
     { reason: "Checking a receipt, and a grader's saved comments. Neither belongs to a course." },
@@ -219,6 +221,7 @@ export const assignmentsSlice = {
         listAssignments,
         getAssignment,
         listSubmissions,
+        claimSubmission,
         getSubmittedAssignment,
         downloadSubmissions,
         getGrades,

@@ -14,6 +14,7 @@ export {
   shownScore,
 } from "./answer-scores.ts";
 export { ChosenLevel, chosenLevels, gradeByRubric, shownCriteria, startOfAnswer } from "./chosen-levels.ts";
+export { claimWork, GraderClaim } from "./claims.ts";
 export { compareGraders } from "./deductions/compare-graders.ts";
 export {
   type Applied,

@@ -88,4 +88,17 @@ export const migrations = [
     { createIndex: "score_changes_by_course", on: "score_changes", columns: ["course_id", "activity_id"] },
     { createIndex: "score_changes_by_student", on: "score_changes", columns: ["student_id"] },
   ]),
+  migration("grading/0003-add-claims", [
+    {
+      createTable: "grader_claims",
+      columns: {
+        claimed_id: "text not null",
+        course_id: "text not null",
+        grader_id: "text not null",
+        ends_at: "integer not null",
+      },
+      key: ["claimed_id"],
+    },
+    { createIndex: "grader_claims_by_course", on: "grader_claims", columns: ["course_id"] },
+  ]),
 ];

@@ -119,6 +119,21 @@ export const gradingTables = declareTables({
     },
   }),
 
+  /** Work that a grader has open, so that other graders are offered other work. A grader's next claim replaces their rows. */
+  grader_claims: table({
+    columns: {
+      /** The submission, or the answer in a quiz or on paper. */
+      claimed_id: text,
+      course_id: text,
+      grader_id: text,
+      ends_at: integer,
+    },
+    key: ["claimed_id"],
+    indexes: { grader_claims_by_course: ["course_id"] },
+    personal: ["grader_id"],
+    person: { authored: ["grader_id"], inView: true },
+  }),
+
   /** What graders take off for a mistake, in an assignment or in one question. Scores keep a copy. */
   part_deductions: table({
     columns: {

@@ -233,4 +233,9 @@ export const migrations = [
     ...dropColumns("paper_answers", ["start_hundredths", "deductions", "comment", "graded_by"]),
   ]),
   migration("paper-exams/0004-add-rubrics", [{ addColumn: "criteria", to: "paper_questions", as: "json" }]),
+  // Claims last five minutes, so none is worth moving.
+  migration("paper-exams/0005-drop-claims", [
+    { dropIndex: "paper_answers_by_claim" },
+    ...dropColumns("paper_answers", ["claimed_by", "claim_ends_at"]),
+  ]),
 ];

@@ -200,21 +200,17 @@ export const paperExamsTables = declareTables({
       /** The question's points at that time. */
       hundredths_max: integer,
       notes: json(z.array(PageNote)),
-      /** Other graders are given other answers until `claim_ends_at`. */
-      claimed_by: text.orNull,
-      claim_ends_at: integer,
       version: integer,
     },
     key: ["id"],
     unique: { paper_answers_by_paper: ["paper_id", "question_id"] },
     indexes: {
-      paper_answers_by_claim: ["claimed_by"],
       paper_answers_by_question: ["question_id"],
       paper_answers_by_exam: ["exam_id"],
       paper_answers_by_course: ["course_id"],
     },
-    personal: ["hundredths", "notes", "claimed_by"],
-    person: { authored: ["claimed_by"], inView: true },
+    personal: ["hundredths", "notes"],
+    person: { inView: true },
   }),
 
   /** A student's request to grade one answer again. */

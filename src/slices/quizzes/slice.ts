@@ -51,6 +51,7 @@ import { setQuizParts } from "./quiz/set-quiz-parts.ts";
 import { updateQuiz } from "./quiz/update-quiz.ts";
 import { declineAnswerRegrade, reopenAnswerRegrade } from "./regrade-requests/answer-request.ts";
 import { requestAnswerRegrade } from "./regrade-requests/request-answer-regrade.ts";
+import { claimAnswer } from "./results/answers-to-grade.ts";
 import { exportResults } from "./results/export-results.ts";
 import { getAnswerToGrade } from "./results/get-answer-to-grade.ts";
 import { gradeAnswer } from "./results/grade-answer.ts";
@@ -106,6 +107,7 @@ export const quizzesSlice = {
     setExamLock,
     sendExamMessage,
     setQuestionGraders,
+    claimAnswer,
   ],
   staysOpen: [
     { reason: "Showing the proctor that they are online.", only: [presenceRoom] },
@@ -140,6 +142,7 @@ export const quizzesSlice = {
         exportResults,
         listAskedItems,
         getAnswerToGrade,
+        claimAnswer,
       ],
     },
     {

@@ -78,6 +78,7 @@ export async function quizInputs(
     exportResults: { quizId },
     releaseResults: { quizId },
     listAskedItems: { quizId },
+    claimAnswer: { quizId, itemId },
     getAnswerToGrade: { quizId, itemId },
     gradeAnswer: { answerId, version: 2, points: 0.5 },
     gradeEqualAnswers: { answerId, version: 2 },

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
 import { deskOf, setting } from "#slices/assignments/testing.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
@@ -84,13 +84,44 @@ eachCourse("grading as a team", usedSlices, (built) => {
     assert.deepEqual((await today("assistant")).regradeRequests, []);
   });
 
+  /** Each makes ungraded work of two students, and returns how to claim and grade it. */
+  const twoToGrade = {
+    async quiz() {
+      const { quizId, itemId } = await essayQuiz();
+      return {
+        claim: (as: Persona) => call("quizzes.claimAnswer", { quizId, itemId }, as),
+        grade: (answerId: string) => call("quizzes.gradeAnswer", { answerId, version: 0, points: 1 }),
+      };
+    },
+    async assignment() {
+      const assignment = await setting(built(), { isAnonymous: true });
+      for (const as of ["student", "classmate"] as const) await buildSubmission(built(), assignment, { as });
+      const { assignmentId } = assignment;
+      return {
+        claim: (as: Persona) => call("assignments.claimSubmission", { assignmentId }, as),
+        grade: (submissionId: string) => buildGrade(built(), { submissionId }),
+      };
+    },
+  };
+  for (const [kind, build] of Object.entries(twoToGrade))
+    test(`two graders of one ${kind} get different work, until one of them has been away for a while`, async () => {
+      const { claim, grade } = await build();
+      const [mine, theirs] = [await claim("instructor"), await claim("assistant")];
+      assert(mine.claimedId !== null && theirs.claimedId !== null && mine.claimedId !== theirs.claimedId);
+      assert.equal((await claim("instructor")).claimedId, mine.claimedId);
+      await grade(mine.claimedId);
+      assert.deepEqual(await claim("instructor"), { claimedId: null, withOthers: 1 });
+      built().test.clock.advance(30 * minuteMs);
+      assert.deepEqual(await claim("instructor"), { claimedId: theirs.claimedId, withOthers: 0 });
+    });
+
   test("a grader who hides the names in a quiz is sent none, not even in a file's name", async () => {
     const { student } = built().people;
     const { itemId } = await buildItem(built(), { type: "file_upload", text: "Draw the sky." });
     const quizId = await buildQuiz(built(), [{ itemId }]);
     const attemptId = await buildAttempt(built(), quizId, { isOpen: true });
     const uploadId = await sendFile(built(), student, `${student.name}.txt`, Buffer.from("Blue."));
-    const { fileId } = await call("quizzes.addAnswerFile", { attemptId, uploadId }, "student");
+    const { fileId } = await call("quizzes.addAnswerFile", { attemptId, position: 0, uploadId }, "student");
     const response = { fileIds: [fileId] };
     await call("quizzes.saveAnswer", { attemptId, position: 0, sequence: 1, response }, "student");
     await call("quizzes.submitAttempt", { attemptId }, "student");

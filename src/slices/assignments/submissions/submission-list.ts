@@ -231,6 +231,19 @@ export async function nextMatching(
   return (await first(beyond(others, placeOf(own)))) ?? (await first(others));
 }
 
+/** The submissions that a grader can claim, in the order of their names or pseudonyms. */
+export async function submissionsToClaim(
+  school: ListSource,
+  assignment: AssignmentsTable,
+  among: SubmissionListOptions["among"],
+) {
+  const lines = (await namedLines(school, assignment, "name")).where(isAmong("studentId", among));
+  const rows = await inOrder(lines).clearSelect().select(["submissionId", "studentId", "state"]).execute();
+  return rows.flatMap(({ submissionId: id, studentId, state }) =>
+    id === null ? [] : { id, studentId, needsGrade: toGrade.includes(state) },
+  );
+}
+
 /** The rows with their sort keys and names, as graders see them. They may be pseudonyms. */
 async function namedLines(
   school: ListSource,

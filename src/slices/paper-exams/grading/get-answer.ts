@@ -2,13 +2,13 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { minuteMs } from "#base/time-units.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
 import { RubricCriterion } from "#slices/assignments/api.ts";
 import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import {
+  claimWork,
   fromHundredths,
   historyOfAnswer,
   RegradeThread,
@@ -26,11 +26,6 @@ import { operation } from "../tables.ts";
 import { gradeFields, pictureReader, requestsAbout, shownGrade } from "./answers.ts";
 import { placeOf } from "./scores.ts";
 
-/** A grader who walks away holds up nothing for longer. */
-const claimMs = 5 * minuteMs;
-/** The one on the screen, and two that load behind it. */
-const claimedMax = 3;
-
 /** The answers to a question that this grader may see, with their papers' numbers. */
 function answersTo(db: Db, questionId: string, among: ReadonlySet<string> | undefined) {
   return db
@@ -42,7 +37,7 @@ function answersTo(db: Db, questionId: string, among: ReadonlySet<string> | unde
     .where(isAmong("student_id", among));
 }
 
-/** A claim only decides who is offered an answer. The version in `gradePaperAnswer` keeps graders from overwriting each other. */
+/** Claims several answers, so that the page can load their pictures ahead. */
 export const claimAnswers = operation({
   name: "paper-exams.claimPaperAnswers",
   summary: "Gives you the next answers to a question that aren't graded. Other graders get different ones.",
@@ -64,29 +59,23 @@ export const claimAnswers = operation({
   policy: isStaffOfExam,
   async handle({ input: { questionId, after }, found, actor, tx, now, skipAudit }) {
     skipAudit();
-    const me = changedBy(actor);
     const waiting = await answersTo(tx, questionId, await visibleStudents(tx, found))
-      .select(["number", "student_id", "claimed_by", "claim_ends_at"])
+      .select(["number", "student_id as studentId"])
       .where("answer.exam_id", "=", found.row.id)
       .where("answer.hundredths", "is", null)
       .orderBy("number")
       .execute();
-    const isTaken = (row: (typeof waiting)[number]) => row.claimed_by !== me && row.claim_ends_at > now;
-    const free = waiting.filter((row) => !isTaken(row) && row.student_id !== me);
-    const answerIds = [
-      ...free.filter(({ number }) => number > after),
-      ...free.filter(({ number }) => number <= after),
-    ]
-      .slice(0, claimedMax)
-      .map(({ id }) => id);
-    const own = await tx.selectFrom("paper_answers").select("id").where("claimed_by", "=", me).execute();
-    const skipped = own.map(({ id }) => id).filter((id) => !answerIds.includes(id));
-    for (const [ids, claim] of [
-      [answerIds, { claimed_by: me, claim_ends_at: now + claimMs }],
-      [skipped, { claimed_by: null, claim_ends_at: 0 }],
-    ] as const)
-      if (ids.length > 0) await tx.updateTable("paper_answers").set(claim).where("id", "in", ids).execute();
-    return { answerIds, withOthers: waiting.filter(isTaken).length };
+    const { ids, withOthers } = await claimWork(
+      { tx, now },
+      {
+        courseId: found.courseId,
+        graderId: changedBy(actor),
+        candidates: waiting.map((row) => ({ ...row, needsGrade: true })),
+        fromId: waiting.find(({ number }) => number > after)?.id,
+        portion: "several",
+      },
+    );
+    return { answerIds: ids, withOthers };
   },
 });
 

@@ -125,7 +125,7 @@ export const gradeAnswer = operation({
         ...{ source: "grader", ...grade, hundredths_max, chosen_levels, exact_shares: null },
         ...{ feedback: input.comment, graded_by, graded_at: context.now },
       },
-      columns: { notes: input.notes, claimed_by: null, claim_ends_at: 0 },
+      columns: { notes: input.notes },
       changed_by: graded_by,
     });
     if (input.accepts !== undefined) {

@@ -89,15 +89,7 @@ async function settleAnswers(
     const score = answer && scoreOf(placeOf(answer));
     if (answer === undefined) {
       const ids = { id: newId(), course_id, exam_id, question_id, paper_id: paper.id };
-      answer = {
-        ...ids,
-        ...ungraded,
-        hundredths,
-        hundredths_max,
-        claimed_by: null,
-        claim_ends_at: 0,
-        version: 1,
-      };
+      answer = { ...ids, ...ungraded, hundredths, hundredths_max, version: 1 };
       await tx.insertInto("paper_answers").values(answer).execute();
     } else if (score) {
       if (score.hundredths_max !== hundredths_max)

@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
 import { RubricCriterion } from "#slices/assignments/api.ts";
-import { changedBy, idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
+import { changedBy, idField, sectionFilterField } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
   deductionFields,
@@ -31,11 +31,11 @@ import { correctionsOf } from "../quiz/quizzes.ts";
 import { openRegradeRequests, requestsOf } from "../regrade-requests/requests.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
+import { loadContents, requireAsked } from "./answers.ts";
+import { answersToGrade } from "./answers-to-grade.ts";
 import { pointsOf } from "./grade.ts";
 import { equalAnswerIds } from "./grade-equal-answers.ts";
 import { hidesNamesField, namesInAttempt, shownFile } from "./hidden-names.ts";
-import { accessToQuestion } from "./question-graders.ts";
 import { responseText } from "./response-text.ts";
 
 const AnswerGrade = z
@@ -106,22 +106,13 @@ export const getAnswerToGrade = operation({
     now,
   }) {
     const { row: quiz } = found;
-    const inCourse = await accessToQuestion(db, found, { quiz_id: quizId, item_id: itemId });
     const newest = await requireAsked(db, quiz, itemId);
-    const visible = await submittedAnswers(db, quizId)
-      .where(isAmong("student_id", await visibleStudents(db, inCourse)))
-      .select(["id", "student_id", "points_hundredths"])
-      .where("item_id", "=", itemId)
-      .orderBy("id")
-      .execute();
-    // An assistant who was given this question grades it for everyone.
-    const chosen = await visibleStudents(
-      db,
-      inCourse,
-      inCourse.access === found.access ? sectionId : undefined,
-    );
-    // A link to an answer works whichever section is chosen.
-    const all = visible.filter((row) => row.id === answerId || (chosen?.has(row.student_id) ?? true));
+    const { inCourse, chosen, all } = await answersToGrade(db, found, {
+      quizId,
+      itemId,
+      answerId,
+      sectionId,
+    });
     const ids = all.map(({ id }) => id);
     const ungraded = all.filter((row) => row.points_hundredths === null).map(({ id }) => id);
     const id = answerId ?? ungraded[0] ?? ids[0] ?? "";

@@ -1,20 +1,22 @@
 /** The grader: a student's work next to the grading form. */
 
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
-import { useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { useMe } from "../../../app/frame/me.ts";
-import { isNotFound } from "../../../client/client.ts";
+import { commandOnce, isNotFound } from "../../../client/client.ts";
 import type { SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
+import { type Claim, ClaimNotice, claimNext, useClaimed } from "../../../shared/grading/claims.tsx";
 import { usePagingKeys } from "../../../shared/grading/keys.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
 import { GraderResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { AnnotatedWork } from "../annotations/annotated-work.tsx";
 import { usePapers } from "../annotations/annotation.ts";
@@ -30,22 +32,36 @@ import "../../../shared/grading/grading-messages.ts";
 import "../../../shared/files/reader.css";
 import "../../../shared/grading/grading.css";
 
-/** Opens the submission from `?submission=`, or else the first ungraded one. */
+function useSubmissionClaim(courseId: string, assignmentId: string): Claim {
+  const { sectionId } = useSectionFilter(courseId);
+  return useCallback(
+    (submissionId) => commandOnce("assignments.claimSubmission", { assignmentId, sectionId, submissionId }),
+    [assignmentId, sectionId],
+  );
+}
+
+/** Opens the submission from `?submission=`, or else the first ungraded one that no other grader has, or else the first. */
 export function GradePage() {
   const { courseId = "", assignmentId = "" } = useParams({ strict: false });
   const { submission } = useSearch({ strict: false });
   const section = useSectionFilter(courseId);
+  const claim = useSubmissionClaim(courseId, assignmentId);
+  const claimed = useClaimed(submission === undefined ? claim : null);
   const first = useRead(
     "assignments.listSubmissions",
-    { assignmentId, filter: "work", limit: 1, ...section },
-    { enabled: submission === undefined, live: false },
+    { assignmentId, filter: claimed?.withOthers ? "to_grade" : "work", limit: 1, ...section },
+    { enabled: claimed?.claimedId === null, live: false },
   );
-  const submissionId = submission ?? first.data?.items[0]?.submissionId ?? null;
-  if (submissionId === null && first.data !== undefined)
-    return <NotHere courseId={courseId} assignmentId={assignmentId} />;
-  if (submissionId === null) return <Waiting error={first.error} onRetry={() => void first.refetch()} />;
+  const { history } = useRouter();
+  // The first ungraded submission changes as people grade, so the address must name it.
+  const firstId = claimed && (claimed.claimedId ?? first.data?.items[0]?.submissionId);
+  useEffect(() => {
+    if (firstId) history.replace(places.grade(courseId, assignmentId, firstId));
+  }, [firstId, history, courseId, assignmentId]);
   // The key resets everything below for each student.
-  return <OneSubmission key={submissionId} submissionId={submissionId} />;
+  if (submission !== undefined) return <OneSubmission key={submission} submissionId={submission} />;
+  if (first.data?.items.length === 0) return <NotHere courseId={courseId} assignmentId={assignmentId} />;
+  return <Waiting error={first.error} onRetry={() => void first.refetch()} />;
 }
 
 function OneSubmission({ submissionId }: { readonly submissionId: string }) {
@@ -109,8 +125,15 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
     { submissionId: work.submissionId, attempt: work.attempt },
     { enabled: isTested },
   ).data;
+  const claim = useSubmissionClaim(courseId, assignmentId);
+  async function openNextToGrade() {
+    const { claimedId, withOthers } = await claimNext(claim, found.nextInQueueId);
+    if (claimedId === null && withOthers > 0) toast(text("grading.restTaken"));
+    goTo(claimedId)?.();
+  }
   // Saving leads to the next submission that waits for the same.
-  const afterSaving = found.queue === null ? next : goTo(found.nextInQueueId);
+  const following = found.queue === null ? next : goTo(found.nextInQueueId);
+  const afterSaving = following && found.queue === "to_grade" ? () => void openNextToGrade() : following;
 
   return (
     <div className="grade-page grader">
@@ -155,6 +178,9 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
             </p>
             {work.late && <Badge tone="danger">{text("grading.late")}</Badge>}
           </div>
+          {found.queue === "to_grade" && !found.isWithdrawn && (
+            <ClaimNotice claim={claim} id={work.submissionId} />
+          )}
           <ChooseAttempt work={work} onOpen={onOpen} />
           {typeof work.queuedAt === "number" && (
             <Notice

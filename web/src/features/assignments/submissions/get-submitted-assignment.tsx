@@ -61,7 +61,6 @@ export function SubmissionsPage() {
   const section = useSectionFilter(courseId);
   const list = usePages("assignments.listSubmissions", { assignmentId, filter, sort, search, ...section });
   const first = { assignmentId, filter: "to_grade", limit: 1 } as const;
-  const toGrade = useRead("assignments.listSubmissions", { ...first, ...section });
   // Releasing covers all sections, so its dialog counts them all.
   const allCounts = useRead("assignments.listSubmissions", first).data?.counts;
   const pages = list.data?.pages ?? [];
@@ -71,7 +70,7 @@ export function SubmissionsPage() {
   // Lines that a filter has hidden are never released.
   const chosen = lines.filter(({ submissionId }) => submissionId !== null && chosenIds.has(submissionId));
   const mayManage = course.data?.mayManage === true && isOpen(course.data);
-  const next = toGrade.data?.items[0]?.submissionId;
+  const hasUngraded = head !== undefined && head.counts.toGrade > 0;
 
   const download = () =>
     void read("assignments.downloadSubmissions", { assignmentId, filter, search, ...section }).then(
@@ -108,8 +107,8 @@ export function SubmissionsPage() {
             {mayManage && head !== undefined && head.counts.graded > 0 && (
               <Button onPress={() => setOpen("release")}>{text("grading.release")}</Button>
             )}
-            {next && course.data !== undefined && isOpen(course.data) && (
-              <PlaceLink look="primary" icon="grade" href={places.grade(courseId, assignmentId, next)}>
+            {hasUngraded && course.data !== undefined && isOpen(course.data) && (
+              <PlaceLink look="primary" icon="grade" href={places.grade(courseId, assignmentId)}>
                 {text("grading.start")}
               </PlaceLink>
             )}

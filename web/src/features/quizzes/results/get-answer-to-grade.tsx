@@ -2,15 +2,16 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { useParams, useRouter, useSearch } from "@tanstack/react-router";
-import { useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { read } from "../../../client/client.ts";
+import { commandOnce, read } from "../../../client/client.ts";
 import { readQuery, useRead } from "../../../client/data.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { kindOf } from "../../../shared/files/file-kind.ts";
 import { PatientImage } from "../../../shared/files/patient-image.tsx";
+import { ClaimNotice, claimNext, useClaimed } from "../../../shared/grading/claims.tsx";
 import { usePagingKeys } from "../../../shared/grading/keys.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
@@ -53,8 +54,17 @@ export function GraderPage() {
   const address = `${path}/grade/${itemId}?answer=`;
   const { previousId, nextId } = found.data ?? {};
 
+  const { sectionId } = section;
+  const claim = useCallback(
+    (fromId?: string) => commandOnce("quizzes.claimAnswer", { quizId, itemId, sectionId, answerId: fromId }),
+    [quizId, itemId, sectionId],
+  );
   // "The first that needs a grade" changes as people grade, so the address must name the answer.
-  const firstId = answerId === undefined && !found.isFetching ? found.data?.answerId : undefined;
+  const first = useClaimed(answerId === undefined ? claim : null);
+  const firstId =
+    answerId === undefined && first && !found.isFetching
+      ? (first.claimedId ?? found.data?.answerId)
+      : undefined;
   useEffect(() => {
     if (firstId !== undefined) history.replace(address + firstId);
   }, [firstId, history, address]);
@@ -64,15 +74,15 @@ export function GraderPage() {
   usePagingKeys(previous, next);
 
   /** Leads to the next answer that waits for the same as this one did. */
-  async function goOn(graded: Answer, hasGradedMore: boolean) {
-    const { answerId } = graded;
-    const input = { quizId, itemId, answerId, hidesNames, ...section };
-    const { nextUngradedId } = hasGradedMore ? await read("quizzes.getAnswerToGrade", input) : graded;
-    const id = graded.points === null ? nextUngradedId : graded.nextId;
+  async function goOn(graded: Answer) {
+    const { claimedId: id, withOthers } =
+      graded.points === null
+        ? await claimNext(claim, graded.nextUngradedId)
+        : { claimedId: graded.nextId, withOthers: 0 };
     const hadRequest = graded.regradeRequests.some(({ state }) => state === "open");
     const nextPath = hadRequest ? graded.nextRequestPath : id && address + id;
     if (nextPath) return history.replace(nextPath);
-    toast(text("grader.last"));
+    toast(text(withOthers > 0 ? "grading.restTaken" : "grader.last"));
     history.push(`${path}/grading`);
   }
 
@@ -124,6 +134,7 @@ export function GraderPage() {
           <Work answer={answer} hidesNames={hidesNames} />
         </section>
         <aside className="grade-side stack" aria-label={text("quiz.tab.grading")}>
+          {answer.points === null && <ClaimNotice claim={claim} id={answer.answerId} />}
           {answer.correction !== null && (
             <Notice tone="warm" title={text(`regrade.is.${answer.correction}`)}>
               {text("grader.corrected")}
@@ -133,7 +144,7 @@ export function GraderPage() {
             answer={answer}
             part={{ activityId: quizId, partId: itemId }}
             section={section}
-            onSaved={(hasGradedMore) => goOn(answer, hasGradedMore)}
+            onSaved={() => goOn(answer)}
           />
           {answer.grades.length > 0 && (
             <details className="grade-more">

@@ -41,8 +41,7 @@ interface Props {
   readonly part: Part;
   /** The chosen section. Equal answers come from it. */
   readonly section: { readonly sectionId?: string };
-  /** `hasGradedMore`: other answers got the grade too. */
-  readonly onSaved: (hasGradedMore: boolean) => Promise<void>;
+  readonly onSaved: () => Promise<void>;
 }
 
 /** Starts over whenever the grade changes. What people have typed comes back from their draft. */
@@ -123,14 +122,14 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
     forgetDraft(draft);
     reply.settle();
     await refresh();
-    return onSaved(gradesEqual);
+    return onSaved();
   }
 
   async function declineRequest({ regradeRequestId, version }: RegradeThread) {
     await decline.run({ regradeRequestId, version, answer: reply.answer });
     forgetDraft(draft);
     reply.settle();
-    await onSaved(false);
+    await onSaved();
   }
 
   const { open } = reply;
