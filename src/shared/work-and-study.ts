@@ -61,9 +61,8 @@ export const workAndStudy = {
     slice: "paper-exams",
     activity: "Staff scan the papers, so Lyceum doesn't know when a student wrote one.",
     search: notYet,
-    webhooks: notYet,
   },
-  handwritten_homework: { ...all, slice: "paper-exams", search: notYet, webhooks: notYet },
+  handwritten_homework: { ...all, slice: "paper-exams", search: notYet },
   scorm_package: { ...all, slice: "scorm", search: notYet, notifications: notYet, webhooks: notYet },
   tool_link: {
     ...all,

@@ -7,6 +7,7 @@ import { slices as product } from "#app/slices.ts";
 import { copyChoice, partsCopiedBy } from "#contributions/course-setup.ts";
 import { learningEvidence } from "#contributions/evidence.ts";
 import { lastActive } from "#contributions/last-active.ts";
+import { launchable } from "#contributions/launchable.ts";
 import { notification } from "#contributions/notifications.ts";
 import { portableContent, portableKinds } from "#contributions/portable.ts";
 import { courseReading } from "#contributions/reading.ts";
@@ -15,7 +16,7 @@ import { webhookOffers } from "#kernel/contributions/webhook-events.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { type Coverage, leftOutOfExport, workAndStudy } from "#shared/work-and-study.ts";
-import { kindsOf } from "#slices/activities/api.ts";
+import { activityGradesReleased, kindsOf } from "#slices/activities/api.ts";
 import { root } from "./imports.ts";
 
 const slices: readonly Slice[] = product;
@@ -41,6 +42,10 @@ function contributed(kind: string, slice: Slice): Record<Exclude<keyof Coverage,
   );
   const copied: readonly (string | null)[] = partsCopiedBy(copyChoice.of(slices));
   const work = kindsOf([slice]).get(kind);
+  // `test/all-slices/work/releases.test.ts` checks that these kinds send the event.
+  const announcesReleases = launchable
+    .of([slice])
+    .some(({ about, gradeEvents }) => about.kind === kind && gradeEvents.includes(activityGradesReleased));
   return {
     export: parts.length > 0,
     copy: parts.some(({ choice }) => copied.includes(choice)),
@@ -50,9 +55,11 @@ function contributed(kind: string, slice: Slice): Record<Exclude<keyof Coverage,
       (work?.facts !== undefined && !work.isParticipation && !withoutSubmissionTime.includes(kind)),
     search: searchable.of([slice]).some((each) => names.includes(each.kind)),
     notifications: notification.of(slices).some(({ about }) => names.includes(about.kind)),
-    webhooks: webhookOffers
-      .of([slice])
-      .some(({ events }) => events.some(({ type }) => names.includes(type.split(".")[0] ?? ""))),
+    webhooks:
+      announcesReleases ||
+      webhookOffers
+        .of([slice])
+        .some(({ events }) => events.some(({ type }) => names.includes(type.split(".")[0] ?? ""))),
   };
 }
 

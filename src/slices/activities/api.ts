@@ -48,7 +48,13 @@ export {
   withParents,
 } from "./activity/visibility.ts";
 export { activityPartFor, copiedIds } from "./copies/activity-part.ts";
-export { activityDeleted, activityGradeChanged, activityRemoved } from "./events.ts";
+export {
+  activityDeleted,
+  activityGradeChanged,
+  activityGradesHidden,
+  activityGradesReleased,
+  activityRemoved,
+} from "./events.ts";
 export {
   dropExtension,
   extensionRowsFor,

@@ -171,11 +171,11 @@ export const isStaffOfAssignment = assignmentRows.policy(
   mayChangeAssignment,
 );
 
-/** Instructors of the course and admins. They decide when grades are released. */
+/** Instructors of the course and admins. */
 export const managesAssignment = assignmentRows.policy(
   "manages the assignment's course",
   assignmentRule((access, facts) =>
-    decideChange(access, facts, manages, "Only instructors of the course can release grades."),
+    decideChange(access, facts, manages, "Only instructors of the course can do this."),
   ),
 );
 

@@ -6,6 +6,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import type { ExtensionRow } from "#slices/activities/api.ts";
 import { studentsOfOwner } from "#slices/activities/api.ts";
 import { type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
+import { launchableWork } from "#slices/grading/api.ts";
 import { listAnnotations } from "./annotations/list-annotations.ts";
 import { removeAnnotation } from "./annotations/remove-annotation.ts";
 import { saveAnnotation } from "./annotations/save-annotation.ts";
@@ -42,6 +43,7 @@ import { downloadDraftFile } from "./drafts/download-draft-file.ts";
 import { removeDraftFile } from "./drafts/remove-draft-file.ts";
 import { saveDraft } from "./drafts/save-draft.ts";
 import { submitDraft } from "./drafts/submit-draft.ts";
+import { gradeChanged, namesShown } from "./events.ts";
 import { addFeedbackFile } from "./grading/add-feedback-file.ts";
 import { agreeGrade } from "./grading/agree-grade.ts";
 import { chooseAttempt } from "./grading/choose-attempt.ts";
@@ -80,6 +82,7 @@ import { getRubric } from "./rubrics/get-rubric.ts";
 import { previewRubric } from "./rubrics/preview-rubric.ts";
 import { applyRubricJob } from "./rubrics/rubric-job.ts";
 import { setRubric } from "./rubrics/set-rubric.ts";
+import { assignmentSubject } from "./subjects.ts";
 import { downloadSubmission } from "./submissions/download-submission.ts";
 import { downloadSubmissions } from "./submissions/download-submissions.ts";
 import { getMySubmission } from "./submissions/get-my-submission.ts";
@@ -281,6 +284,7 @@ export const assignmentsSlice = {
 
     portableAssignments,
     assignmentKind,
+    launchableWork(assignmentSubject, [gradeChanged, namesShown]),
     submissionPapers,
     rubricEvidence,
 

@@ -1,7 +1,12 @@
 /** What webhooks can be told. */
 import { offerToWebhooks } from "#kernel/contributions/webhook-events.ts";
-import { activityGradeChanged } from "#slices/activities/api.ts";
+import {
+  activityGradeChanged,
+  activityGradesHidden,
+  activityGradesReleased,
+} from "#slices/activities/api.ts";
 import { cellChanged } from "./events.ts";
+import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";
 
 export const gradesWebhooks = [
@@ -14,5 +19,10 @@ export const gradesWebhooks = [
     events: [activityGradeChanged],
     fields: ["courseId", "activityId", "studentId"],
     read: getStudentGrades,
+  }),
+  offerToWebhooks({
+    events: [activityGradesReleased, activityGradesHidden],
+    fields: ["courseId", "activityId"],
+    read: getGradebook,
   }),
 ];

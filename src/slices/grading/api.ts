@@ -93,6 +93,7 @@ export {
   regradeRequestDaysMax,
   regradeRequestDaysUsual,
 } from "./regrade-requests/schema.ts";
+export { announceRelease, launchableWork, releasesGrades } from "./release.ts";
 export {
   bestOf,
   Choice,

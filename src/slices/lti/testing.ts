@@ -36,11 +36,11 @@ const needed = [
   "quizzes",
   "lti",
 ];
-const slices = allSlices.filter(({ name }) => needed.includes(name));
 const [own, foreign] = [1, 2].map(() => generateKeyPairSync("rsa", { modulusLength: 2048 }));
 const keys = { own: present(own, "generated"), foreign: present(foreign, "generated") };
 
-async function openStage(engine: TestEngine, closing: AsyncDisposableStack) {
+async function openStage(engine: TestEngine, closing: AsyncDisposableStack, moreSlices: readonly string[]) {
+  const slices = allSlices.filter(({ name }) => [...needed, ...moreSlices].includes(name));
   const store = await engine.open(
     { after: (close) => closing.defer(close) },
     { migrations: migrationsOf(slices) },
@@ -152,12 +152,16 @@ async function openStage(engine: TestEngine, closing: AsyncDisposableStack) {
 export type Stage = Awaited<ReturnType<typeof openStage>>;
 
 /** Defines tests that share one school on each engine. */
-export function eachStage(title: string, define: (stage: () => Stage) => void): void {
+export function eachStage(
+  title: string,
+  define: (stage: () => Stage) => void,
+  moreSlices: readonly string[] = [],
+): void {
   eachEngine(title, (engine) => {
     const closing = new AsyncDisposableStack();
     let stage: Stage | null = null;
     before(async () => {
-      stage = await openStage(engine, closing);
+      stage = await openStage(engine, closing, moreSlices);
     });
     after(() => closing.disposeAsync());
     define(() => present(stage, "the school has been opened"));

@@ -11,7 +11,13 @@ import { on } from "#kernel/declare/event.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
 import type { GradedPart } from "#slices/grading/api.ts";
-import { afterChange, gradedPapers, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
+import {
+  afterChange,
+  gradedPapers,
+  launchableWork,
+  scoreOfAnswer,
+  scoresOfQuestion,
+} from "#slices/grading/api.ts";
 import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
 import { questionsOf } from "./exam/exams.ts";
 import { placeOf, writeAnswer } from "./grading/scores.ts";
@@ -215,6 +221,7 @@ export const paperExamsContributions = [
   ...[examSubject, homeworkSubject].flatMap((about) => [
     deductionsFor(about),
     evidenceFor(about),
+    launchableWork(about, [paperChanged]),
     ...notificationsFor(about),
   ]),
 ];

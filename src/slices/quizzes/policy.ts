@@ -57,7 +57,7 @@ export const takesQuiz = quizRows.policy(
 /** Instructors and teaching assistants. */
 export const isStaffOfQuiz = quizRows.policy("teaches the quiz's course", mayTeachQuiz);
 
-/** Instructors and admins. They release results and regrade. */
+/** Instructors and admins. */
 export const managesQuiz = quizRows.policy(
   "manages the quiz's course",
   quizRule(manages, "Only instructors of the course can do this."),

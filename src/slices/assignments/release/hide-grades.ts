@@ -2,9 +2,9 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
-import { reasonField } from "#slices/grading/api.ts";
+import { reasonField, releasesGrades } from "#slices/grading/api.ts";
 import { undoMs } from "../grading/grading-schema.ts";
-import { managesAssignment } from "../policy.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { releaseMax, submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
@@ -38,7 +38,7 @@ export const hideGrades = operation({
       releaseId: z.string().nullable().meta({ description: "Use this to check the progress." }),
     })
     .meta({ id: "HiddenGrades" }),
-  policy: managesAssignment,
+  policy: releasesGrades(isStaffOfAssignment),
   refusals: { reason_required: "failed_precondition", release_running: "conflict" },
   announcesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {

@@ -3,7 +3,8 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { managesAssignment } from "../policy.ts";
+import { releasesGrades } from "#slices/grading/api.ts";
+import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { releaseMax, submissionIdField } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
@@ -41,7 +42,7 @@ export const releaseGrades = operation({
       }),
     })
     .meta({ id: "ReleasedGrades" }),
-  policy: managesAssignment,
+  policy: releasesGrades(isStaffOfAssignment),
   refusals: { not_graded: "failed_precondition" },
   announcesGrades: ({ found, ...school }) => gradesSharingLateDays(school, found.row, null),
   async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {

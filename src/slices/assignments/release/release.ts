@@ -5,7 +5,7 @@ import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { setHidesNames } from "#slices/activities/api.ts";
-import { scoredAttempts, selectChanges } from "#slices/grading/api.ts";
+import { announceRelease, scoredAttempts, selectChanges } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeHidden, gradeReleased, namesShown } from "../events.ts";
@@ -148,7 +148,7 @@ export const releaseJob = jobFor<AssignmentsTables>()<Input, { done: number }>({
 
 /** Does one step of a release. Returns the number of grades. */
 async function releaseStep(context: GradeContext, release: GradeReleasesTable): Promise<number> {
-  const { tx, now } = context;
+  const { tx, now, emit } = context;
   const rows = await gradesLeft(tx, release)
     .selectAll()
     .orderBy("submission_id")
@@ -165,6 +165,8 @@ async function releaseStep(context: GradeContext, release: GradeReleasesTable): 
   const isLast = rows.length < releaseStepMax || release.done + rows.length >= release.total;
   await countDone(tx, release, { done: rows.length, isLast, now });
   if (isLast && release.kind === "release") await showNamesWhenAllSee(context, release);
+  if (isLast && release.finished_at === null)
+    announceRelease(emit, release.kind, { courseId: release.course_id, activityId: release.assignment_id });
   return rows.length;
 }
 

@@ -128,7 +128,8 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
     const kinds = launchable.of(services.slices).map(({ about }) => about.kind);
     const columns = await workInGradebook({ database: db, slices: services.slices }, courseId);
     const column = columns.find(({ id, kind }) => id === activityId && kinds.includes(kind));
-    return column !== undefined && column.points_max_hundredths > 0 ? column : null;
+    // The other gradebook has names, so it would tell graders whose anonymous work they have graded.
+    return column !== undefined && !column.hides_names && column.points_max_hundredths > 0 ? column : null;
   });
   const changed: LtiPassbackScoresTable[] = [];
   for (let after: string | undefined = ""; graded !== null && after !== undefined; ) {

@@ -2,10 +2,10 @@
 
 import { z } from "zod";
 import { loadClass, recordAllFacts } from "#slices/activities/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { announceRelease, fromHundredths, releasesGrades } from "#slices/grading/api.ts";
 import { papersReturned } from "../events.ts";
 import { questionsOf } from "../exam/exams.ts";
-import { examRows, isStaffOfExam, managesExam } from "../policy.ts";
+import { examRows, isStaffOfExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { canBeReturned, papersOf } from "./papers.ts";
@@ -23,7 +23,7 @@ export const returnPapers = operation({
     returned: z.int(),
     left: z.int().meta({ description: "Call it again until this is 0." }),
   }),
-  policy: managesExam,
+  policy: releasesGrades(isStaffOfExam),
   async handle(context) {
     const {
       tx,
@@ -39,6 +39,7 @@ export const returnPapers = operation({
       await examRows.update(context, exam, { published: true, posted: true });
     await recordAllFacts(tx, exam.id);
     emit(papersReturned, { courseId: exam.course_id, examId: exam.id, returnedAt: now });
+    announceRelease(emit, "release", { courseId: exam.course_id, activityId: exam.id });
     return { returned: ids.length, left: ready.length - ids.length };
   },
 });

@@ -3,7 +3,7 @@
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
 import { recordFacts } from "#slices/activities/api.ts";
-import { dropAnswerScores, loadAnswerScores } from "#slices/grading/api.ts";
+import { announceRelease, dropAnswerScores, loadAnswerScores } from "#slices/grading/api.ts";
 import { paperChanged } from "../events.ts";
 import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
@@ -27,6 +27,7 @@ const ungraded = { hundredths: null, notes: [] } satisfies Partial<AnswerRow>;
 async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
   if (paper.returned_at === null) return;
   await setPaper(tx, paper, { returned_at: null });
+  announceRelease(emit, "hide", { courseId: paper.course_id, activityId: paper.exam_id });
   if (paper.student_id !== null)
     emit(paperChanged, { courseId: paper.course_id, examId: paper.exam_id, studentId: paper.student_id });
 }

@@ -1,19 +1,11 @@
 /** Where people come across quizzes: in search, and from another LMS. */
 
-import { launchable } from "#contributions/launchable.ts";
 import { on } from "#kernel/declare/event.ts";
 import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse } from "#slices/courses/api.ts";
-import {
-  attemptRescored,
-  attemptSubmitted,
-  quizCreated,
-  quizDeleted,
-  quizUpdated,
-  resultsHidden,
-  resultsReleased,
-} from "../events.ts";
-import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
+import { launchableWork } from "#slices/grading/api.ts";
+import { attemptRescored, attemptSubmitted, quizCreated, quizDeleted, quizUpdated } from "../events.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
@@ -47,8 +39,4 @@ export const indexedQuizzes = searchable({
   },
 });
 
-export const launchableQuizzes = launchable({
-  about: quizSubject,
-  idsIn: async ({ database }, courseId) => (await quizzesIn(database, [courseId])).map(({ id }) => id),
-  gradeEvents: [attemptSubmitted, attemptRescored, resultsReleased, resultsHidden],
-});
+export const launchableQuizzes = launchableWork(quizSubject, [attemptSubmitted, attemptRescored]);

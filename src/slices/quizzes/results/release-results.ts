@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { announceRelease, releasesGrades } from "#slices/grading/api.ts";
 import { resultsHidden, resultsReleased } from "../events.ts";
-import { managesQuiz, quizRows } from "../policy.ts";
+import { isStaffOfQuiz, quizRows } from "../policy.ts";
 import { loadReview } from "../quiz/review.ts";
 import { quizIdField, SavedQuiz } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -15,7 +16,7 @@ export const releaseResults = operation({
     released: z.boolean().default(true).meta({ description: "False undoes the release." }),
   }),
   output: SavedQuiz,
-  policy: managesQuiz,
+  policy: releasesGrades(isStaffOfQuiz),
   async handle({ input: { quizId, released }, found: { row, courseId }, actor, tx, now, emit }) {
     const saved = await quizRows.update({ tx, actor, now }, row, {
       released_at: released ? (row.released_at ?? now) : null,
@@ -25,6 +26,8 @@ export const releaseResults = operation({
     if ((["grade", "answers", "solutions"] as const).some((part) => after[part] && !before[part]))
       emit(resultsReleased, { quizId, courseId });
     if (before.answers && !after.answers) emit(resultsHidden, { quizId, courseId });
+    if (before.grade !== after.grade)
+      announceRelease(emit, after.grade ? "release" : "hide", { courseId, activityId: quizId });
     return { quizId, version: saved.version, warnings: [] };
   },
 });
