@@ -27,7 +27,6 @@ export {
   type DeductionChange,
   deduct,
   deductionFields,
-  scaledPoints,
   shownDeductions,
   startOf,
 } from "./deductions/deducted.ts";
@@ -71,7 +70,7 @@ export {
   openNames,
   pseudonymOf,
 } from "./names.ts";
-export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
+export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 export { regradeRequestColumns } from "./regrade-requests/columns.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
@@ -103,6 +102,7 @@ export {
   pointsOfChoices,
   requireSound,
 } from "./rubric.ts";
+export { scaledParts, scaledScore } from "./scaled-scores.ts";
 export {
   dropScores,
   type ScoredAttempt,

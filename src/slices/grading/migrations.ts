@@ -88,7 +88,10 @@ export const migrations = [
     { createIndex: "score_changes_by_course", on: "score_changes", columns: ["course_id", "activity_id"] },
     { createIndex: "score_changes_by_student", on: "score_changes", columns: ["student_id"] },
   ]),
-  migration("grading/0003-add-claims", [
+  migration("grading/0003-add-exact-share", [
+    { addColumn: "exact_share", to: "part_deductions", as: "real" },
+  ]),
+  migration("grading/0004-add-claims", [
     {
       createTable: "grader_claims",
       columns: {

@@ -182,6 +182,13 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
             <ClaimNotice claim={claim} id={work.submissionId} />
           )}
           <ChooseAttempt work={work} onOpen={onOpen} />
+          {found.formerMembersToGrade.map(({ name, attempt }) => (
+            <Notice
+              key={`${attempt} ${name}`}
+              tone="warm"
+              title={text("attempts.formerMember", { name, attempt })}
+            />
+          ))}
           {typeof work.queuedAt === "number" && (
             <Notice
               title={text("grading.queuedAt", { when: dateTimeIn(work.queuedAt, assignment.timeZone) })}
