@@ -137,3 +137,25 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   await lena.goto(path);
   await lena.getByText(say("work.changedGrade", { points: 7, max: 10 })).waitFor();
 });
+
+test("two graders start with different work, and are told when the other has the rest", async () => {
+  const { courseId } = demo;
+  const { assignmentId } = await demo.call<Ids>("ines", "assignments.createAssignment", {
+    ...{ courseId, title: "Waves", pointsMax: 10, acceptsText: true, published: true },
+  });
+  for (const who of ["lena", "mira"] as const) {
+    await demo.call(who, "assignments.saveDraft", { assignmentId, text: "The wind blows.", version: 0 });
+    await demo.call(who, "assignments.submitDraft", { assignmentId, version: 1 });
+  }
+  async function start(who: "ines" | "tomas"): Promise<Page> {
+    const page = await demo.openAs(who, `/courses/${courseId}/assignments/${assignmentId}/grade`, laptop);
+    await page.getByText(say("deduction.none")).waitFor();
+    return page;
+  }
+  const [tomas, ines] = [await start("tomas"), await start("ines")];
+  assert.notEqual(tomas.url(), ines.url());
+  await press(ines, "7", "Enter");
+  await ines.getByText(say("grading.restTaken")).waitFor();
+  await ines.goto(tomas.url());
+  await ines.getByText(say("grading.taken")).waitFor();
+});
