@@ -252,10 +252,11 @@ async function runHandler(
         guard(permission, question, operation),
       );
       const { found } = permission;
-      const { emit, enqueue, newId } = context;
+      const { facts, emit, enqueue, newId } = context;
       const compareGrades = await watchGrades(operation, {
         ...question,
         found,
+        facts,
         events,
         emit,
         enqueue,

@@ -643,4 +643,28 @@ export const migrations = [
   migration("assignments/0008-add-latest-at-choice", [
     { addColumn: "latest_at_choice", to: "submissions", as: "integer" },
   ]),
+  migration("assignments/0009-move-regrade-requests", [
+    {
+      moveRows: `insert into part_regrade_requests (id, course_id, activity_id, work_id, part_id, target_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at)
+        select id, course_id, assignment_id, submission_id, '', submission_id, student_id,
+          released_at, points_hundredths, reason, state, outcome, answer, opened_at, answered_by, answered_at, reopened,
+          version, updated_by, updated_at
+        from regrade_requests`,
+    },
+    { dropIndex: "regrade_requests_by_grade" },
+    { dropIndex: "regrade_requests_by_assignment" },
+    { dropTable: "regrade_requests" },
+  ]),
+  migration("assignments/0010-move-rubrics", [
+    {
+      moveRows: `insert into rubric_versions (activity_id, version, course_id, criteria, points_max_hundredths, state, grades, grades_done,
+          made_by, made_at, applied_at)
+        select assignment_id, version, course_id, criteria, points_max_hundredths, state, grades, grades_done,
+          made_by, made_at, applied_at
+        from rubrics`,
+    },
+    { dropTable: "rubrics" },
+  ]),
 ];

@@ -60,6 +60,7 @@ export {
   gradedPapers,
   papersOf,
   papersOfKind,
+  type ReadSnapshot,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
 export {
@@ -70,19 +71,25 @@ export {
   openNames,
   pseudonymOf,
 } from "./names.ts";
+export { requireNotOwn } from "./own-work.ts";
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
-export { regradeRequestColumns } from "./regrade-requests/columns.ts";
+export { acceptRequest, answerRequest, reopenRequest, requestRowsOf } from "./regrade-requests/answers.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
-  answeredRequest,
+  dropRequests,
+  moveRequests,
+  openRequest,
+  queuedRequest,
+  requestsAbout,
+  selectRequests,
+  threadReader,
+  unansweredRequests,
+} from "./regrade-requests/requests.ts";
+export {
   type MayRequestRegrade,
   mayRequestRegrade,
-  openedRequest,
   openRequestRefusals,
   regradeRequestRefused,
-  requireAnswered,
-  samePoints,
-  threadReader,
 } from "./regrade-requests/rules.ts";
 export {
   acceptsField,
@@ -91,17 +98,33 @@ export {
   reasonField,
   regradeRequestDaysMax,
   regradeRequestDaysUsual,
+  seenRequestFields,
 } from "./regrade-requests/schema.ts";
 export { announceRelease, launchableWork, releasesGrades } from "./release.ts";
 export {
   bestOf,
   Choice,
   Criterion,
-  Level,
   moveGrade,
   pointsOfChoices,
   requireSound,
 } from "./rubric.ts";
+export { criteriaOf, movedScore } from "./rubrics/changes.ts";
+export { fitRubric } from "./rubrics/fit-rubric.ts";
+export { rubricsPart } from "./rubrics/rubric-life.ts";
+export { ChosenLevelInput, CriterionInput, criteriaMax, RubricCriterion } from "./rubrics/schema.ts";
+export {
+  adoptRubric,
+  currentRubric,
+  dropRubrics,
+  proposeRubric,
+  refuseWhileApplying,
+  requireProposal,
+  requireRubricVersion,
+  rubricsInForce,
+  selectRubrics,
+  updateRubric,
+} from "./rubrics/versions.ts";
 export { scaledParts, scaledScore } from "./scaled-scores.ts";
 export {
   dropScores,
@@ -113,4 +136,11 @@ export {
   selectScores,
   withScores,
 } from "./scores.ts";
-export type { DeductionRow, Score, ScoreChange } from "./tables.ts";
+export {
+  discriminationOf,
+  reliabilityOf,
+  studentsEnough,
+  studentsMin,
+  summaryOfGrades,
+} from "./statistics.ts";
+export type { DeductionRow, RegradeRequestRow, RubricRow, Score, ScoreChange } from "./tables.ts";

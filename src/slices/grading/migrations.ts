@@ -91,7 +91,63 @@ export const migrations = [
   migration("grading/0003-add-exact-share", [
     { addColumn: "exact_share", to: "part_deductions", as: "real" },
   ]),
-  migration("grading/0004-add-claims", [
+  migration("grading/0004-add-regrade-requests", [
+    {
+      createTable: "part_regrade_requests",
+      columns: {
+        id: "text not null",
+        course_id: "text not null",
+        activity_id: "text not null",
+        work_id: "text not null",
+        part_id: "text not null",
+        target_id: "text not null",
+        student_id: "text not null",
+        released_at: "integer not null",
+        points_hundredths: "integer not null",
+        reason: "text not null",
+        state: "text not null",
+        outcome: "text",
+        answer: "text not null",
+        opened_at: "integer not null",
+        answered_by: "text",
+        answered_at: "integer",
+        reopened: "flag not null",
+        version: "integer not null",
+        updated_by: "text not null",
+        updated_at: "integer not null",
+      },
+      key: ["id"],
+    },
+    { createIndex: "part_regrade_requests_by_work", on: "part_regrade_requests", columns: ["work_id", "id"] },
+    {
+      createIndex: "part_regrade_requests_by_activity",
+      on: "part_regrade_requests",
+      columns: ["activity_id", "state", "id"],
+    },
+    { createIndex: "part_regrade_requests_by_course", on: "part_regrade_requests", columns: ["course_id"] },
+    { createIndex: "part_regrade_requests_by_student", on: "part_regrade_requests", columns: ["student_id"] },
+  ]),
+  migration("grading/0005-add-rubric-versions", [
+    {
+      createTable: "rubric_versions",
+      columns: {
+        activity_id: "text not null",
+        version: "integer not null",
+        course_id: "text not null",
+        criteria: "json not null",
+        points_max_hundredths: "integer not null",
+        state: "text not null",
+        grades: "integer not null",
+        grades_done: "integer not null",
+        made_by: "text not null",
+        made_at: "integer not null",
+        applied_at: "integer",
+      },
+      key: ["activity_id", "version"],
+    },
+    { createIndex: "rubric_versions_by_course", on: "rubric_versions", columns: ["course_id"] },
+  ]),
+  migration("grading/0006-add-claims", [
     {
       createTable: "grader_claims",
       columns: {

@@ -5,7 +5,7 @@ import { flag, integer, json, real, text, versioned } from "#kernel/declare/colu
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { ChosenLevel } from "./chosen-levels.ts";
 import { Deducted } from "./deductions/deducted.ts";
-import { Choice } from "./rubric.ts";
+import { Choice, Criterion } from "./rubric.ts";
 
 export const gradingTables = declareTables({
   /** The points that a grader or tests gave one student for one part of one attempt. Nothing in it is calculated from dates or rules. */
@@ -119,6 +119,31 @@ export const gradingTables = declareTables({
     },
   }),
 
+  /** The rubric of work that is graded as a whole. Each change is a new row, so that old grades stay readable. */
+  rubric_versions: table({
+    columns: {
+      activity_id: text,
+      version: integer,
+      course_id: text,
+      /** Criteria with their levels. Empty if there is no rubric. */
+      criteria: json(z.array(Criterion).readonly()),
+      /** The activity's points: the sum of the best levels, and what is left to tests. */
+      points_max_hundredths: integer,
+      /** `proposed` if it would change grades and no one has confirmed it. `applying` while they change. */
+      state: text.as<"proposed" | "applying" | "current" | "past">(),
+      /** Grades by the previous rubric: how many there are, and how many have been processed. */
+      grades: integer,
+      grades_done: integer,
+      made_by: text,
+      made_at: integer,
+      applied_at: integer.orNull,
+    },
+    key: ["activity_id", "version"],
+    indexes: { rubric_versions_by_course: ["course_id"] },
+    personal: ["made_by"],
+    person: { authored: ["made_by"], inView: true },
+  }),
+
   /** Work that a grader has open, so that other graders are offered other work. A grader's next claim replaces their rows. */
   grader_claims: table({
     columns: {
@@ -158,9 +183,55 @@ export const gradingTables = declareTables({
     personal: ["updated_by"],
     person: { authored: ["updated_by"], inView: true },
   }),
+
+  /** A student's request to grade a submission or one answer again, with the reply. Columns that `scores` has mean the same. */
+  part_regrade_requests: table({
+    columns: {
+      id: text,
+      course_id: text,
+      activity_id: text,
+      work_id: text,
+      part_id: text,
+      /** What a grader opens to answer the request: the submission, or the answer. */
+      target_id: text,
+      /** Who asked. It's never empty, not even for a paper. */
+      student_id: text,
+      /** The release that the regrade request is about. */
+      released_at: integer,
+      points_hundredths: integer,
+      reason: text,
+      state: text.as<"open" | "answered">(),
+      outcome: text.as<"changed" | "unchanged">().orNull,
+      answer: text,
+      opened_at: integer,
+      answered_by: text.orNull,
+      answered_at: integer.orNull,
+      /** Whether the student may request a regrade again for the same release. */
+      reopened: flag,
+      ...versioned,
+    },
+    key: ["id"],
+    indexes: {
+      part_regrade_requests_by_work: ["work_id", "id"],
+      part_regrade_requests_by_activity: ["activity_id", "state", "id"],
+      part_regrade_requests_by_course: ["course_id"],
+      part_regrade_requests_by_student: ["student_id"],
+    },
+    personal: ["student_id", "points_hundredths", "reason", "answer", "answered_by", "updated_by"],
+    person: {
+      theirs: ["student_id"],
+      authored: ["answered_by", "updated_by"],
+      shown: "Regrade requests",
+      // The grade may be hidden again by the time of the export.
+      leaveOut: ["points_hundredths", "answered_by", "updated_by"],
+      inView: true,
+    },
+  }),
 });
 
 export type GradingTables = RowsOf<typeof gradingTables>;
 export type DeductionRow = GradingTables["part_deductions"];
+export type RegradeRequestRow = GradingTables["part_regrade_requests"];
+export type RubricRow = GradingTables["rubric_versions"];
 export type Score = GradingTables["scores"];
 export type ScoreChange = GradingTables["score_changes"];

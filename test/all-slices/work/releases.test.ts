@@ -1,8 +1,8 @@
 /** A released grade reaches the student, webhooks and another LMS, whatever the kind of work. */
 import assert from "node:assert/strict";
-import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { OperationName, OutputOf } from "#app/client-types.ts";
 import type { JsonObject } from "#base/json.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { activityParameter } from "#slices/lti/inbound/launch-message.ts";
 import { asInstructor, withPlatform } from "#slices/lti/inbound/testing.ts";
 import { claim, scope } from "#slices/lti/protocol/claims.ts";

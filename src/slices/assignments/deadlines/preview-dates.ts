@@ -31,12 +31,10 @@ export const previewDates = operation({
       becomeLate: Moved,
       becomeOnTime: Moved,
       submitted: z.int().meta({ description: "The number of submissions." }),
-      unmoved: z
-        .int()
-        .meta({
-          description:
-            "The number of students or groups who keep a due date of their own. 0 while names are hidden.",
-        }),
+      unmoved: z.int().meta({
+        description:
+          "The number of students or groups who keep a due date of their own. 0 while names are hidden.",
+      }),
     })
     .meta({ id: "DatesPreview" }),
   policy: isStaffOfAssignment,

@@ -6,9 +6,16 @@ import { present } from "#base/assert.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
-import { acceptsField, deductionIdsField, type NameView, reasonField } from "#slices/grading/api.ts";
+import {
+  acceptsField,
+  ChosenLevelInput,
+  criteriaMax,
+  deductionIdsField,
+  type NameView,
+  reasonField,
+} from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
-import { acceptRequest } from "../regrade-requests/answer-regrade-request.ts";
+import { acceptForSubmission } from "../regrade-requests/answer-regrade-request.ts";
 import { attemptRows } from "../submissions/attempts.ts";
 import { requireUnchanged } from "../submissions/changed-work.ts";
 import {
@@ -29,7 +36,7 @@ import {
   putGrades,
   requireGradable,
 } from "./grade-writer.ts";
-import { adjustmentsMax, ChosenLevelInput, criteriaMax, type GradingWorkflow } from "./grading-schema.ts";
+import { adjustmentsMax, type GradingWorkflow } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
 import { nameView } from "./pseudonyms.ts";
 
@@ -109,7 +116,7 @@ export async function gradeWork(
 ): Promise<void> {
   const adjusted = await adjustedBy(context.tx, toGrade, given.adjustments, toGrade.names);
   await putGrades(context, toGrade, { ...given, adjusted }, given);
-  if (given.accepts !== undefined) await acceptRequest(context, toGrade.work, given.accepts);
+  if (given.accepts !== undefined) await acceptForSubmission(context, toGrade.work, given.accepts);
 }
 
 /** Increases the version of a submission, so that others who have it open notice. */

@@ -1,10 +1,13 @@
 import { z } from "zod";
+import { gradesIn } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { movedScore, requireProposal, updateRubric } from "#slices/grading/api.ts";
 import { scaleGrades, scalesGradesField } from "../assignment/scale-grades.ts";
+import { forecastScores } from "../grading/forecast.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { operation } from "../tables.ts";
-import { proposalFields, requireProposal } from "./rubric-change.ts";
+import { proposalFields, takePoints } from "./rubric-change.ts";
 import { applyRubricJob } from "./rubric-job.ts";
 import { rubricOf } from "./rubrics.ts";
 
@@ -17,19 +20,24 @@ export const applyRubric = operation({
   output: Rubric,
   policy: isStaffOfAssignment,
   refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
+  async changesGrades({ input, found, database }) {
+    const rubric = await requireProposal(database, input.assignmentId, input.version);
+    return {
+      ...gradesIn(found.row),
+      forecast: () => forecastScores(database, input.assignmentId, (score) => movedScore(score, rubric)),
+    };
+  },
   async handle(context) {
-    const { input, found, actor, tx, enqueue } = context;
+    const { input, found, actor, tx, now, enqueue } = context;
     const { assignmentId, version } = input;
-    const proposal = await requireProposal(tx, input);
-    if (input.scalesGrades) await scaleGrades(context, found.row, proposal.row.points_max_hundredths);
-    await tx
-      .updateTable("rubrics")
-      .set({ state: "applying" })
-      .where("assignment_id", "=", assignmentId)
-      .where("version", "=", version)
-      .execute();
+    const proposal = await requireProposal(tx, assignmentId, version);
+    const by = changedBy(actor);
+    const best = proposal.points_max_hundredths;
+    if (input.scalesGrades) await scaleGrades(context, found.row, best);
+    // The maximum changes together with the scaled scores, so that no one sees them out of the old one.
+    await takePoints(tx, found.row, { best, by, now });
     const courseId = found.row.course_id;
-    await enqueue(applyRubricJob, { assignmentId, version, by: changedBy(actor) }, { courseId });
-    return rubricOf(tx, { ...proposal, row: { ...proposal.row, state: "applying" } });
+    await enqueue(applyRubricJob, { assignmentId, version, by }, { courseId });
+    return rubricOf(tx, await updateRubric(tx, proposal, { state: "applying" }));
   },
 });

@@ -5,13 +5,14 @@ import { present } from "#base/assert.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { RubricCriterion } from "#slices/assignments/api.ts";
 import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import {
   claimWork,
   fromHundredths,
   historyOfAnswer,
   RegradeThread,
+  RubricCriterion,
+  requestsAbout,
   scoreOfAnswer,
   shownCriteria,
   threadReader,
@@ -23,7 +24,7 @@ import { isStaffOfAnswer, isStaffOfExam } from "../policy.ts";
 import { answerIdField, examIdField, PaperPicture, questionIdField } from "../schema.ts";
 import type { AnswerRow, Db, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
-import { gradeFields, pictureReader, requestsAbout, shownGrade } from "./answers.ts";
+import { gradeFields, pictureReader, shownGrade } from "./answers.ts";
 import { placeOf } from "./scores.ts";
 
 /** The answers to a question that this grader may see, with their papers' numbers. */
@@ -159,7 +160,7 @@ export const getAnswer = operation({
       changes.flatMap((row) => row.changed_by ?? []),
     );
     const studentIds = paper.student_id === null ? [] : [paper.student_id];
-    const requests = (await requestsAbout(db, paper)).filter((row) => row.answer_id === answer.id);
+    const requests = await requestsAbout(db, { work_id: paper.id, part_id: question.id });
     return {
       answerId: answer.id,
       questionId: question.id,

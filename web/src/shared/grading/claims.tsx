@@ -28,7 +28,9 @@ export function useClaimed(claim: Claim | null, fromId?: string): Claimed | unde
   useEffect(() => {
     if (claim === null || !isOpen) return;
     let isCurrent = true;
-    void claim(fromId).catch(() => unclaimed(null)).then((answer) => isCurrent && setClaimed(answer));
+    void claim(fromId)
+      .catch(() => unclaimed(null))
+      .then((answer) => isCurrent && setClaimed(answer));
     return () => {
       isCurrent = false;
       setClaimed(undefined);
