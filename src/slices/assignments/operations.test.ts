@@ -425,7 +425,7 @@ const scenarios: readonly Row[] = [
     given: graded,
     outcome: "done",
     output: ({ released: count, remaining }) => assert.deepEqual([count, remaining], [1, 0]),
-    events: ["grade.released"],
+    events: ["grade.released", "activity.grades-released"],
   },
   {
     ...input("assignments.releaseGrades"),
