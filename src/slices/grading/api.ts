@@ -14,6 +14,7 @@ export {
   shownScore,
 } from "./answer-scores.ts";
 export { ChosenLevel, chosenLevels, gradeByRubric, shownCriteria, startOfAnswer } from "./chosen-levels.ts";
+export { claimWork, GraderClaim } from "./claims.ts";
 export { compareGraders } from "./deductions/compare-graders.ts";
 export {
   type Applied,
@@ -62,6 +63,14 @@ export {
   type ReadSnapshot,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
+export {
+  hiddenNames,
+  type NameView,
+  namesForGraders,
+  newPseudonymKey,
+  openNames,
+  pseudonymOf,
+} from "./names.ts";
 export { requireNotOwn } from "./own-work.ts";
 export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 export { acceptRequest, answerRequest, reopenRequest, requestRowsOf } from "./regrade-requests/answers.ts";
@@ -91,6 +100,7 @@ export {
   regradeRequestDaysUsual,
   seenRequestFields,
 } from "./regrade-requests/schema.ts";
+export { announceRelease, launchableWork, releasesGrades } from "./release.ts";
 export {
   bestOf,
   Choice,

@@ -11,6 +11,7 @@ import {
   ChosenLevelInput,
   criteriaMax,
   deductionIdsField,
+  type NameView,
   reasonField,
 } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
@@ -37,7 +38,7 @@ import {
 } from "./grade-writer.ts";
 import { adjustmentsMax, type GradingWorkflow } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
-import { type NameView, nameView } from "./pseudonyms.ts";
+import { nameView } from "./pseudonyms.ts";
 
 export const GradeInput = z.strictObject({
   submissionId: submissionIdField,

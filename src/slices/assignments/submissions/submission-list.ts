@@ -5,10 +5,10 @@ import { foldText } from "#base/folding.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths } from "#slices/grading/api.ts";
+import { fromHundredths, type NameView, pseudonymOf } from "#slices/grading/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
-import { type NameView, nameView, pseudonymKeyOf, pseudonymOf } from "../grading/pseudonyms.ts";
+import { nameView, pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { type StatedRow, submissionListLines } from "./submission-list-query.ts";
 import type {
@@ -229,6 +229,19 @@ export async function nextMatching(
   const first = async (select: Lines) =>
     (await inOrder(select).limit(1).executeTakeFirst())?.submissionId ?? null;
   return (await first(beyond(others, placeOf(own)))) ?? (await first(others));
+}
+
+/** The submissions that a grader can claim, in the order of their names or pseudonyms. */
+export async function submissionsToClaim(
+  school: ListSource,
+  assignment: AssignmentsTable,
+  among: SubmissionListOptions["among"],
+) {
+  const lines = (await namedLines(school, assignment, "name")).where(isAmong("studentId", among));
+  const rows = await inOrder(lines).clearSelect().select(["submissionId", "studentId", "state"]).execute();
+  return rows.flatMap(({ submissionId: id, studentId, state }) =>
+    id === null ? [] : { id, studentId, needsGrade: toGrade.includes(state) },
+  );
 }
 
 /** The rows with their sort keys and names, as graders see them. They may be pseudonyms. */
