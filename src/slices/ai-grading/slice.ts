@@ -25,7 +25,16 @@ import { updateNotes } from "./task/update-notes.ts";
 export const aiGradingSlice = {
   name: "ai-grading",
   grpcService: "AiGradingService",
-  uses: ["identity", "courses", "activities", "materials", "grading", "assignments", "search", "language-models"],
+  uses: [
+    "identity",
+    "courses",
+    "activities",
+    "materials",
+    "grading",
+    "assignments",
+    "search",
+    "language-models",
+  ],
   summary: "Grading with AI: proposed grades that people decide on, recurring mistakes, and similar answers.",
   operations: [
     openTask,

@@ -216,7 +216,9 @@ test("for every kind, a command reports exactly what changes on the student's pa
   await requireReported("live-classes.setAttendanceGrading", { courseId, title: "Attendance", points: 20 });
 
   for await (const [name, input] of changesByJobs(course)) {
-    await assert.rejects(term.teach(name, { ...input, seenGradeChanges: "none" }), /Nothing was saved/);
+    await assert.rejects(term.teach(name, { ...input, seenGradeChanges: "none" }), ({ cause }: Error) =>
+      String(cause).includes("Nothing was saved"),
+    );
     await requireReported(name, input);
   }
 

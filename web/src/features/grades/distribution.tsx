@@ -3,7 +3,7 @@
 import { averagesOf, binsOf } from "../../../../src/shared/grade-totals/statistics.ts";
 import { text } from "../../ui/text.ts";
 import type { Book, CourseGrade } from "./book.ts";
-import { type Figure } from "./figures.ts";
+import type { Figure } from "./figures.ts";
 import { figureText } from "./grade-text.ts";
 import "./settings-messages.ts";
 
