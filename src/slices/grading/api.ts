@@ -1,5 +1,6 @@
 /** What other slices may use from grading. Everything else in this folder is private. */
 
+export { fromHundredths, hasTwoDecimals, toHundredths } from "#shared/grade-totals/points.ts";
 export {
   type AnswerChange,
   type AnswerPlace,
@@ -72,7 +73,6 @@ export {
   pseudonymOf,
 } from "./names.ts";
 export { requireNotOwn } from "./own-work.ts";
-export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 export { acceptRequest, answerRequest, reopenRequest, requestRowsOf } from "./regrade-requests/answers.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {

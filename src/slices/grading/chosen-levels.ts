@@ -1,7 +1,7 @@
 /** Rubrics and chosen levels as people read them, with their titles and points. */
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { fromHundredths, toHundredths } from "./points.ts";
+import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import { bestOf, type Choice, type Criterion, pointsOfChoices } from "./rubric.ts";
 
 /** A level as it was when it was chosen. */

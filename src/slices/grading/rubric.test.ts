@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runTranscript } from "#base/data-driven.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { fromHundredths, toHundredths } from "./points.ts";
+import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import { type Choice, type Criterion, moveGrade, pointsOfChoices, requireSound } from "./rubric.ts";
 
 test("rubrics and the grades that they give", () => {

@@ -4,8 +4,8 @@
  */
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import { type DeductedPoints, deduct } from "./deductions/deducted.ts";
-import { fromHundredths, toHundredths } from "./points.ts";
 
 export const Level = z.object({
   levelId: z.string(),

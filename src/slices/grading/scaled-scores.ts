@@ -1,8 +1,8 @@
 /** What a score becomes when its work or question gets another maximum. Pure. */
 
+import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import { type Maxima, scaleExactly } from "#shared/grade-totals/scaling.ts";
 import { type DeductedPoints, startOf } from "./deductions/deducted.ts";
-import { fromHundredths, toHundredths } from "./points.ts";
 import { scorePoints } from "./scores.ts";
 import type { Score } from "./tables.ts";
 

@@ -5,8 +5,8 @@
  * Each is null if there are too few students, or no differences between them.
  */
 import { sampleCorrelation, sampleStandardDeviation, sampleVariance, sum } from "simple-statistics";
+import { fromHundredths } from "#shared/grade-totals/points.ts";
 import { averagesOf, binsOf } from "#shared/grade-totals/statistics.ts";
-import { fromHundredths } from "./points.ts";
 
 /** With fewer students, correlations are mostly chance. */
 export const studentsMin = 10;

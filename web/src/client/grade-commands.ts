@@ -28,6 +28,7 @@ export const gradeCommands: ReadonlySet<string> = new Set([
   "courses.updateCourse",
   "games.deleteGame",
   "games.updateGame",
+  "grades.applyGradeImport",
   "grades.curveGradeColumn",
   "grades.setGradeCells",
   "grades.updateGradeColumn",

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import type { LateDeduction } from "#shared/grade-totals/work-grade.ts";
 import type { ActivityRow } from "../tables.ts";
 
@@ -52,7 +53,7 @@ export function lateSettingsOf(row: ActivityRow): LateSettings {
     latePercent: row.late_percent,
     lateFloorPercent: row.late_floor_percent,
     lateUnit: row.late_unit,
-    latePoints: row.late_hundredths / 100,
+    latePoints: fromHundredths(row.late_hundredths),
   };
 }
 
@@ -73,7 +74,7 @@ export function lateColumnsOf(settings: LateSettings) {
     late_policy: latePolicy,
     late_unit: lateUnit,
     late_percent: isInPercent ? settings.latePercent : 0,
-    late_hundredths: isInPoints ? Math.round(settings.latePoints * 100) : 0,
+    late_hundredths: isInPoints ? toHundredths(settings.latePoints) : 0,
     late_floor_percent: latePolicy === "per_day" ? settings.lateFloorPercent : 0,
   };
 }
@@ -87,5 +88,5 @@ export const latePointsField = z.number().nullable().meta({
 /** A deduction as the API has it. Without one, nothing is deducted. */
 export function shownDeduction(deduction: LateDeduction | undefined) {
   const { latePercent = 0, lateHundredths = null } = deduction ?? {};
-  return { latePercent, latePoints: lateHundredths === null ? null : lateHundredths / 100 };
+  return { latePercent, latePoints: lateHundredths === null ? null : fromHundredths(lateHundredths) };
 }

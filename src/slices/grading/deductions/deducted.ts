@@ -1,6 +1,6 @@
 /** What deductions do to a grade. Giving a grade, changing a deduction and changing a rubric all ask here. */
 import { z } from "zod";
-import { fromHundredths } from "../points.ts";
+import { fromHundredths } from "#shared/grade-totals/points.ts";
 
 const Applied = z.object({ deductionId: z.string(), title: z.string(), hundredths: z.number() });
 /** A deduction as it was when it was applied. */

@@ -1,11 +1,11 @@
 /** Stores and reads regrade requests, for every kind of work. */
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { fromHundredths } from "#shared/grade-totals/points.ts";
 import { nextVersion } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { AnswerPlace } from "../answer-scores.ts";
 import type { Recording } from "../history.ts";
-import { fromHundredths } from "../points.ts";
 import type { GradingTables, RegradeRequestRow } from "../tables.ts";
 import type { RegradeThread } from "./schema.ts";
 

@@ -2,8 +2,8 @@
 
 import { cleanLine } from "#base/folding.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { toHundredths } from "#shared/grade-totals/points.ts";
 import { startOf } from "../deductions/deducted.ts";
-import { toHundredths } from "../points.ts";
 import { bestOf, type Criterion, moveGrade } from "../rubric.ts";
 import { scorePoints } from "../scores.ts";
 import type { RubricRow, Score } from "../tables.ts";

@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { fromHundredths, toHundredths } from "../points.ts";
+import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import {
   type CriterionInput,
   criteriaMax,

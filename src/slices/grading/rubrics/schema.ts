@@ -1,8 +1,8 @@
 /** Rubrics in the API and their limits, for every kind of work. */
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { hasTwoDecimals } from "#shared/grade-totals/points.ts";
 import { idField } from "#slices/courses/api.ts";
-import { hasTwoDecimals } from "../points.ts";
 
 export const criteriaMax = 30;
 export const levelsMax = 10;
