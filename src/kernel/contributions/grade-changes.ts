@@ -68,7 +68,7 @@ export type GradeScopeOf<Input, Found, Facts = unknown> = (
   question: Omit<GuardedQuestion, "input"> & {
     readonly input: Input;
     readonly found: Found;
-    /** What `prepare` returned. */
+    /** What `prepare` returned. Declare the scope after it, or TypeScript can't infer this type. */
     readonly facts: Facts;
   },
 ) => GradeScope | null | Promise<GradeScope | null>;

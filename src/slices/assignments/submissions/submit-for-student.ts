@@ -51,7 +51,6 @@ export const submitForStudent = operation({
     no_files: "failed_precondition",
     names_hidden: "failed_precondition",
   },
-  changesGrades: ({ found, input, ...school }) => gradesSharingLateDays(school, found.row, input.studentId),
   async prepare({ found, blob, services }) {
     const file = uploadOf({ blob });
     requireTaken(found.row);
@@ -60,6 +59,7 @@ export const submitForStudent = operation({
     await pagesOf(file, services);
     return { sign: signerOf(services) };
   },
+  changesGrades: ({ found, input, ...school }) => gradesSharingLateDays(school, found.row, input.studentId),
   async handle(context) {
     const { input, found, actor, tx, now, facts } = context;
     const { studentId, reason } = input;

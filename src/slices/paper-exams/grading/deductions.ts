@@ -1,15 +1,14 @@
 import type { Subject } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import type { ForecastPoints } from "#kernel/contributions/grade-changes.ts";
-import { activityGradeChanged } from "#slices/activities/api.ts";
+import { type ForecastPoints, watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
 import type { GradedPart } from "#slices/grading/api.ts";
 import { afterChange, gradedPapers, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
-import { examById, questionsOf } from "../exam/exams.ts";
-import { isReturned, paperById, papersByStudent, papersOf } from "../papers/papers.ts";
+import { questionsOf } from "../exam/exams.ts";
+import { papersByStudent, papersOf } from "../papers/papers.ts";
 import { settlePaper } from "../papers/settle.ts";
-import type { AnswerRow, PaperExamsTables, Writing } from "../tables.ts";
-import { placeOf, writeAnswer } from "./scores.ts";
+import type { PaperExamsTables } from "../tables.ts";
+import { gradeOfAnswer, placeOf, writeAnswer } from "./scores.ts";
 
 const tables = (database: Database) => tablesOf<PaperExamsTables>(database);
 
@@ -72,20 +71,13 @@ export const deductionsFor = ({ kind }: Subject) =>
       const score = answer && (await scoreOfAnswer(step.tx, placeOf(answer)));
       const after = score && afterChange(score, change, score.hundredths_max);
       if (!answer || !score || !after) return;
+      const announce = await watchGradesInStep(step, step.slices, await gradeOfAnswer(step.tx, answer));
       await writeAnswer(step, answer, {
         score: { ...score, ...after },
         kind: "rubric",
         changed_by: change.by,
       });
       await settlePaper(step, answer.paper_id);
-      if (after.hundredths !== score.hundredths) await announceChange(step, answer);
+      await announce();
     },
   });
-
-/** Notifies the student of a returned paper. Commands leave that to `announcesGrades`, which a job doesn't have. */
-async function announceChange({ tx, emit }: Writing, { exam_id, paper_id }: AnswerRow): Promise<void> {
-  const [exam, paper] = [await examById(tx, exam_id), await paperById(tx, paper_id)];
-  if (!exam || !paper?.student_id || !isReturned(exam, paper)) return;
-  const { course_id: courseId, student_id: studentId } = paper;
-  emit(activityGradeChanged, { courseId, activityId: exam.id, recipientId: studentId, studentId });
-}

@@ -2,7 +2,6 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import { gradesIn } from "#slices/activities/api.ts";
 import { pointsField } from "#slices/assignments/api.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import {
@@ -27,7 +26,7 @@ import { PageNote } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { questionOf } from "./get-answer.ts";
 import { announceAnswer } from "./regrade-requests.ts";
-import { keptStart, placeOf, writeAnswer } from "./scores.ts";
+import { gradeOfAnswer, keptStart, placeOf, writeAnswer } from "./scores.ts";
 
 export const gradeAnswer = operation({
   name: "paper-exams.gradePaperAnswer",
@@ -60,12 +59,7 @@ export const gradeAnswer = operation({
     grade_unchanged: "failed_precondition",
     regrade_request_answered: "failed_precondition",
   },
-  announcesGrades: async ({ database, found: { row, parent } }) => {
-    const paper = await paperById(tablesOf(database), row.paper_id);
-    return paper?.student_id && paper.returned_at !== null
-      ? { ...gradesIn(parent), studentIds: [paper.student_id] }
-      : null;
-  },
+  announcesGrades: ({ database, found }) => gradeOfAnswer(tablesOf(database), found.row),
   async handle(context) {
     const {
       input,

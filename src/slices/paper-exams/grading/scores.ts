@@ -1,13 +1,23 @@
 /** Where an answer on paper meets its score in grading. */
 
 import { isSameJson } from "#base/json.ts";
+import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import type { AnswerChange, AnswerPlace, AnswerScore, ChosenLevel } from "#slices/grading/api.ts";
 import { saveAnswerScore, selectScores, startOf } from "#slices/grading/api.ts";
+import { paperById } from "../papers/papers.ts";
 import type { AnswerRow, Db, Writing } from "../tables.ts";
 
 /** It names no student, so nothing changes when a paper is matched. */
 export function placeOf({ paper_id, question_id, exam_id, course_id }: AnswerRow): AnswerPlace {
   return { work_id: paper_id, student_id: "", part_id: question_id, activity_id: exam_id, course_id };
+}
+
+/** The released grade that an answer is part of. Null until its paper is returned. */
+export async function gradeOfAnswer(db: Db, answer: AnswerRow): Promise<GradeScope | null> {
+  const paper = await paperById(db, answer.paper_id);
+  return paper?.student_id && paper.returned_at !== null
+    ? { courseId: paper.course_id, activityIds: [paper.exam_id], studentIds: [paper.student_id] }
+    : null;
 }
 
 interface Written extends Partial<Pick<AnswerChange, "kind" | "changed_by">> {
