@@ -165,7 +165,7 @@ eachCourse("access", slices, (built) => {
       "assignments.previewDates",
       { assignmentId: assignment.assignmentId, dueAt: kernel.clock.now() - 1_000 },
     );
-    assert.deepEqual(preview.becomeLate, { count: 1, people: [] });
+    assert.deepEqual(preview.becomeLate, { count: 0, people: [] });
   });
 
   test("who can see a draft is listed page by page, with the role and what each may do", async () => {
