@@ -7,6 +7,7 @@ import type { Database } from "#engines/store/port.ts";
 import type { GradeForecast } from "#kernel/contributions/grade-changes.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import type { Deducted, DeductedPoints, DeductionChange } from "./deducted.ts";
@@ -47,7 +48,7 @@ export interface GradedPapers {
   forecast(read: ReadSnapshot, part: GradedPart, change: DeductionChange): Promise<GradeForecast>;
   /** Updates one paper with `afterChange`, and adds that to its history. Safe to repeat. */
   update(
-    step: Omit<Step<never>, "tx"> & { readonly tx: Database } & Pick<Looking, "slices">,
+    step: Omit<Step<never>, "tx"> & { readonly tx: Database; readonly slices: readonly Slice[] },
     paperId: string,
     change: DeductionChange & { readonly by: string },
   ): Promise<void>;
