@@ -53,6 +53,7 @@ export {
   activityGradeChanged,
   activityGradesHidden,
   activityGradesReleased,
+  activityMaximumChanged,
   activityRemoved,
 } from "./events.ts";
 export {
@@ -84,6 +85,7 @@ export {
   gradesSharingLateDays,
   hasLateDays,
 } from "./grade-changes/scopes.ts";
+export { setMaximum } from "./grade-changes/set-maximum.ts";
 export { instructorSettings } from "./guards/assistant-limits.ts";
 export { otherStudentsHave } from "./guards/other-sections.ts";
 export { dropKeptGrades, loadKeptGrades } from "./kept-grades/kept-grades.ts";

@@ -7,6 +7,10 @@ type ActivityFacts = { activityId: string; courseId: string };
 export const activityDeleted = eventType<ActivityFacts>("activity.deleted");
 /** It's gone for good. */
 export const activityRemoved = eventType<ActivityFacts>("activity.removed");
+/** A job or a room has changed what it's worth. */
+export const activityMaximumChanged = eventType<ActivityFacts & { earlierHundredthsMax: number }>(
+  "activity.maximum-changed",
+);
 
 /**
  * A grade that a student sees has changed, and its kind has no event of its own for that. `studentId` is left out if it would

@@ -44,6 +44,12 @@ export function columnTitle({ title, pointsMax, columnId }: ColumnName): string 
   return `${title} (${pointsMax}) [${columnId}]`;
 }
 
+/** The maximum in a title from `columnTitle`. Null for any other title. */
+export function pointsMaxOfTitle(title: string): number | null {
+  const points = /\((\d+(?:\.\d+)?)\) \[[0-9a-f-]{8,64}\]\s*$/i.exec(title)?.[1];
+  return points === undefined ? null : Number(points);
+}
+
 export interface ColumnName {
   readonly columnId: string;
   readonly title: string;

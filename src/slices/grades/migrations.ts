@@ -264,4 +264,7 @@ export const migrations = [
     { moveRows: "update activities set skips_default_category = 0 where skips_default_category = 1" },
   ]),
   migration("grades/0008-add-exact-share", [{ addColumn: "exact_share", to: "grade_cells", as: "real" }]),
+  migration("grades/0009-add-import-maximum", [
+    { addColumn: "hundredths_max", to: "grade_import_cells", as: "integer" },
+  ]),
 ];

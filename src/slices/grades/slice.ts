@@ -4,6 +4,7 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { actsOn } from "#kernel/declare/things.ts";
 import { activityThing } from "#slices/activities/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
+import { onNewMaximum } from "./changes/new-maximum.ts";
 import { gradeWatcher } from "./changes/watch-grades.ts";
 import { acceptCorrections, listCorrections } from "./corrections.ts";
 import { gradesLife } from "./course-life.ts";
@@ -78,6 +79,7 @@ export const gradesSlice = {
   staysOpen: [{ reason: "Their own grades, which are only points.", only: [getStudentGrades] }],
   migrations,
   jobs: [...gradeImporter.jobs, recordFinalGrades],
+  subscribers: [onNewMaximum],
   schedules: [gradeImporter.forget],
   withinSections: [
     { reason: "Columns, without grades.", only: [getGradebook] },

@@ -245,6 +245,8 @@ export const gradesTables = declareTables({
       file_text: text,
       hundredths: integer.orNull,
       excused: flag,
+      /** The column's maximum in the preview. Null without a column, and in previews from before 0.5. */
+      hundredths_max: integer.orNull,
       here_hundredths: integer.orNull,
       here_excused: flag,
       here_version: integer,

@@ -1,4 +1,3 @@
-import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
@@ -10,13 +9,13 @@ import {
   setActivity,
 } from "#slices/activities/api.ts";
 import { changedBy, courseIdField, manages } from "#slices/courses/api.ts";
-import { fitCells } from "./changes/new-maximum.ts";
+import { fitCells, requireNoCellAbove } from "./changes/new-maximum.ts";
 import { columnUpdated } from "./events.ts";
 import { loadBook, requireColumn } from "./gradebook.ts";
 import { isOwnColumn } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
 import { categoryIdField, columnIdField, GradeColumn, pointsField, titleField } from "./schema.ts";
-import { type GradesTables, operation } from "./tables.ts";
+import { operation } from "./tables.ts";
 
 /**
  * Changes the given settings of a column. The title and points of an assignment's column belong to the assignment.
@@ -75,7 +74,7 @@ export const updateGradeColumn = operation({
         scales,
       });
     if (hasNewMax && (!scales || row.points_max_hundredths === 0))
-      await requireNoGradeAbove(tx, columnId, pointsMax);
+      await requireNoCellAbove(tx, columnId, pointsMax);
     await setActivity(tx, columnId, { posted, title: title.trim(), points_max_hundredths });
     emit(columnUpdated, { columnId, courseId });
     const { columns } = await loadBook(tx, courseId, slices);
@@ -85,25 +84,3 @@ export const updateGradeColumn = operation({
     );
   },
 });
-
-/** Extra credit has no maximum. */
-async function requireNoGradeAbove(
-  tx: Kysely<GradesTables>,
-  columnId: string,
-  pointsMax: number,
-): Promise<void> {
-  if (pointsMax === 0) return;
-  const { count, highest } = await tx
-    .selectFrom("grade_cells")
-    .select((each) => each.fn.countAll<number>().as("count"))
-    .select((each) => each.fn.max<number | null>("hundredths").as("highest"))
-    .where("column_id", "=", columnId)
-    .where("hundredths", ">", Math.round(pointsMax * 100))
-    .executeTakeFirstOrThrow();
-  if (Number(count) === 0) return;
-  const who = Number(count) === 1 ? "1 student has" : `${count} students have`;
-  throw new Refusal(
-    "points_below_grade",
-    `${who} more than ${pointsMax} points in this column, up to ${Number(highest) / 100}. Scale the grades, or change those first.`,
-  );
-}

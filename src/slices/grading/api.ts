@@ -1,6 +1,7 @@
 /** What other slices may use from grading. Everything else in this folder is private. */
 
 export { fromHundredths, hasTwoDecimals, toHundredths } from "#shared/grade-totals/points.ts";
+export { loadAdjustments } from "./adjustments.ts";
 export {
   type AnswerChange,
   type AnswerPlace,
@@ -109,7 +110,7 @@ export {
   pointsOfChoices,
   requireSound,
 } from "./rubric.ts";
-export { criteriaOf, movedScore } from "./rubrics/changes.ts";
+export { criteriaOf, loadScoreMover } from "./rubrics/changes.ts";
 export { fitRubric } from "./rubrics/fit-rubric.ts";
 export { rubricsPart } from "./rubrics/rubric-life.ts";
 export { ChosenLevelInput, CriterionInput, criteriaMax, RubricCriterion } from "./rubrics/schema.ts";

@@ -17,7 +17,7 @@ import { ask, termFor } from "./pages.ts";
 
 /** Input fields that grades are calculated from. */
 const rule =
-  /^(dueAt|closesAt|untilAt|points.*|late[A-Z].*|weight|curve|isGraded|assignTo|categoryId|excused|scalesGrades)$/;
+  /^(dueAt|closesAt|untilAt|points.*|late[A-Z].*|weight|curve|isGraded|assignTo|categoryId|excused|scalesGrades|takesPoints|scoreMaximum)$/;
 
 /** Commands that have such a field and declare nothing, with the reason why that's right. */
 const excuses: Readonly<Record<string, readonly string[]>> = {
@@ -232,4 +232,80 @@ test("for every kind, a command reports exactly what changes on the student's pa
   assert.deepEqual([gradeChanges.gradeCount, gradeChanges.grades], [1, []], "this token can't read grades");
   for (const { columnId: activityId } of await seen())
     await requireReported("activities.deleteActivity", { activityId });
+});
+
+test("members' own points and entered grades follow a changed rubric", async (t) => {
+  const term = await termFor(t);
+  const team = ["ada", "dev", "jo"] as const;
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [team] });
+  const [add, staff] = [adding(course), grading(course)];
+  await add.assignment("Project", { groupSetId: course.groupSetId });
+  const assignmentId = course.idOf("Project");
+  const setRubric = (version: number, criterion: JsonObject) =>
+    term.teach<OutputOf<"assignments.setRubric">>("assignments.setRubric", {
+      assignmentId,
+      version,
+      criteria: [criterion],
+      takesPoints: true,
+    });
+  const worth = (best: number) => ({
+    title: "Method",
+    levels: [best, 0].map((points) => ({ title: `${points}`, points })),
+  });
+  const [criterion] = (await setRubric(0, worth(100))).criteria;
+  const [best, none] = criterion?.levels ?? [];
+  assert(criterion && best && none);
+  await doing(course).submit("ada", "Project");
+  const submissionId = await staff.submissionOf("ada", "Project");
+  /** The group's points, and then the members' own. */
+  async function shown() {
+    const { work, memberPoints } = await term.teach<OutputOf<"assignments.getSubmission">>(
+      "assignments.getSubmission",
+      { submissionId },
+    );
+    const own = team.flatMap((who) =>
+      memberPoints.filter(({ studentId, isOwn }) => isOwn && studentId === term.person(who).id),
+    );
+    return [work.grade?.rawPoints, ...own.map(({ points }) => points)];
+  }
+  const adjustments = [
+    { studentId: term.person("ada").id, points: 30 },
+    { studentId: term.person("dev").id, points: 0 },
+  ];
+  for (const given of [
+    { points: 100 },
+    { levels: [{ criterionId: criterion.criterionId, levelId: best.levelId }] },
+  ]) {
+    await staff.grade("Project", "ada", { ...given, adjustments });
+    assert.deepEqual(await shown(), [100, 30, 0]);
+  }
+
+  let version = 1;
+  async function apply(changed: JsonObject, scalesGrades: boolean) {
+    await setRubric(version++, changed);
+    await term.teach("assignments.applyRubric", { assignmentId, version, scalesGrades });
+    await term.school().finishWork();
+    return shown();
+  }
+  const withBest = (points: number) => ({ ...criterion, levels: [{ ...best, points }, none] });
+  const isTooHigh = ({ cause }: Error) => /already has|has more than/.test(String(cause));
+  assert.deepEqual(await apply(withBest(100), true), [100, 30, 0]);
+  assert.deepEqual(await apply(withBest(120), false), [120, 50, 0]);
+  assert.deepEqual(await apply(withBest(60), true), [60, 25, 0]);
+  assert.deepEqual(await apply(withBest(30), false), [30, 0, 0]);
+  await assert.rejects(apply(worth(20), false), isTooHigh);
+  assert.deepEqual(await apply(worth(20), true), [20, 0, 0]);
+
+  await add.assignment("Talk", { pointsMax: 100 });
+  await staff.enter("Talk", "ada", 90);
+  await assert.rejects(staff.change("Talk", { pointsMax: 50, scalesGrades: false }), isTooHigh);
+  const talkId = course.idOf("Talk");
+  await term.teach("assignments.copyRubric", {
+    assignmentId: talkId,
+    fromAssignmentId: assignmentId,
+    version: 0,
+    takesPoints: true,
+  });
+  const { cells } = await ask(course, "ada", "grades.getStudentGrades");
+  assert.equal(cells.find(({ columnId }) => columnId === talkId)?.points, 18);
 });

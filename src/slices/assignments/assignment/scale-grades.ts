@@ -10,6 +10,7 @@ import type { ActivityCommand } from "#slices/activities/api.ts";
 import { changedBy, manages } from "#slices/courses/api.ts";
 import {
   deduct,
+  fromHundredths,
   type ScoredAttempt,
   scaleDeductions,
   scaledParts,
@@ -68,14 +69,21 @@ export async function scaleGrades(
     .execute();
 }
 
-/** The most points that any of the attempts has for which `isAsked` holds. */
-export async function highestPoints(
+/** Refuses a maximum below the points of an attempt that keeps them. */
+export async function requireNoGradeAbove(
   database: Database,
   assignment: AssignmentsTable,
-  isAsked: (attempt: ScoredAttempt) => boolean,
-): Promise<number> {
+  hundredthsMax: number,
+  keepsPoints: (attempt: ScoredAttempt) => boolean = () => true,
+): Promise<void> {
   const scores = await selectScores(database).where("activity_id", "=", assignment.id).execute();
-  return [...Map.groupBy(scores, (each) => gradeKey(each.work_id, each.student_id)).values()]
+  const highest = [...Map.groupBy(scores, (each) => gradeKey(each.work_id, each.student_id)).values()]
     .flatMap((own) => scoredAttempts(own, assignment.points_max_hundredths))
-    .reduce((highest, each) => (isAsked(each) ? Math.max(highest, each.hundredths) : highest), 0);
+    .filter(keepsPoints)
+    .reduce((most, each) => Math.max(most, each.hundredths), 0);
+  if (highest > hundredthsMax)
+    throw new Refusal(
+      "points_below_grade",
+      `Someone already has ${fromHundredths(highest)} points for this assignment. Change that grade first.`,
+    );
 }

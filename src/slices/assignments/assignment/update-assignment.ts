@@ -21,7 +21,7 @@ import { Assignment, assignmentIdField } from "../schema.ts";
 import { requireNoWorkOfOthers } from "../submissions/group-work.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
 import { assignmentOf } from "./assignments.ts";
-import { highestPoints, scaleGrades, scalesGradesField } from "./scale-grades.ts";
+import { requireNoGradeAbove, scaleGrades, scalesGradesField } from "./scale-grades.ts";
 import { activityOf, columnsOf, settingsOf, withChanges } from "./settings.ts";
 import { changedSettingsFields, publishedField } from "./settings-schema.ts";
 
@@ -165,18 +165,5 @@ async function requireNoWork(tx: Kysely<AssignmentsTables>, assignmentId: string
     throw new Refusal(
       "has_submissions",
       "Students have already submitted work, so you can't unpublish this assignment.",
-    );
-}
-
-async function requireNoGradeAbove(
-  tx: Kysely<AssignmentsTables>,
-  assignment: AssignmentsTable,
-  hundredthsMax: number,
-): Promise<void> {
-  const highest = await highestPoints(tx, assignment, () => true);
-  if (highest > hundredthsMax)
-    throw new Refusal(
-      "points_below_grade",
-      `Someone already has ${fromHundredths(highest)} points for this assignment. Change that grade first.`,
     );
 }

@@ -1,8 +1,16 @@
 import { z } from "zod";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gradesIn } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { movedScore, requireProposal, updateRubric } from "#slices/grading/api.ts";
-import { scaleGrades, scalesGradesField } from "../assignment/scale-grades.ts";
+import {
+  loadScoreMover,
+  type RubricRow,
+  requireProposal,
+  selectScores,
+  updateRubric,
+} from "#slices/grading/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
+import { requireNoGradeAbove, scaleGrades, scalesGradesField } from "../assignment/scale-grades.ts";
 import { forecastScores } from "../grading/forecast.ts";
 import { Rubric } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
@@ -19,12 +27,17 @@ export const applyRubric = operation({
   input: z.strictObject({ ...proposalFields, scalesGrades: scalesGradesField }),
   output: Rubric,
   policy: isStaffOfAssignment,
-  refusals: { stale_version: "conflict", rubric_changing: "conflict", no_proposal: "failed_precondition" },
+  refusals: {
+    stale_version: "conflict",
+    rubric_changing: "conflict",
+    no_proposal: "failed_precondition",
+    points_below_grade: "failed_precondition",
+  },
   async changesGrades({ input, found, database }) {
     const rubric = await requireProposal(database, input.assignmentId, input.version);
     return {
       ...gradesIn(found.row),
-      forecast: () => forecastScores(database, input.assignmentId, (score) => movedScore(score, rubric)),
+      forecast: async () => forecastScores(database, input.assignmentId, await moverTo(database, rubric)),
     };
   },
   async handle(context) {
@@ -33,7 +46,16 @@ export const applyRubric = operation({
     const proposal = await requireProposal(tx, assignmentId, version);
     const by = changedBy(actor);
     const best = proposal.points_max_hundredths;
-    if (input.scalesGrades) await scaleGrades(context, found.row, best);
+    if (input.scalesGrades && best > 0) await scaleGrades(context, found.row, best);
+    else if (best < found.row.points_max_hundredths) {
+      const move = await moverTo(tx, proposal);
+      await requireNoGradeAbove(
+        tx,
+        found.row,
+        best,
+        ({ byGrader }) => byGrader === null || move(byGrader) === null,
+      );
+    }
     // The maximum changes together with the scaled scores, so that no one sees them out of the old one.
     await takePoints(tx, found.row, { best, by, now });
     const courseId = found.row.course_id;
@@ -41,3 +63,10 @@ export const applyRubric = operation({
     return rubricOf(tx, await updateRubric(tx, proposal, { state: "applying" }));
   },
 });
+
+/** What the job would do to each of the assignment's scores, as they are now. */
+async function moverTo(database: Database, rubric: RubricRow) {
+  const assignment = await assignmentRow(tablesOf(database), rubric.activity_id);
+  const scores = await selectScores(database).where("activity_id", "=", assignment.id).execute();
+  return loadScoreMover(database, assignment, scores, rubric);
+}

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { both, type Policy } from "#kernel/declare/policy.ts";
+import { gradesOfActivity } from "#slices/activities/api.ts";
 import { changedBy, type FoundRow, idField } from "#slices/courses/api.ts";
 import { currentRubric } from "#slices/grading/api.ts";
 import { Rubric } from "../grading/grading-schema.ts";
@@ -42,9 +43,9 @@ export const copyRubric = operation({
     stale_version: "conflict",
     rubric_changing: "conflict",
     rubric_sum: "failed_precondition",
-    points_below_grade: "failed_precondition",
     no_rubric: "failed_precondition",
   },
+  changesGrades: gradesOfActivity,
   async handle({ input, found: { row: assignment }, actor, tx, now, newId }) {
     const source = await currentRubric(tx, input.fromAssignmentId);
     if (source === null) throw new Refusal("no_rubric", "That assignment has no rubric.");

@@ -2,7 +2,13 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
 import { isScalable } from "#shared/grade-totals/scaling.ts";
-import { fromHundredths, movedScore, rubricsInForce, scaledScore } from "#slices/grading/api.ts";
+import {
+  fromHundredths,
+  loadScoreMover,
+  rubricsInForce,
+  type Score,
+  scaledScore,
+} from "#slices/grading/api.ts";
 import { scalesGradesField } from "../assignment/scale-grades.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { nameView } from "../grading/pseudonyms.ts";
@@ -65,14 +71,16 @@ export const previewRubric = operation({
       .orderBy("student_id")
       .execute();
     const gradeOf = await loadCountedGrades({ database: db, slices, now }, rows, "staff");
+    const scaled = (score: Score) => (isScaled ? scaledScore(score, [earlierMax, hundredthsMax]) : score);
+    const scores = rows.flatMap((row) => gradeOf(row).scores).map(scaled);
+    const move = await loadScoreMover(db, found.row, scores, next);
     const looked = rows.flatMap((row) => {
       const grade = gradeOf(row);
       if (earlierMax === hundredthsMax && grade.scores.every((score) => score.rubric_version === null))
         return [];
-      const given = grade.scores.map((score) =>
-        isScaled ? scaledScore(score, [earlierMax, hundredthsMax]) : score,
-      );
-      const moved = given.map((score) => (score.rubric_version === null ? score : movedScore(score, next)));
+      const moved = grade.scores
+        .map(scaled)
+        .map((score) => (score.rubric_version === null ? score : move(score)));
       const after = moved.includes(null)
         ? null
         : grade.recount(

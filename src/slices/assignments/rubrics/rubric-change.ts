@@ -1,14 +1,12 @@
 /** Replaces a rubric: immediately if nothing was graded with the old one, otherwise as a proposal to confirm. */
 
 import type { Kysely } from "kysely";
-import { Refusal } from "#kernel/declare/errors.ts";
 import { recordAllFacts, setActivity } from "#slices/activities/api.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import {
   adoptRubric,
   bestOf,
   type Criterion,
-  fromHundredths,
   proposeRubric,
   type RubricRow,
   refuseWhileApplying,
@@ -17,7 +15,6 @@ import {
   rubricsInForce,
   selectScores,
 } from "#slices/grading/api.ts";
-import { highestPoints } from "../assignment/scale-grades.ts";
 import { assignmentIdField } from "../schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 
@@ -44,7 +41,6 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<RubricRow
   const { testHundredths = 0 } = options;
   const best = criteria.length === 0 ? assignment.points_max_hundredths : bestOf(criteria) + testHundredths;
   requireSound(criteria, (options.takesPoints ? best : assignment.points_max_hundredths) - testHundredths);
-  if (best < assignment.points_max_hundredths) await requireNoGradeByPointsAbove(tx, assignment, best);
   const grades = await gradesByRubric(tx, assignment.id);
   // A new maximum changes what grades without the rubric are worth, too.
   const anyGrade = tx
@@ -92,20 +88,6 @@ async function gradesByRubric(tx: Db, assignmentId: string): Promise<number> {
     .where("rubric_version", "is not", null)
     .execute();
   return scores.length + provisional.length;
-}
-
-async function requireNoGradeByPointsAbove(
-  tx: Db,
-  assignment: AssignmentsTable,
-  best: number,
-): Promise<void> {
-  const highest = await highestPoints(tx, assignment, ({ byGrader }) => byGrader?.rubric_version == null);
-  if (highest > best)
-    throw new Refusal(
-      "points_below_grade",
-      `Someone already has ${fromHundredths(highest)} points that were given without the rubric. Change that grade first.`,
-      { kind: "failed_precondition" },
-    );
 }
 
 /** The fields that identify a proposed rubric. */

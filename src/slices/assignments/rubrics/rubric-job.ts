@@ -8,9 +8,10 @@ import type { Step } from "#kernel/declare/step.ts";
 import {
   adoptRubric,
   type Criterion,
-  movedScore,
+  loadScoreMover,
   moveGrade,
   type RubricRow,
+  scoresOfWork,
   selectRubrics,
   selectScores,
   updateRubric,
@@ -96,9 +97,14 @@ async function moveGrades(
     .where("work_id", "<=", last ?? "")
     .execute();
   const max = job.rubric.points_max_hundredths;
+  const scores = await scoresOfWork(
+    tx,
+    rows.map((score) => score.work_id),
+  );
+  const move = await loadScoreMover(tx, await assignmentRow(tx, job.assignmentId), scores, job.rubric);
   const moved = await changeScores(
     { ...step, by: job.by },
-    rows.flatMap((score) => movedScore(score, job.rubric) ?? []),
+    rows.flatMap((score) => move(score) ?? []),
     { kind: "rubric", reason: "The rubric was changed.", maxima: [rows[0]?.hundredths_max ?? max, max] },
   );
   const rubric = await rubricRow(tx, job);

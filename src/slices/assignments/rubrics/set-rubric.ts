@@ -55,7 +55,6 @@ export const setRubric = operation({
     stale_version: "conflict",
     rubric_changing: "conflict",
     rubric_sum: "failed_precondition",
-    points_below_grade: "failed_precondition",
   },
   changesGrades: gradesOfActivity,
   async handle(context) {

@@ -29,6 +29,7 @@ import {
   Rubric,
 } from "../grading/grading-schema.ts";
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
+import { loadWhosePoints } from "../grading/own-points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
@@ -70,7 +71,16 @@ export const getSubmission = operation({
         .int()
         .meta({ description: "The late days that this attempt takes, unless its deduction is waived." }),
       memberPoints: z
-        .array(z.object({ studentId: z.string(), name: z.string(), points: z.number().nullable() }))
+        .array(
+          z.object({
+            studentId: z.string(),
+            name: z.string(),
+            points: z.number().nullable(),
+            isOwn: z
+              .boolean()
+              .meta({ description: "Whether they were given instead of the group's points." }),
+          }),
+        )
         .meta({
           description:
             "For group work: each member's points before late deductions. Empty while names are hidden.",
@@ -127,6 +137,7 @@ export const getSubmission = operation({
     const names = await nameView(db, assignment.id, members);
     const places = members.map((student_id) => ({ ...placeOfWork(row), student_id }));
     const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
+    const whosePoints = await loadWhosePoints(db, assignment, [row]);
     const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
@@ -166,6 +177,7 @@ export const getSubmission = operation({
                 studentId: names.idOf(studentId),
                 name: names.nameOf(studentId),
                 points: raw === null ? null : fromHundredths(raw),
+                isOwn: whosePoints(row, studentId, attempt) === "own",
               };
             }),
       formerMembersToGrade: former.map((each) => ({

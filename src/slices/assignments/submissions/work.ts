@@ -10,6 +10,7 @@ import { peopleByIds } from "#slices/identity/api.ts";
 import { isLate } from "../deadlines/dates.ts";
 import { loadDeadlines } from "../deadlines/extensions.ts";
 import { loadWorkToCount } from "../grading/counted-grades.ts";
+import { loadWhosePoints } from "../grading/own-points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { loadShownGrades } from "../grading/shown-grades.ts";
 import type {
@@ -81,6 +82,7 @@ export async function workOf(
     ...[...members.values()].flat(),
   ]);
   const gradeOf = await loadShownGrades(looking, grades, "staff");
+  const whosePoints = await loadWhosePoints(db, assignment, rows);
   const staff = await peopleByIds(
     db,
     attempts.flatMap((each) => (each.staff_reason === null ? [] : each.submitted_by)),
@@ -94,7 +96,10 @@ export async function workOf(
     const { dueAt } = deadlineOf(assignment, ownerKey(row)).dates;
     // An earlier attempt of a group can be by other members.
     const tookPart = members.get(row.id) ?? [];
-    const gradedId = tookPart.includes(row.student_id) ? row.student_id : (tookPart[0] ?? row.student_id);
+    const firstId = tookPart.includes(row.student_id) ? row.student_id : (tookPart[0] ?? row.student_id);
+    const hasGroupPoints = (id: string) => whosePoints(row, id, attempt.attempt) === "group";
+    const hasOwnPoints = whosePoints(row, firstId, attempt.attempt) === "own";
+    const gradedId = hasOwnPoints ? (tookPart.find(hasGroupPoints) ?? firstId) : firstId;
     const name = (personId: string) => ({ personId: names.idOf(personId), name: names.nameOf(personId) });
     const isOutside = (id: string) => counted.get(gradeKey(assignment.id, id))?.submissionId !== row.id;
     const outside = names.hidesNames ? [] : (members.get(row.id) ?? []).filter(isOutside);

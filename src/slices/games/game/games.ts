@@ -1,6 +1,5 @@
 /** Loads and stores the rows of games. */
 
-import type { Kysely } from "kysely";
 import { hasCome, type Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
@@ -16,6 +15,7 @@ import {
   newActivity,
   recordAllFacts,
   setActivity,
+  setMaximum,
   withActivities,
 } from "#slices/activities/api.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
@@ -150,7 +150,7 @@ export async function notPlayed(step: Step<GamesTables>, { pace }: GameSettings)
 
 /** Saves where a live game stands. Its results count once it's over, for the questions that were asked. */
 export async function saveStage(
-  tx: Kysely<GamesTables>,
+  { tx, emit }: Pick<Step<GamesTables>, "tx" | "emit">,
   id: string,
   columns: Partial<GamesTables["games"]>,
 ): Promise<void> {
@@ -160,11 +160,10 @@ export async function saveStage(
     .where("id", "=", id)
     .returning(["phase", "phase_started_at", "scored_count"])
     .executeTakeFirst();
-  if (saved?.phase === "podium")
-    await setActivity(tx, id, {
-      ended_at: saved.phase_started_at,
-      points_max_hundredths: 100 * saved.scored_count,
-    });
+  if (saved?.phase === "podium") {
+    await setActivity(tx, id, { ended_at: saved.phase_started_at });
+    await setMaximum({ tx, emit }, id, 100 * saved.scored_count);
+  }
   // Once at the start, so that an assistant can no longer change what it's worth.
   if (saved?.phase === "podium" || (saved?.phase === "countdown" && columns.number === 1))
     await recordAllFacts(tx, id);

@@ -39,7 +39,7 @@ export const closeOldGames = scheduleFor<GamesTables>()({
 
 async function close({ tx, emit }: Step<GamesTables>, game: GamesTables["games"]): Promise<void> {
   const columns = { code: null, ...finalColumns(game, game.questions.map(isItem)) };
-  await saveStage(tx, game.id, columns);
+  await saveStage({ tx, emit }, game.id, columns);
   await gameRoom.reload(tx, game.id);
   if (game.phase !== "podium") emit(gameFinished, { gameId: game.id, courseId: game.course_id });
 }

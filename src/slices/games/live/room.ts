@@ -101,6 +101,6 @@ async function saveChanges(
   if (answers.length > 0) await tx.insertInto("game_answers").values(answers).execute();
   const stage = changes.findLast((change) => change.kind === "stage");
   if (stage === undefined) return;
-  await saveStage(tx, gameId, stage.columns);
+  await saveStage({ tx, emit }, gameId, stage.columns);
   if (stage.columns.phase === "podium") emit(gameFinished, { gameId, courseId: stage.courseId });
 }

@@ -1,11 +1,16 @@
 /** Grades that were entered in the gradebook follow a new maximum by the same rule as the work's own. */
 
+import type { Kysely } from "kysely";
 import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import type { WatchedCommand } from "#kernel/contributions/grade-changes.ts";
+import { anonymous } from "#kernel/declare/actor.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { on } from "#kernel/declare/event.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { isScalable, scaleExactly } from "#shared/grade-totals/scaling.ts";
-import { type ActivityRow, anyActivitiesById } from "#slices/activities/api.ts";
+import { type ActivityRow, activityMaximumChanged, anyActivitiesById } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import type { GradesTables } from "../tables.ts";
 import { writeCell } from "../write-cell.ts";
@@ -27,10 +32,35 @@ export async function followNewMaximums(
   for (const row of before) {
     const hundredthsMax = after.get(row.id)?.points_max_hundredths ?? 0;
     // A quiz is worth nothing while its questions are being replaced. Its cells then wait for the next maximum.
-    if (hundredthsMax > 0 && hundredthsMax !== row.points_max_hundredths)
-      await fitCells(step, row, { hundredthsMax, scales: ScaleChoice.parse(input).scalesGrades });
+    if (hundredthsMax === 0 || hundredthsMax === row.points_max_hundredths) continue;
+    const scales = ScaleChoice.parse(input).scalesGrades;
+    if (!scales && hundredthsMax < row.points_max_hundredths)
+      await requireNoCellAbove(step.tx, row.id, hundredthsMax / 100);
+    await fitCells(step, row, { hundredthsMax, scales });
   }
 }
+
+const newMaximum = on([activityMaximumChanged], (change) => change);
+
+/** The same for a maximum that changes outside a command. No one can be asked, so the grades are scaled. */
+export const onNewMaximum: ClusterSubscriber = {
+  where: "once",
+  name: "grades.onNewMaximum",
+  events: newMaximum.events,
+  async take({ database, event, inStep }) {
+    const change = newMaximum.read(event);
+    if (!change) return;
+    const row = (await anyActivitiesById(database, [change.activityId])).get(change.activityId);
+    if (row === undefined || row.points_max_hundredths === 0) return;
+    const before = { ...row, points_max_hundredths: change.earlierHundredthsMax };
+    await inStep<GradesTables>((step) =>
+      fitCells({ ...step, by: changedBy(anonymous) }, before, {
+        hundredthsMax: row.points_max_hundredths,
+        scales: true,
+      }),
+    );
+  },
+};
 
 /** Moves the column's cells to a maximum: they keep their percentage if `scales`, and otherwise their points. It's safe to repeat. */
 export async function fitCells(
@@ -60,4 +90,26 @@ export async function fitCells(
     await update.set({ exact_share: share }).where("student_id", "=", before.student_id).execute();
   }
   await update.set({ hundredths_max: hundredthsMax }).execute();
+}
+
+/** Refuses a maximum below an entered grade. Extra credit has no maximum. */
+export async function requireNoCellAbove(
+  tx: Kysely<GradesTables>,
+  columnId: string,
+  pointsMax: number,
+): Promise<void> {
+  if (pointsMax === 0) return;
+  const { count, highest } = await tx
+    .selectFrom("grade_cells")
+    .select((each) => each.fn.countAll<number>().as("count"))
+    .select((each) => each.fn.max<number | null>("hundredths").as("highest"))
+    .where("column_id", "=", columnId)
+    .where("hundredths", ">", Math.round(pointsMax * 100))
+    .executeTakeFirstOrThrow();
+  if (Number(count) === 0) return;
+  const who = Number(count) === 1 ? "1 student has" : `${count} students have`;
+  throw new Refusal(
+    "points_below_grade",
+    `${who} more than ${pointsMax} points in this column, up to ${Number(highest) / 100}. Scale the grades, or change those first.`,
+  );
 }

@@ -142,7 +142,7 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
       {
         title: "Argument",
         levels: [
-          { title: "Good", points: 50 },
+          { title: "Good", points: 2 },
           { title: "None", points: 0 },
         ],
       },
@@ -155,7 +155,7 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     const preview = await teach<{ items: { points: number }[] }>("previewRubric", { scalesGrades: true });
     await teach("applyRubric", { version: proposal.version, scalesGrades: true });
     await built().test.kernel.settle();
-    assert.deepEqual([preview.items[0]?.points, (await cell(assignmentId)).points], [40, 40]);
+    assert.deepEqual([preview.items[0]?.points, (await cell(assignmentId)).points], [1.6, 1.6]);
   });
 
   test("the check has drafts, and late work like any other", async () => {

@@ -13,7 +13,7 @@ import { hasLateDays } from "#slices/activities/api.ts";
 import { loadCourseAccess, manages, studentIdsOf } from "#slices/courses/api.ts";
 import { activeActor, unlessAllowed } from "#slices/identity/api.ts";
 import { gradesOfCells } from "../changes/scopes.ts";
-import { type Line, loadBook, loadLines, requireColumn } from "../gradebook.ts";
+import { type Book, type Line, loadBook, loadLines, requireColumn } from "../gradebook.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
 import { whyInstructorOnly, writeCell } from "../write-cell.ts";
@@ -58,7 +58,7 @@ async function setCells(
     const line = lines.get(cell.student_id);
     const isAllowed = isInstructor || cell.hundredths === null;
     const problem = present.has(cell.student_id)
-      ? (changedSince(cell, line) ?? (isAllowed ? null : whyInstructorOnly(book, line, cell.column_id)))
+      ? (changedSince(cell, book, line) ?? (isAllowed ? null : whyInstructorOnly(book, line, cell.column_id)))
       : "This student is no longer in the course.";
     results.push(problem === null ? {} : { skipped: problem });
     if (problem !== null) continue;
@@ -113,9 +113,12 @@ function cellsToSet(cells: LineQuery<Cell>, row: GradeImportsTable): LineQuery<C
 }
 
 /** Why a cell is skipped, or null if it hasn't changed since the preview. */
-function changedSince(cell: GradeImportCellsTable, line: Line | undefined): string | null {
+function changedSince(cell: GradeImportCellsTable, book: Book, line: Line | undefined): string | null {
   const here = line?.cells.find(({ columnId }) => columnId === cell.column_id);
   if (here === undefined) return "This column no longer exists.";
+  const { points_max_hundredths: max } = requireColumn(book, cell.column_id);
+  if (cell.hundredths !== null && (cell.hundredths_max ?? max) !== max)
+    return "The maximum changed after the preview, so these points weren't imported. Check them, then import the file again.";
   const hundredths = here.points === null ? null : Math.round(here.points * 100);
   const isSame =
     here.version === cell.here_version &&

@@ -99,6 +99,18 @@ function edited(
 }
 
 eachCourse("grades as CSV", slices, (built) => {
+  onSqlite().test("points aren't imported if their maximum has changed since the export or the preview", async () => {
+    const { columnId } = await column(built(), "Rescaled");
+    const file = edited(await exported(built()), built().people.student, { [columnId]: "9" });
+    const earlier = await preview(built(), file);
+    const { courseId } = built().course;
+    await must(built(), "instructor", "grades.updateGradeColumn", { courseId, columnId, pointsMax: 100 });
+    await apply(built(), earlier.importId);
+    assert.equal((await gradeOf(built(), columnId)).points, null);
+    const [cell] = await cellsOf(built(), (await preview(built(), file)).importId, "invalid");
+    assert.match(cell?.reason ?? "", /out of 10, but the maximum is now 100/);
+  });
+
   onSqlite().test("only people who teach the course can export or import grades", async () => {
     const { columnId } = await column(built(), "Whose");
     const { importId } = await preview(built(), await exported(built()));

@@ -5,9 +5,16 @@ import { columnsOf } from "#kernel/csv/csv-table.ts";
 import { UnreadableImport } from "#kernel/imports/spec.ts";
 import { personColumns } from "#slices/identity/api.ts";
 import type { Book } from "../gradebook.ts";
-import { columnOfTitle, titles } from "../grades-csv.ts";
+import { columnOfTitle, pointsMaxOfTitle, titles } from "../grades-csv.ts";
 import type { GradeColumn } from "../schema.ts";
 import { type FileColumn, fileTitleLengthMax } from "./file-column.ts";
+
+interface MatchedColumn {
+  readonly at: number;
+  readonly column: GradeColumn;
+  /** What the file's points are out of. Only our own exports say that, so otherwise it's the column's maximum. */
+  readonly filePointsMax: number;
+}
 
 /** What the first row says. */
 export interface Layout {
@@ -17,7 +24,7 @@ export interface Layout {
   /** Only if `name` is just the family name. */
   readonly given: number;
   readonly base: number;
-  readonly columns: readonly { readonly at: number; readonly column: GradeColumn }[];
+  readonly columns: readonly MatchedColumn[];
   readonly ignored: readonly string[];
   /** How each column with a title was understood, so that people can correct that. */
   readonly fileColumns: readonly FileColumn[];
@@ -70,7 +77,7 @@ export function layoutOf(
   const about = studentColumnsIn(fileTitles, byHand);
   const at = (column: StudentColumn) => about.indexOf(column);
   const open = book.columns.filter(({ hidesNames }) => !hidesNames);
-  const columns: { at: number; column: GradeColumn }[] = [];
+  const columns: MatchedColumn[] = [];
   const fileColumns: FileColumn[] = [];
   for (const [index, title] of fileTitles.map(shortTitle).entries()) {
     const kind = about[index];
@@ -82,7 +89,12 @@ export function layoutOf(
     const column = open.find(
       ({ columnId }) => columnId === wanted && !columns.some((each) => each.column.columnId === wanted),
     );
-    if (column !== undefined) columns.push({ at: index, column });
+    if (column !== undefined)
+      columns.push({
+        at: index,
+        column,
+        filePointsMax: pointsMaxOfTitle(fileTitles[index] ?? "") ?? column.pointsMax,
+      });
     fileColumns.push({ title, target: column?.columnId ?? null });
   }
   const ignored = fileColumns

@@ -5,10 +5,11 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { type CsvRow, openCsvFile } from "#kernel/csv/csv-file.ts";
 import { type NewLine, type PreviewContext, UnreadableImport } from "#kernel/imports/spec.ts";
+import { toHundredths } from "#shared/grade-totals/points.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { type Book, loadBook, loadLines } from "../gradebook.ts";
-import { type Base, isAboutColumns, outcomeOf, readBase, readCell } from "../grades-csv.ts";
+import { type Base, isAboutColumns, outcomeOf, readBase, readCell, saysSame } from "../grades-csv.ts";
 import type { GradeColumn } from "../schema.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
 import { fileColumnsMax } from "./file-column.ts";
@@ -110,8 +111,8 @@ async function compare(db: Db, comparison: Comparison): Promise<NewCell[]> {
     }
     const base = readBase(field(line, layout.base));
     if (base !== null) found.exportedAt = Math.min(found.exportedAt ?? base.exportedAt, base.exportedAt);
-    for (const { at, column } of layout.columns) {
-      const cell = cellOf(field(line, at), { line, label, column, base, ...student }, here);
+    for (const { at, ...matched } of layout.columns) {
+      const cell = cellOf(field(line, at), { line, label, base, ...matched, ...student }, here);
       if (cell === null) found.same++;
       else cells.push(cell);
     }
@@ -158,6 +159,7 @@ function blank(line: CsvRow, label: string): NewCell {
     file_text: "",
     hundredths: null,
     excused: false,
+    hundredths_max: null,
     here_hundredths: null,
     here_excused: false,
     here_version: 1,
@@ -182,6 +184,7 @@ interface CellSource {
   readonly line: CsvRow;
   readonly label: string;
   readonly column: GradeColumn;
+  readonly filePointsMax: number;
   readonly base: Base | null;
   readonly studentId: string;
 }
@@ -189,7 +192,7 @@ interface CellSource {
 /** What happens to one cell, or null if it hasn't changed. */
 function cellOf(
   text: string,
-  { line, label, column, base, studentId }: CellSource,
+  { line, label, column, filePointsMax, base, studentId }: CellSource,
   hereOf: ReadonlyMap<string, Here>,
 ): NewCell | null {
   const here = hereOf.get(gradeKey(column.columnId, studentId)) ?? nothingHere;
@@ -199,15 +202,23 @@ function cellOf(
     student_id: studentId,
     column_label: column.title,
     file_text: text.slice(0, 100),
+    hundredths_max: toHundredths(column.pointsMax),
     here_hundredths: here.hundredths,
     here_excused: here.excused,
     here_version: here.version,
     here_by: here.by,
     here_at: here.at,
   };
-  const cell = readCell(text, column);
+  const cell = readCell(text, { pointsMax: filePointsMax });
   if (cell.kind === "problem") return { ...place, reason: cell.message };
-  const outcome = outcomeOf(cell, base?.valueOf(column.columnId) ?? null, here);
+  const exported = base?.valueOf(column.columnId) ?? null;
+  const isEdited = exported === null || !saysSame(cell, exported);
+  if (cell.kind === "points" && isEdited && filePointsMax !== column.pointsMax)
+    return {
+      ...place,
+      reason: `The file's points are out of ${filePointsMax}, but the maximum is now ${column.pointsMax}. Export the gradebook again, and enter them there.`,
+    };
+  const outcome = outcomeOf(cell, exported, here);
   if (outcome === "same") return null;
   if (outcome === "newer") return { ...place, outcome };
   if (cell.kind === "empty" && column.assignmentId !== null && here.ownHundredths === null && !here.excused)

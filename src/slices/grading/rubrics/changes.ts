@@ -1,9 +1,12 @@
 /** What a change does to a rubric's criteria, and to the scores that were given with it. */
 
 import { cleanLine } from "#base/folding.ts";
+import type { Database } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { toHundredths } from "#shared/grade-totals/points.ts";
-import { startOf } from "../deductions/deducted.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
+import { loadAdjustments } from "../adjustments.ts";
+import { startOf, sumOf } from "../deductions/deducted.ts";
 import { bestOf, type Criterion, moveGrade } from "../rubric.ts";
 import { scorePoints } from "../scores.ts";
 import type { RubricRow, Score } from "../tables.ts";
@@ -51,18 +54,36 @@ export function criteriaOf(
   });
 }
 
-/** A score under another rubric. Null if it has to be graded again. */
-export function movedScore(
-  score: Score,
-  { criteria, version, points_max_hundredths }: RubricRow,
-): Score | null {
-  const move = moveGrade(criteria, { choices: score.levels ?? [], ...score });
-  if (move.hundredths === null) return null;
-  return {
-    ...score,
-    ...scorePoints(startOf(move), move.deductions?.applied ?? []),
-    hundredths_max: points_max_hundredths,
-    replaces_tests: bestOf(criteria) === points_max_hundredths,
-    rubric_version: version,
+/**
+ * Returns a function that gives each of `scores` under another rubric, or null if it has no levels that fit. A group member keeps
+ * their difference from the levels' points. `scores` has all scores of its submissions.
+ */
+export async function loadScoreMover(
+  database: Database,
+  activity: ActivityRow,
+  scores: readonly Score[],
+  { criteria, version, points_max_hundredths: max }: RubricRow,
+) {
+  const adjustmentOf = await loadAdjustments(database, activity, scores);
+  const isWholeGrade = bestOf(criteria) === max;
+  return (score: Score): Score | null => {
+    const move = moveGrade(criteria, { choices: score.levels ?? [], ...score });
+    if (move.hundredths === null) return null;
+    const moved = { ...score, hundredths_max: max, rubric_version: version };
+    const applied = score.deductions?.applied ?? [];
+    const deducted = sumOf(applied);
+    const { difference, total } = adjustmentOf(score);
+    // A zero in spite of the levels or the tests is a verdict.
+    if (difference < 0 && total <= deducted) return moved;
+    const whole = (start: number) => ({
+      ...moved,
+      ...scorePoints(Math.min(Math.max(0, start), max + deducted), applied),
+      replaces_tests: true,
+    });
+    const start = startOf(move) + difference;
+    if (isWholeGrade) return whole(start);
+    // Points on top of tests stop at the maximum, so they can't make up for the group's deductions.
+    if (score.replaces_tests && difference > 0 && total > score.hundredths_max) return whole(total);
+    return { ...moved, ...scorePoints(start, applied), replaces_tests: false };
   };
 }

@@ -12,7 +12,7 @@ import { lanes } from "#kernel/declare/job.ts";
 import { fileRefusals, pagesOf, requireKind } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { translatable } from "#shared/languages.ts";
-import { setActivity } from "#slices/activities/api.ts";
+import { setActivity, setMaximum } from "#slices/activities/api.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import type { StoredFile } from "../files.ts";
 import { failureOf, holdFiles, ofOwner, paperFiles, sourceOf, storeFile } from "../files.ts";
@@ -109,9 +109,11 @@ export const readBlank = job<Order, Read | { failure: string }>({
         .values({ ...question, ...places, ...ids, id: newId(), position, correct: [], criteria: null })
         .execute();
     await setExam(tx, exam.id, { name_box: isHomework(exam) ? null : name_box, number_grid: null });
-    await setActivity(tx, exam.id, {
-      points_max_hundredths: questions.reduce((sum, each) => sum + each.hundredths_max, 0),
-    });
+    await setMaximum(
+      step,
+      exam.id,
+      questions.reduce((sum, each) => sum + each.hundredths_max, 0),
+    );
   },
   fail: async (step) =>
     void (await endWait(step, step.input, translatable("The server couldn't finish this. Try again."))),

@@ -226,7 +226,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
           {text("grading.notCountedFor", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
         </Notice>
       )}
-      {memberPoints.length > 1 && !(isShared && !isAgreeing) && (
+      {(memberPoints.length > 1 || memberPoints[0]?.isOwn) && !(isShared && !isAgreeing) && (
         <MemberPoints
           members={memberPoints}
           pointsMax={max}

@@ -42,14 +42,14 @@ export function MemberPoints({ members, pointsMax, typed, onChange }: MemberPoin
   );
 }
 
-/** Members whose points differ from what most of the group got. */
+/** Members whose points differ from the group's. With a rubric, that can be all of them. */
 export function memberPointsOf(
   members: SubmissionToGrade["memberPoints"],
   groupPoints: number | null,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    members.flatMap(({ studentId, points }) =>
-      points === null || points === groupPoints ? [] : [[studentId, String(points)]],
+    members.flatMap(({ studentId, points, isOwn }) =>
+      points === null || (points === groupPoints && !isOwn) ? [] : [[studentId, String(points)]],
     ),
   );
 }

@@ -1,0 +1,22 @@
+/** A new maximum that no command sets, so that nothing watches the grades. */
+
+import type { Database } from "#engines/store/port.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { anyActivitiesById, setActivity } from "../activity/rows.ts";
+import { activityMaximumChanged } from "../events.ts";
+
+/** For jobs and rooms. Grades that were entered in the gradebook follow a moment later. A command declares `changesGrades` instead. */
+export async function setMaximum(
+  { tx, emit }: Pick<Step<never>, "emit"> & { readonly tx: Database },
+  activityId: string,
+  hundredthsMax: number,
+): Promise<void> {
+  const row = (await anyActivitiesById(tx, [activityId])).get(activityId);
+  if (row === undefined || row.points_max_hundredths === hundredthsMax) return;
+  await setActivity(tx, activityId, { points_max_hundredths: hundredthsMax });
+  emit(activityMaximumChanged, {
+    activityId,
+    courseId: row.course_id,
+    earlierHundredthsMax: row.points_max_hundredths,
+  });
+}
