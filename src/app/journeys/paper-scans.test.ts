@@ -42,6 +42,23 @@ eachCourse("paper scans", used, (built) => {
     return { examId, ...(await send("instructor", "getPaperExamLayout", { examId })) };
   }
 
+  onSqlite().test("an entered grade follows the points of a new blank exam", async () => {
+    const { examId } = await build();
+    const { version, questions } = await send("instructor", "getPaperExamLayout", { examId });
+    const worthMore = questions.map((each) => ({ ...each, points: 100 }));
+    await send("instructor", "savePaperQuestions", { examId, version, questions: worthMore });
+    const { test: school, people } = built();
+    await school.must(people.instructor.token, "grades.setGradeCells", {
+      courseId: courseId(),
+      cells: [{ columnId: examId, studentId: idOf("student"), version: 1, points: 90, excused: false }],
+    });
+    await upload("instructor", "uploadBlankExam", examId, sampleExam);
+    const grades = await school.must(people.student.token, "grades.getStudentGrades", {
+      courseId: courseId(),
+    });
+    assert.partialDeepStrictEqual(grades, { cells: [{ columnId: examId, points: 9 }] });
+  });
+
   onSqlite().test("printed copies are sorted in any order, and what isn't certain waits for a person", async () => {
     const { examId, version, questions, nameBox } = await prepare();
     assert.deepEqual(

@@ -33,6 +33,7 @@ const excuses: Readonly<Record<string, readonly string[]>> = {
     "ai-grading.decideGrade",
     "quizzes.gradeAnswer",
   ],
+  "The tool shows its score itself, and its maximum isn't the column's.": ["lti.saveScore"],
   "A peer's points are advice.": ["reviews.submitReview"],
   "Grades only follow once scores are applied, or a question is regraded.": [
     "autograders.setTests",

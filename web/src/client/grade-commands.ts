@@ -9,6 +9,7 @@ export const gradeCommands: ReadonlySet<string> = new Set([
   "assignments.agreeGrade",
   "assignments.applyRubric",
   "assignments.chooseAttempt",
+  "assignments.copyRubric",
   "assignments.deleteDeduction",
   "assignments.gradeSubmission",
   "assignments.grantExtension",
