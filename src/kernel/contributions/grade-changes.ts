@@ -52,6 +52,8 @@ export interface GradeScope {
   readonly activityIds?: readonly string[] | undefined;
   /** Only the work that groups of this set submit. */
   readonly groupSetId?: string;
+  /** Only make-ups. Whether students can see one decides whether its original takes late days. */
+  readonly onlyMakeUps?: true;
   readonly studentIds?: readonly string[] | undefined;
   /** Also compares totals, which takes every column of the gradebook. For rules that change no single grade. */
   readonly withTotals?: boolean;

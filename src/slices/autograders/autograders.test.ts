@@ -359,6 +359,12 @@ test("a rubric that leaves points to the tests is added to their score", async (
   });
   const { submissionId } = await submit("INPUT");
   await settle();
+  const changes = [{ submissionId, newGrade: 7 }];
+  assert.equal(
+    (await send("instructor", "applyTestScores", { assignmentId, changes })).applied,
+    0,
+    "the rubric would count as 0",
+  );
   const levels = rubric.criteria.map(({ criterionId, levels: [best] }) => ({
     criterionId,
     levelId: best?.levelId ?? "",

@@ -34,7 +34,7 @@ export const scoresOfRuns = testScores(async (database, submissionIds) => {
 
 /** Each submission with its runs, and what applying their scores would do. Nothing is applied while one of them is still to come. */
 async function loadScores(looking: Looking, assignment: Assignment, ids?: readonly string[]) {
-  const { tested, hasTwoGraders } = await loadTestedWork(looking, assignment, ids);
+  const { tested, ...grading } = await loadTestedWork(looking, assignment, ids);
   const all = selectRuns(tablesOf<AutogradersTables>(looking.database)).where(
     "assignment_id",
     "=",
@@ -50,7 +50,7 @@ async function loadScores(looking: Looking, assignment: Assignment, ids?: readon
     const hasFailed = run !== undefined && run.failure !== null && run.failure !== "files";
     return { ...work, run, isDone, next: isDone && !hasFailed ? work.next : null };
   });
-  return { scores, hasTwoGraders };
+  return { scores, ...grading };
 }
 
 const pointsOf = (hundredths: number | null | undefined) =>
@@ -73,6 +73,10 @@ export const listScores = operation({
   input: z.strictObject({ assignmentId: assignmentIdField }),
   output: z.object({
     hasTwoGraders: z.boolean().meta({ description: "Then the graders enter every grade themselves." }),
+    needsRubric: z.boolean().meta({
+      description:
+        "A rubric adds to the tests, so a submission has no grade until a grader has filled it in.",
+    }),
     scores: z.array(
       z
         .object({
@@ -98,10 +102,10 @@ export const listScores = operation({
   policy: isStaffOfAssignment,
   async handle({ db, slices, now, found: { row } }) {
     const settings = await settingsOf(db, row.id);
-    if (settings === undefined) return { hasTwoGraders: false, scores: [] };
-    const { scores, hasTwoGraders } = await loadScores({ database: db, slices, now }, row);
+    if (settings === undefined) return { hasTwoGraders: false, needsRubric: false, scores: [] };
+    const { scores, ...grading } = await loadScores({ database: db, slices, now }, row);
     return {
-      hasTwoGraders,
+      ...grading,
       scores: scores
         .map(({ submissionId, name, isDone, isGradedByHand, hasMoreTime, run, start, next }) => ({
           ...{ submissionId, name, isDone, isGradedByHand, hasMoreTime },

@@ -118,6 +118,9 @@ export async function loadLines(
       const standingIn = (id: string) => standings({ id }, studentId);
       const lateDaysInAll = extraLateDays && book.scheme.lateDays + (extraLateDays.get(studentId) ?? 0);
       let lateDaysLeft = lateDaysInAll;
+      // Work in a hidden column spends late days too.
+      for (const id of lateDaysInAll === null ? [] : hiddenIds)
+        lateDaysLeft = standingIn(id).lateDays?.left ?? lateDaysLeft;
       const cells = columns.flatMap((column): BareCell | [] => {
         const own = standingIn(column.columnId);
         lateDaysLeft = own.lateDays?.left ?? lateDaysLeft;

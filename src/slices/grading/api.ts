@@ -114,6 +114,7 @@ export { fitRubric } from "./rubrics/fit-rubric.ts";
 export { rubricsPart } from "./rubrics/rubric-life.ts";
 export { ChosenLevelInput, CriterionInput, criteriaMax, RubricCriterion } from "./rubrics/schema.ts";
 export {
+  addsToTests,
   adoptRubric,
   currentRubric,
   dropRubrics,

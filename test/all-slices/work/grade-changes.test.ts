@@ -126,6 +126,13 @@ async function* changesByJobs(course: Course): AsyncGenerator<[name: string, inp
   await staff.gradePaper("Midterm", "ada", { points: 9, deductionIds: [onPaper] });
   await term.teach("paper-exams.returnPapers", { examId: idOf("Midterm") });
   yield* changesOf(onPaper);
+  const examId = idOf("Midterm");
+  const layout = await term.teach<{ version: number; questions: JsonObject[] }>(
+    "paper-exams.getPaperExamLayout",
+    { examId },
+  );
+  const questions = layout.questions.map((question) => ({ ...question, points: 3 }));
+  yield ["paper-exams.savePaperQuestions", { examId, version: layout.version, questions }];
 }
 
 test("for every kind, a command reports exactly what changes on the student's page, and they're notified", async (t) => {

@@ -5,7 +5,7 @@ import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
-import { buildSubmission } from "#slices/assignments/fixtures.ts";
+import { buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
 import type { Assignment } from "#slices/assignments/schema.ts";
 import { deskOf, setting } from "#slices/assignments/testing.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
@@ -116,6 +116,8 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
     assert.deepEqual([await pointsIn(essay), (await open(submissionId)).queue], [5, "to_grade"]);
     await deskOf(built(), essay).withdraw(3);
     assert.equal(await pointsIn(essay), 5);
+    await grade(submissionId, { points: 6 });
+    assert.equal(await pointsIn(essay), 6, "the grade that still counts can be corrected");
   });
 
   test("changing the maximum and back loses nothing: not in scores, deductions or entered grades", async () => {
@@ -138,5 +140,25 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
     }
     const listed = await call("assignments.listDeductions", { activityId: graded.assignmentId });
     assert.partialDeepStrictEqual(listed, { items: [{ points: 0.1 }] });
+  });
+
+  test("two graders stay blind for a revision, and lose no grade by opening another attempt", async () => {
+    const essay = await setting(built(), {});
+    await call("assignments.updateGrading", {
+      assignmentId: essay.assignmentId,
+      version: 0,
+      workflow: "double_blind",
+    });
+    const submission = await buildSubmission(built(), essay);
+    const { submissionId } = submission;
+    await buildGrade(built(), submission, { points: 5 });
+    await buildSubmission(built(), essay);
+    await grade(submissionId, { points: 9 });
+    const { provisionalGrades } = await call("assignments.getSubmission", { submissionId }, "assistant");
+    assert.deepEqual(
+      provisionalGrades.map(({ points }) => points),
+      [5],
+    );
+    await assert.rejects(grade(submissionId, { attempt: 1, points: 4 }), /later attempt/);
   });
 });

@@ -26,6 +26,7 @@ export const gradeCommands: ReadonlySet<string> = new Set([
   "courses.setGroupOfPerson",
   "courses.setSectionsOfPeople",
   "courses.updateCourse",
+  "courses.updateModule",
   "games.deleteGame",
   "games.updateGame",
   "grades.applyGradeImport",

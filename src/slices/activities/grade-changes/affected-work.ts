@@ -12,9 +12,10 @@ import { hasLateDays } from "./scopes.ts";
 
 /** The work that a scope names, and `all` that it can affect, which includes what shares late days with that. */
 export async function affectedWork(school: School, scope: GradeScope) {
-  const { courseId, activityIds, groupSetId, onlyOtherWork } = scope;
+  const { courseId, activityIds, groupSetId, onlyMakeUps, onlyOtherWork } = scope;
   const takesLateDays = (row: ActivityRow) => row.late_policy !== "none";
   const isNamed = (row: ActivityRow) =>
+    (!onlyMakeUps || row.replaces?.rule === "make_up") &&
     (groupSetId ?? row.group_set_id) === row.group_set_id &&
     (activityIds?.some((id) => id === row.id || id === row.parent_id) ?? true);
   const all = await allActivitiesIn(school.database, [courseId]);

@@ -57,6 +57,7 @@ export function gradesOfSettings({
     categoryId !== row.category_id ||
     countsInTotal !== row.in_total ||
     isGraded !== row.graded ||
+    row.replaces !== null ||
     "replaces" in input;
   const activityIds = [row.id, ...(input.replaces?.activityIds ?? [])];
   return { courseId: row.course_id, activityIds, withTotals };

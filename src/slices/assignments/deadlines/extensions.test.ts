@@ -310,11 +310,12 @@ eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
     const { items } = await teach<{ items: { groupId: string }[] }>("courses.listGroups", { groupSetId });
     const join = (personId: string, group: number) =>
       teach("courses.setGroupOfPerson", { groupSetId, groupId: items[group]?.groupId, personId });
-    const assignment = await setting(built(), { groupSetId });
+    const assignment = await setting(built(), { groupSetId, withdrawal: "until_graded" });
     await join(people.student.id, 0);
     const first = await buildSubmission(built(), assignment);
     for (const { id } of [people.student, people.classmate]) await join(id, 1);
     await buildSubmission(built(), assignment);
+    await deskOf(built(), assignment).withdraw(1);
     await join(people.student.id, 0);
     await buildSubmission(built(), assignment, { as: "classmate" });
 
@@ -343,6 +344,8 @@ eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
 
     const graded = await buildGrade(built(), again, { points: 7, version: 2 });
     assert.deepEqual([graded.grade?.points, graded.studentId], [7, classmate.id]);
+    const ofLeaver = { submissionId: again.submissionId, version: graded.version, attempt: 1, points: 5 };
+    await kernel.must(instructor.token, "assignments.gradeSubmission", ofLeaver);
     const { counts } = await kernel.must<Assignment>(instructor.token, "assignments.getAssignment", {
       assignmentId: assignment.assignmentId,
     });

@@ -92,7 +92,7 @@ eachCourse("late deductions", [materialsSlice, assignmentsSlice], (built) => {
     await assert.rejects(change("gradeSubmission", { attempt: 3, points: 1 }), /no such attempt/);
   });
 
-  test("the latest counts if the instructor says so, and staff can choose another until the student submits again", async () => {
+  test("the latest counts if the instructor says so, and staff can choose another until they undo that", async () => {
     const { assignment, change } = await submittedTwice({
       countedAttempt: "latest",
       resubmission: "after_release",
@@ -103,7 +103,7 @@ eachCourse("late deductions", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal(await pointsIn(assignment), 5);
     await change("chooseAttempt", { attempt: 1 });
     assert.equal(await pointsIn(assignment), 8);
-    await buildSubmission(built(), assignment);
+    await change("chooseAttempt", { attempt: null });
     assert.equal(await pointsIn(assignment), 5);
   });
 

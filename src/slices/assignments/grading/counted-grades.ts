@@ -32,6 +32,11 @@ export async function loadScores(database: Database, places: readonly Omit<Grade
     byPlace.get(gradeKey(place.submission_id, place.student_id)) ?? [];
 }
 
+/** Whether an attempt has points. They still count after a later attempt is withdrawn, so graders can still correct them. */
+export async function hasScores(database: Database, submissionId: string, attempt: number): Promise<boolean> {
+  return (await scoresOfWork(database, [submissionId])).some((score) => score.attempt === attempt);
+}
+
 /** Where the grade of a submission is that graders see: a group's is that of one member. */
 export const placeOfWork = ({ id, assignment_id, student_id }: SubmissionsTable): GradePlace => ({
   submission_id: id,
@@ -141,7 +146,9 @@ export async function loadWorkToCount(
     const parts = newParts(work.id, work.student_id, grade.scores);
     const withTests = parts.length === 0 ? grade : grade.recount(withScores(grade.scores, parts));
     const isWaiting =
-      work.latest_at_choice !== work.attempt && withTests.scored.at(-1)?.attempt !== work.attempt;
+      (work.withdrawn_at === null || grade.shown === undefined) &&
+      work.latest_at_choice !== work.attempt &&
+      withTests.scored.at(-1)?.attempt !== work.attempt;
     return {
       grade,
       withTests,

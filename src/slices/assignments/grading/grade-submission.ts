@@ -52,6 +52,13 @@ export const gradeSubmission = operation({
       if (await hasGrade(tx, toGrade)) throw alreadyAgreed();
       if (input.accepts !== undefined)
         throw invalidField("accepts", "Only the final grade of both graders can accept a regrade request.");
+      // A grader has one grade for a submission. Only a newer attempt may replace one that isn't agreed yet.
+      const later = given.find(({ graderId, attempt }) => graderId === by && attempt > toGrade.attempt);
+      if (later !== undefined && !(await hasGrade(tx, { ...toGrade, attempt: later.attempt })))
+        throw invalidField(
+          "attempt",
+          "You've graded a later attempt. Agree on its grade before you grade this one.",
+        );
       const graders = await gradersOf(tx, assignment.id);
       await putProvisionalGrade(tx, toGrade, {
         ...grade,

@@ -27,7 +27,7 @@ import {
 } from "../submissions/submission-schema.ts";
 import { workOf } from "../submissions/work.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
-import { attemptForGraders } from "./counted-grades.ts";
+import { attemptForGraders, hasScores } from "./counted-grades.ts";
 import {
   type AttemptOfWork,
   adjustedBy,
@@ -94,11 +94,12 @@ export async function workToGrade(
   { studentId, version, attempt: asked }: Pick<GradeInput, "studentId" | "version" | "attempt">,
 ): Promise<WorkToGrade> {
   const names = await nameView(tx, work.assignment_id, [work.student_id]);
-  requireGradable(work, { studentId, names });
-  await requireUnchanged(tx, work, { seen: version, names });
   const assignment = await assignmentRow(tx, work.assignment_id);
   const { workflow } = await gradingRow(tx, assignment);
   const attempt = await attemptForGraders({ database: tx, slices, now }, assignment, work, asked);
+  const correctsGrade = work.withdrawn_at !== null && (await hasScores(tx, work.id, attempt));
+  requireGradable(work, { studentId, names, correctsGrade });
+  await requireUnchanged(tx, work, { seen: version, names });
   const [made] = await attemptRows.list(tx, { submission_id: work.id, attempt });
   if (made?.withdrawn_at !== null)
     throw invalidField("attempt", "This submission has no such attempt, or it was withdrawn.");

@@ -5,8 +5,9 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Choice, DeductedPoints, Score } from "#slices/grading/api.ts";
 import {
+  addsToTests,
   applyDeductions,
-  bestOf,
+  currentRubric,
   deduct,
   type NameView,
   pointsOfChoices,
@@ -82,7 +83,7 @@ export async function givenGrade(
     levels,
     rubricVersion: current.version,
     feedback,
-    addsToTests: bestOf(current.criteria) < current.points_max_hundredths,
+    addsToTests: addsToTests(current),
   };
 }
 
@@ -97,14 +98,18 @@ async function requireNoLevels(tx: Db, submissionId: string, attempt: number): P
     );
 }
 
-/** Refuses a withdrawn submission, and a grade meant for another student. */
+/** Refuses a grade meant for another student, and a withdrawn submission unless it `correctsGrade` of an earlier attempt. */
 export function requireGradable(
   work: SubmissionsTable,
-  { studentId, names }: { readonly studentId: string | undefined; readonly names: NameView },
+  {
+    studentId,
+    names,
+    correctsGrade,
+  }: { readonly studentId: string | undefined; readonly names: NameView; readonly correctsGrade?: boolean },
 ): void {
   if (studentId !== undefined && studentId !== names.idOf(work.student_id))
     throw invalidField("studentId", "This submission belongs to another student. Nothing was graded.");
-  if (work.withdrawn_at !== null)
+  if (work.withdrawn_at !== null && !correctsGrade)
     throw new Refusal(
       "withdrawn",
       "This submission was withdrawn. You can grade it once the student submits again.",
@@ -195,6 +200,7 @@ export async function putGrades(
   const gradedIds = new Set<string>();
   const scores = Map.groupBy(await scoresOfWork(tx, [submissionId]), (each) => each.student_id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
+  const needsGrader = addsToTests(await currentRubric(tx, assignmentId));
   const graded = { graded_by: by, graded_at: now };
   for (const studentId of members) {
     const before = scores.get(studentId) ?? [];
@@ -219,6 +225,8 @@ export async function putGrades(
     const scored = scoredAttempts(withScores(before, parts), hundredthsMax);
     const latest = scored.at(-1);
     if (latest === undefined || parts.length === 0) continue;
+    // The tests alone would make a rubric that no one has filled in count as 0.
+    if (needsGrader && before.length === 0 && latest.byGrader === null) continue;
     for (const part of parts) await saveScore(tx, part);
     const place = {
       submission_id: submissionId,

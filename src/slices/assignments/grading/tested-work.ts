@@ -7,7 +7,7 @@ import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { startOf } from "#slices/grading/api.ts";
+import { addsToTests, currentRubric, startOf } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { datesOfWork } from "../deadlines/extensions.ts";
 import { assignmentRows } from "../policy.ts";
@@ -94,13 +94,15 @@ export async function loadTestedWork(
     works.map((work) => work.student_id),
   );
   const { workflow } = await gradingRow(db, assignment);
+  const needsRubric = addsToTests(await currentRubric(db, assignment.id));
   const usualEnd = assignment.closes_at ?? assignment.due_at;
   const pointsIn = ({ scored }: CountedGrade) =>
     scored.map(({ attempt, hundredths }) => [attempt, hundredths]);
   const tested = works.map((work) => {
     const { grade, withTests, attempt } = toCount(work);
     const end = grade.standing?.closesAt ?? grade.standing?.dueAt ?? null;
-    const isSame = workflow !== "single" || isSameJson(pointsIn(grade), pointsIn(withTests));
+    const waitsForGrader = workflow !== "single" || (needsRubric && grade.scores.length === 0);
+    const isSame = waitsForGrader || isSameJson(pointsIn(grade), pointsIn(withTests));
     return {
       submissionId: work.id,
       name: names.nameOf(work.student_id),
@@ -117,7 +119,7 @@ export async function loadTestedWork(
       },
     };
   });
-  return { tested, hasTwoGraders: workflow !== "single" };
+  return { tested, needsRubric, hasTwoGraders: workflow !== "single" };
 }
 
 /** Makes today's test scores part of a submission's grade. Returns false if it's the actor's own work. Refuses someone who may not grade it. */

@@ -6,6 +6,7 @@ import type { Graders } from "./grading-settings.ts";
 export interface TakenPlace {
   readonly place: GraderPlace;
   readonly graderId: string;
+  readonly attempt: number;
 }
 
 /** The place of the grade that `graderId` gives now. Refuses people who can't grade this, or can't yet. */
@@ -38,12 +39,12 @@ export function placeFor(
   return "second";
 }
 
-/** The places whose grades `viewerId` can see. Blind graders see each other's once both exist. */
+/** The places whose grades `viewerId` can see. Blind graders see each other's once both have graded the same attempt. */
 export function placesSeenBy(
   viewerId: string,
   { workflow, given }: { readonly workflow: GradingWorkflow; readonly given: readonly TakenPlace[] },
 ): GraderPlace[] {
-  const areBoth = given.length === 2;
+  const areBoth = given.length === 2 && given[0]?.attempt === given[1]?.attempt;
   return given
     .filter(({ place, graderId }) => {
       if (graderId === viewerId || areBoth) return true;
@@ -53,10 +54,7 @@ export function placesSeenBy(
 }
 
 /** Refuses to agree before both have graded the latest attempt. */
-export function requireBothGrades(
-  given: readonly (TakenPlace & { readonly attempt: number })[],
-  attempt: number,
-): void {
+export function requireBothGrades(given: readonly TakenPlace[], attempt: number): void {
   for (const place of ["first", "second"] as const) {
     const grade = given.find((each) => each.place === place);
     if (grade === undefined || grade.attempt < attempt)

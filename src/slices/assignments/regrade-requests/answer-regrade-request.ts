@@ -18,7 +18,12 @@ import type { Grading } from "../grading/grade-writer.ts";
 import { gradesRegradeRequest } from "../grading/grading-policy.ts";
 import { RegradeRequest } from "../grading/grading-schema.ts";
 import { operation, type SubmissionsTable } from "../tables.ts";
-import { placeOfRequest, pointsBeforeLateness, regradeRequestsForGraders } from "./regrade-request.ts";
+import {
+  hidesLateness,
+  placeOfRequest,
+  pointsBeforeLateness,
+  regradeRequestsForGraders,
+} from "./regrade-request.ts";
 
 /** Answers a regrade request. If the outcome is a changed grade, change the grade first, or do both with `gradeSubmission`. */
 export const answerRegradeRequest = operation({
@@ -76,8 +81,8 @@ async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestRo
 /** An extension changes a grade too, and leaves nothing in its history. While names are hidden, that would tell whose it is. */
 async function requireChanged(context: Looker, regradeRequest: RegradeRequestRow): Promise<void> {
   const { tx } = context;
-  const { hundredths, assignment } = await countedNow(context, regradeRequest);
-  if (!assignment.hides_names && hundredths !== regradeRequest.points_hundredths) return;
+  const { hundredths } = await countedNow(context, regradeRequest);
+  if (!(await hidesLateness(tx, regradeRequest)) && hundredths !== regradeRequest.points_hundredths) return;
   const change = await selectChanges(tx)
     .select("id")
     .where("work_id", "=", regradeRequest.work_id)

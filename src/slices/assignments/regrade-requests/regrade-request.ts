@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
 import {
   type NameView,
   openNames,
@@ -47,10 +48,20 @@ export async function regradeRequestsForGraders(
     first.activity_id,
     rows.map((row) => row.student_id),
   );
-  if (!names.hidesNames) return regradeRequestsOf(db, rows, names);
+  if (!(await hidesLateness(db, first))) return regradeRequestsOf(db, rows, names);
   const seen: RegradeRequestRow[] = [];
   for (const row of rows) seen.push({ ...row, points_hundredths: await pointsBeforeLateness(db, row) });
   return regradeRequestsOf(db, seen, names);
+}
+
+/** Whether the points that the student sees could reveal who was late with anonymous work: this, or other work that takes late days. */
+export async function hidesLateness(
+  db: Kysely<AssignmentsTables>,
+  request: RegradeRequestRow,
+): Promise<boolean> {
+  return (await activitiesIn(db, [request.course_id])).some(
+    (row) => row.hides_names && (row.id === request.activity_id || row.late_policy !== "none"),
+  );
 }
 
 /** The points last given for the grade that a request is about, without the late deduction: before it was opened, or by now. */

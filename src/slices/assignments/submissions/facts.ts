@@ -49,7 +49,7 @@ export async function loadFactsOfWork(
     return {
       is_started: true,
       ...(!isWithdrawn && { is_submitted: true, submitted_at: receivedAt, group_id: work.groupId }),
-      // See `formerMembersToGrade` for why hidden names matter.
+      // See `membersToGrade` for why hidden names matter.
       to_grade: Number(work.isToGrade && !(assignment.hides_names && work.ownAttempt < work.attempt)),
       ...(hundredths !== undefined && { hundredths, ...grade }),
       attempts: isPlain ? null : attempts,

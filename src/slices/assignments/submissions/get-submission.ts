@@ -17,6 +17,7 @@ import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import {
   attemptForGraders,
   type CountedGrade,
+  hasScores,
   loadCountedGrades,
   placeOfWork,
 } from "../grading/counted-grades.ts";
@@ -40,7 +41,7 @@ import { attemptRows } from "./attempts.ts";
 import { submissionListFields } from "./list-submissions.ts";
 import { listedStudents, neighboursOf, nextMatching } from "./submission-list.ts";
 import { attemptToGradeField, SubmittedWork, submissionIdField } from "./submission-schema.ts";
-import { countedMembers, formerMembersToGrade } from "./take-part.ts";
+import { countedMembers, membersToGrade } from "./take-part.ts";
 import { workOf } from "./work.ts";
 
 /** Returns a submission with its rubric, grades, regradeRequests and feedback files, and the ones before and after it. */
@@ -75,9 +76,9 @@ export const getSubmission = operation({
           description:
             "For group work: each member's points before late deductions. Empty while names are hidden.",
         }),
-      formerMembersToGrade: z.array(z.object({ name: z.string(), attempt: z.int() })).meta({
+      membersToGrade: z.array(z.object({ name: z.string(), attempt: z.int() })).meta({
         description:
-          "Students who left the group before its latest attempt, and whose own last attempt has no grade. Empty while names are hidden.",
+          "Students who joined or left the group between attempts, and whose own last attempt has no grade. Empty while names are hidden.",
       }),
       provisionalGrades: z
         .array(ProvisionalGrade)
@@ -112,6 +113,7 @@ export const getSubmission = operation({
     const given = provisionalGrades.map((provisional) => ({
       place: provisional.place,
       graderId: provisional.grader_id,
+      attempt: provisional.attempt,
     }));
     const seen = new Set(placesSeenBy(viewerId, { workflow: settings.workflow, given }));
     const levels = await levelReader(db, provisionalGrades);
@@ -135,15 +137,16 @@ export const getSubmission = operation({
     const isGraded =
       row.latest_at_choice === row.attempt ||
       memberGrades.some((grade) => grade.scored.at(-1)?.attempt === row.attempt);
-    const former = (await formerMembersToGrade(db, assignment)).filter(
+    const waiting = (await membersToGrade(db, assignment)).filter(
       ({ submissionId }) => submissionId === row.id,
     );
-    const formerNames = await nameView(
+    const waitingNames = await nameView(
       db,
       assignment.id,
-      former.map(({ studentId }) => studentId),
+      waiting.map(({ studentId }) => studentId),
     );
-    const needsGrade = settings.workflow === "single" && (!isGraded || former.length > 0);
+    const needsGrade =
+      settings.workflow === "single" && row.withdrawn_at === null && (!isGraded || waiting.length > 0);
     const queue = queueOf({ needsGrade, hasRequest: regradeRequests.some(({ state }) => state === "open") });
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
@@ -151,7 +154,7 @@ export const getSubmission = operation({
       rubric: rubric === null ? null : await rubricOf(db, rubric),
       work: present(work, "one row makes one submission"),
       isOverridden: await loadIsOverridden(school, assignment.id, members),
-      isWithdrawn: row.withdrawn_at !== null,
+      isWithdrawn: row.withdrawn_at !== null && !(await hasScores(db, row.id, attempt)),
       ...latenessOf(names.hidesNames ? undefined : memberGrades[0], {
         receivedAt: made.received_at,
         timeZone,
@@ -168,8 +171,8 @@ export const getSubmission = operation({
                 points: raw === null ? null : fromHundredths(raw),
               };
             }),
-      formerMembersToGrade: former.map((each) => ({
-        name: formerNames.nameOf(each.studentId),
+      membersToGrade: waiting.map((each) => ({
+        name: waitingNames.nameOf(each.studentId),
         attempt: each.ownAttempt,
       })),
       provisionalGrades: provisionalGrades

@@ -17,7 +17,7 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
   async function groupWork(name: string) {
     const { student, classmate } = built().people;
     const { groupSetId } = await teach<{ groupSetId: string }>("courses.createGroupSet", {
-      ...{ courseId: built().course.courseId, name, groupCount: 1 },
+      ...{ courseId: built().course.courseId, name, groupCount: 2 },
     });
     const { items } = await teach<{ items: { groupId: string }[] }>("courses.listGroups", { groupSetId });
     for (const { id: personId } of [student, classmate])
@@ -27,11 +27,12 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
       resubmission: "after_release",
       withdrawal: "until_graded",
     });
-    const leave = () =>
-      teach("courses.setGroupOfPerson", { groupSetId, groupId: null, personId: student.id });
+    const leave = (groupId: string | null = null) =>
+      teach("courses.setGroupOfPerson", { groupSetId, groupId, personId: student.id });
     return {
       assignment,
       leave,
+      otherGroupId: items[1]?.groupId,
       leaver: deskOf(built(), assignment),
       stayer: deskOf(built(), assignment, "classmate"),
     };
@@ -56,10 +57,12 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
       counts: { toGrade: 1 },
     });
     assert.partialDeepStrictEqual(await teach("assignments.getSubmission", { submissionId }), {
-      formerMembersToGrade: [{ attempt: 1 }],
+      membersToGrade: [{ attempt: 1 }],
     });
 
+    await teach("assignments.releaseGrades", { assignmentId });
     await teach("assignments.gradeSubmission", { submissionId, version, attempt: 1, points: 6 });
+    assert.partialDeepStrictEqual(await listed(), { items: [{ submissionId, state: "graded" }] });
     await teach("assignments.releaseGrades", { assignmentId });
     assert.partialDeepStrictEqual(await listed(), { items: [{ submissionId, state: "released" }] });
     assert.equal((await leaver.mine()).submission?.grade?.points, 6);
@@ -104,5 +107,15 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
     assert.deepEqual(namesIn(exported), ["first.md", "on-first.md"]);
     assert.deepEqual(namesIn(await leaver.mine()), ["first.md", "on-first.md"]);
     assert.deepEqual(namesIn(await stayer.mine()), ["first.md", "on-first.md", "on-second.md", "second.md"]);
+  });
+
+  test("gets their earlier grade back if their new group withdraws its work", async () => {
+    const { assignment, leave, leaver, otherGroupId } = await groupWork("Tables");
+    await buildGrade(built(), await leaver.submit((await leaver.add("first.md")).version), { points: 4 });
+    await leave(otherGroupId);
+    await leaver.submit((await leaver.add("second.md")).version);
+    await leaver.withdraw(1);
+    await teach("assignments.releaseGrades", { assignmentId: assignment.assignmentId });
+    assert.equal((await leaver.mine()).submission?.grade?.points, 4);
   });
 });

@@ -14,7 +14,7 @@ import { selectRequests } from "#slices/grading/api.ts";
 import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import type { SubmissionListState } from "./submission-list-schema.ts";
-import { countsForAnyone, formerMembersToGrade } from "./take-part.ts";
+import { countsForAnyone, membersToGrade } from "./take-part.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type Flag = 0 | 1;
@@ -59,7 +59,7 @@ export async function submissionListLines(
     isAmong("studentId", new Set(some.map((cell) => cell.student_id)));
   const entered = isOneOf(cells.filter((cell) => cell.hundredths !== null));
   const excused = isOneOf(cells.filter((cell) => cell.excused));
-  const former = await formerMembersToGrade(db, assignment);
+  const waiting = await membersToGrade(db, assignment);
   return db
     .selectFrom(
       workLines(db, assignment, hidesNames, deadlineOf)
@@ -87,9 +87,18 @@ export async function submissionListLines(
         .then(
           sql<SubmissionListState>`case "grades_given" when 0 then 'submitted' when 1 then 'one_grade' else 'to_agree' end`,
         )
-        .when(isAmong("submissionId", new Set(former.map(({ submissionId }) => submissionId))))
+        .when(isAmong("submissionId", new Set(waiting.map(({ submissionId }) => submissionId))))
         .then(sql<SubmissionListState>`'submitted'`)
-        .when("releasedAt", "is", null)
+        // A member who got their grade after the rest of the group needs a release too.
+        .when(
+          "submissionId",
+          "in",
+          db
+            .selectFrom("grades")
+            .select("submission_id")
+            .where("assignment_id", "=", assignment.id)
+            .where("released_at", "is", null),
+        )
         .then(sql<SubmissionListState>`'graded'`)
         .else(sql<SubmissionListState>`'released'`)
         .end()

@@ -9,7 +9,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityKind, ActivityRow } from "#slices/activities/api.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
 import { rolesIn } from "#slices/courses/api.ts";
-import { dropScores } from "#slices/grading/api.ts";
+import { scoresOfWork } from "#slices/grading/api.ts";
 import { peopleOfAttempt } from "../assignment/whom-it-concerns.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import type { CountedWork } from "./belonging.ts";
@@ -46,12 +46,12 @@ export function countsForAnyone(db: Db, assignmentId: string, alias: string) {
 }
 
 /**
- * The work of enrolled students whose group has submitted again without them, and whose own last attempt has no grade. While names are
+ * The work of enrolled students whom their group's grade doesn't cover, because they took part in other attempts. While names are
  * hidden it doesn't wait yet, because staff know who has changed groups.
  */
-export async function formerMembersToGrade(db: Db, assignment: ActivityRow): Promise<CountedWork[]> {
+export async function membersToGrade(db: Db, assignment: ActivityRow): Promise<CountedWork[]> {
   if (assignment.group_set_id === null || assignment.hides_names) return [];
-  const former = await db
+  const members = await db
     .selectFrom("counted_submissions as counted")
     .innerJoin("submissions as work", "work.id", "counted.submission_id")
     .leftJoin("submission_members as member", (join) =>
@@ -62,12 +62,18 @@ export async function formerMembersToGrade(db: Db, assignment: ActivityRow): Pro
     )
     .select("counted.student_id")
     .where("counted.assignment_id", "=", assignment.id)
-    .where("member.student_id", "is", null)
+    .where(({ eb, exists, not, selectFrom }) => {
+      const grades = selectFrom("grades")
+        .select("grades.attempt")
+        .whereRef("grades.submission_id", "=", "work.id");
+      const own = grades.whereRef("grades.student_id", "=", "counted.student_id");
+      return eb("member.student_id", "is", null).or(exists(grades).and(not(exists(own))));
+    })
     .execute();
   return ungradedWorkOf(
     db,
     assignment,
-    former.map((row) => row.student_id),
+    members.map((row) => row.student_id),
   );
 }
 
@@ -129,7 +135,7 @@ export async function takePart(
   return { countedIds, changedIds };
 }
 
-/** Makes a submission the one that counts for a student, instead of the one that they leave. */
+/** Makes a submission the one that counts for a student, instead of the one that they leave. A grade that they had for it comes back. */
 async function countFor(
   tx: Db,
   { assignmentId, studentId, submissionId }: Pick<CountedWork, "assignmentId" | "studentId" | "submissionId">,
@@ -141,15 +147,30 @@ async function countFor(
     .values({ assignment_id: assignmentId, student_id: studentId, ...decision })
     .onConflict((conflict) => conflict.columns(["assignment_id", "student_id"]).doUpdateSet(decision))
     .execute();
-  if (leftId === undefined || leftId === submissionId) return;
-  // Its release would announce a grade that doesn't count. The history keeps it.
-  const { numDeletedRows } = await tx
+  if (leftId === submissionId) return;
+  const score = (await scoresOfWork(tx, [submissionId], [studentId])).at(-1);
+  if (score !== undefined) {
+    const { course_id, attempt, graded_by, graded_at } = score;
+    const place = {
+      submission_id: submissionId,
+      student_id: studentId,
+      assignment_id: assignmentId,
+      course_id,
+    };
+    await tx
+      .insertInto("grades")
+      .values({ ...place, attempt, graded_by, graded_at, released_at: null, release_id: null })
+      .onConflict((conflict) => conflict.columns(["submission_id", "student_id"]).doNothing())
+      .execute();
+  }
+  if (leftId === undefined) return;
+  // Its release would announce a grade that doesn't count. Its scores stay, in case the work counts again.
+  await tx
     .deleteFrom("grades")
     .where("submission_id", "=", leftId)
     .where("student_id", "=", studentId)
     .where("released_at", "is", null)
-    .executeTakeFirstOrThrow();
-  if (numDeletedRows > 0) await dropScores(tx, leftId, studentId);
+    .execute();
   const left = await tx
     .selectFrom("submissions")
     .selectAll()

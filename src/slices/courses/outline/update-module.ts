@@ -29,6 +29,8 @@ export const updateModule = operation({
   output: CourseModule,
   policy: changesModule,
   refusals: { stale_version: "conflict", module_removed: "failed_precondition" },
+  changesGrades: ({ input, found: { row, courseId } }) =>
+    (input.published ?? row.published) === row.published ? null : { courseId, onlyMakeUps: true },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     requirePresent(row);
     await moduleRows.requireVersion(tx, row, input.version);

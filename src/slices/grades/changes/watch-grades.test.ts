@@ -8,7 +8,7 @@ import type { GradeChanges } from "#kernel/contributions/grade-changes.ts";
 import { buildGrade, buildSubmission } from "../../assignments/fixtures.ts";
 import type { Assignment } from "../../assignments/schema.ts";
 import { assignmentsSlice } from "../../assignments/slice.ts";
-import { setting } from "../../assignments/testing.ts";
+import { deskOf, setting } from "../../assignments/testing.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { sendFile } from "../../materials/fixtures.ts";
 import { materialsSlice } from "../../materials/slice.ts";
@@ -185,6 +185,14 @@ eachCourse("changes of released grades", slices, (built) => {
     // Names stay hidden while someone's work waits for a grade.
     await buildSubmission(built(), first, { as: "classmate" });
     for (const each of [first, second]) await release(each);
+    const { submissionId } = (await deskOf(built(), second).mine()).submission ?? assert.fail();
+    await built().test.must(built().people.student.token, "assignments.openRegradeRequest", {
+      submissionId,
+      reason: "Why 9?",
+    });
+    assert.partialDeepStrictEqual(await teach("assignments.getSubmission", { submissionId }), {
+      regradeRequests: [{ points: 10 }],
+    });
     const changes = await asked("activities.setExtension", extension(first));
     assert.partialDeepStrictEqual(changes, { gradeCount: 0, anonymousWork: [{ title: "First" }] });
     assert.deepEqual(
@@ -223,5 +231,27 @@ eachCourse("changes of released grades", slices, (built) => {
     const revision = await buildSubmission(built(), essay);
     assert.deepEqual(await toldOf(() => buildGrade(built(), revision, { points: 4 })), []);
     assert.deepEqual(await notifications("feedback_changed"), ["Revised"]);
+  });
+
+  test("publishing a make-up asks, because its original gives up its late days", async (t) => {
+    const [first, second] = await overdue(t);
+    for (const each of [first, second]) await release(each);
+    const { assignmentId: activityId } = await setting(built(), { published: false });
+    await teach("activities.updateActivity", {
+      activityId,
+      replaces: { rule: "make_up", activityIds: [first.assignmentId] },
+      assignTo: { everyoneElse: false, assignees: [{ kind: "student", id: built().people.student.id }] },
+    });
+    const changes = await asked("activities.updateActivity", { activityId, published: true });
+    assert.deepEqual(linesOf(changes), ["First: 10 → 9", "Second: 9 → 10"]);
+
+    for (const { assignmentId: columnId } of [first, second])
+      await teach("grades.updateGradeColumn", inCourse({ columnId, posted: false }));
+    const own = await built().test.must(
+      built().people.student.token,
+      "grades.getStudentGrades",
+      inCourse({}),
+    );
+    assert.partialDeepStrictEqual(own, { lateDaysLeft: 0 }, "hidden columns still spend them");
   });
 });

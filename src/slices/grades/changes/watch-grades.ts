@@ -114,7 +114,7 @@ function enteredGrades(database: Database, { courseId }: GradeScope, columnIds: 
 
 /**
  * The students whose grades must be compared, or null if there are none. Students who have left see no grades, and a change to
- * an activity can only affect students who have work or a grade in it.
+ * an activity can only affect students who have work or a grade in it, unless it replaces other work.
  */
 async function studentsIn(
   command: WatchedCommand,
@@ -128,7 +128,7 @@ async function studentsIn(
     return [...new Set(studentIds)].filter((id) => roles.get(id) === "student").sort();
   }
   const enrolled = [...(await studentIdsOf(database, courseId))].sort();
-  if (activityIds === undefined || withTotals) return enrolled;
+  if (activityIds === undefined || withTotals || named.some((row) => row.replaces !== null)) return enrolled;
   const entered = await enteredGrades(
     database,
     scope,

@@ -2,6 +2,7 @@
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { bestOf } from "../rubric.ts";
 import type { GradingTables, RubricRow } from "../tables.ts";
 
 const tables = (database: Database) => tablesOf<GradingTables>(database);
@@ -113,3 +114,7 @@ export async function requireProposal(
   requireRubricVersion(rubrics, seen);
   return rubrics.next;
 }
+
+/** Whether a rubric leaves some of the points to tests. A grade then has both parts. */
+export const addsToTests = (rubric: RubricRow | null) =>
+  rubric !== null && bestOf(rubric.criteria) < rubric.points_max_hundredths;

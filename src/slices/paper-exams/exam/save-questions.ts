@@ -4,15 +4,18 @@ import { z } from "zod";
 import { isSameJson } from "#base/json.ts";
 import type { Box } from "#engines/documents/scans/geometry.ts";
 import { gridCell, NumberGrid } from "#engines/documents/scans/sheet.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
-import { gradesOfActivity } from "#slices/activities/api.ts";
+import { gradesIn } from "#slices/activities/api.ts";
 import { changedBy, manages, versionField } from "#slices/courses/api.ts";
 import { hasTwoDecimals, regradeRequestDaysMax, toHundredths } from "#slices/grading/api.ts";
 import { examQuestionsChanged } from "../events.ts";
-import { gradedQuestionIds } from "../grading/scores.ts";
+import { gradedQuestionIds, gradeOfAnswer } from "../grading/scores.ts";
+import { forecastPapers } from "../papers/forecast.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { examRows, isHomework, isStaffOfExam } from "../policy.ts";
 import { cutPagesJob } from "../scans/cut-pages.ts";
@@ -147,7 +150,10 @@ export const saveQuestions = operation({
   output: z.object({ version: z.int() }),
   policy: isStaffOfExam,
   refusals: { stale_version: "conflict", points_below_grade: "failed_precondition" },
-  changesGrades: gradesOfActivity,
+  changesGrades: ({ database, found: { row } }) => ({
+    ...gradesIn(row),
+    forecast: () => forecastPapers(tablesOf(database), row),
+  }),
   async handle(context) {
     const {
       input,
@@ -237,14 +243,22 @@ export const updatePapers = job({
   title: "Update papers to changed questions",
   lane: lanes.bulk,
   inputSchema: z.object({ courseId: z.string(), examId: z.string() }),
-  async run({ input, read, write, progress }) {
+  async run({ input, read, write, progress, services }) {
     const papers = await read((db) =>
       db.selectFrom("papers").select("id").where("exam_id", "=", input.examId).execute(),
     );
     const total = papers.length;
     for (const [done, { id }] of papers.entries()) {
       progress(done / total, `${done} of ${total} papers`);
-      await write((step) => settlePaper(step, id));
+      await write(async (step) => {
+        const announce = await watchGradesInStep(
+          step,
+          services.slices,
+          await gradeOfAnswer(step.tx, { paper_id: id }),
+        );
+        await settlePaper(step, id);
+        await announce();
+      });
     }
     return {};
   },

@@ -5,7 +5,7 @@ import { type ForecastPoints, watchGradesInStep } from "#kernel/contributions/gr
 import type { GradedPart } from "#slices/grading/api.ts";
 import { afterChange, gradedPapers, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
 import { questionsOf } from "../exam/exams.ts";
-import { papersByStudent, papersOf } from "../papers/papers.ts";
+import { returnedPapers } from "../papers/forecast.ts";
 import { settlePaper } from "../papers/settle.ts";
 import type { PaperExamsTables } from "../tables.ts";
 import { gradeOfAnswer, placeOf, writeAnswer } from "./scores.ts";
@@ -46,12 +46,7 @@ export const deductionsFor = ({ kind }: Subject) =>
       (await gradedAnswers(database, part)).filter(({ deductions }) => deductions !== null),
     async forecast(read, { activity, partId }, change) {
       const scores = await read((database) => scoresOfQuestion(database, activity.id, partId));
-      const papers = await read(async (database) => {
-        const studentIds = (await papersOf(tables(database), activity)).flatMap(
-          (row) => row.student_id ?? [],
-        );
-        return studentIds.length === 0 ? [] : papersByStudent(tables(database), activity.id, studentIds);
-      });
+      const papers = await read((database) => returnedPapers(tables(database), activity));
       const points = new Map<string, ForecastPoints>();
       for (const [studentId, paper] of papers) {
         const score = scores.get(paper.id);

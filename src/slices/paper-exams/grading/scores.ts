@@ -13,7 +13,7 @@ export function placeOf({ paper_id, question_id, exam_id, course_id }: AnswerRow
 }
 
 /** The released grade that an answer is part of. Null until its paper is returned. */
-export async function gradeOfAnswer(db: Db, answer: AnswerRow): Promise<GradeScope | null> {
+export async function gradeOfAnswer(db: Db, answer: Pick<AnswerRow, "paper_id">): Promise<GradeScope | null> {
   const paper = await paperById(db, answer.paper_id);
   return paper?.student_id && paper.returned_at !== null
     ? { courseId: paper.course_id, activityIds: [paper.exam_id], studentIds: [paper.student_id] }

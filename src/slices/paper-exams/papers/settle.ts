@@ -56,7 +56,7 @@ export async function reopenAnswers(step: Writing, paperId: string, page: PageRo
 }
 
 /** What the boxes earn. Null if a person has to look. */
-function automaticPoints(question: QuestionRow, pages: readonly PageRow[]): number | null {
+export function automaticPoints(question: QuestionRow, pages: readonly PageRow[]): number | null {
   const reading = pages
     .flatMap(({ readings }) => readings)
     .find(({ questionId }) => questionId === question.id);
@@ -70,6 +70,12 @@ function automaticPoints(question: QuestionRow, pages: readonly PageRow[]): numb
   // One mark too many is often a correction.
   if (reading.marked.length > correct.length) return null;
   return isSameJson(reading.marked, correct) ? question.hundredths_max : 0;
+}
+
+/** A paper only has points once all its questions have. */
+export function totalOf(points: readonly (number | null)[]): number | null {
+  if (points.length === 0 || points.includes(null)) return null;
+  return points.reduce<number>((sum, each) => sum + (each ?? 0), 0);
 }
 
 /** Adds, updates and removes answers. Returns the points of each question, or null where there are none. */
@@ -134,11 +140,7 @@ export async function settlePaper(step: Writing, paperId: string): Promise<void>
       .set((row) => ({ version: row("version", "+", 1) }))
       .where("paper_id", "=", paper.id)
       .execute();
-  const points = is_ready ? await settleAnswers(step, paper, pages) : [];
-  const hundredths =
-    points.length === 0 || points.includes(null)
-      ? null
-      : points.reduce<number>((sum, each) => sum + (each ?? 0), 0);
+  const hundredths = is_ready ? totalOf(await settleAnswers(step, paper, pages)) : null;
 
   const columns = { page_count: pages.length, missing_pages, is_ready, hundredths };
   if (!isSameJson(paper, { ...paper, ...columns })) await setPaper(tx, paper, columns);

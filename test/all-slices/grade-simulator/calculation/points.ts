@@ -20,7 +20,7 @@ export function pointsOf(
   const graded = submission.attempts.findLast(
     ({ byHand, isWithdrawn, students }) => byHand && !isWithdrawn && students.includes(student),
   );
-  if (!graded?.byHand) return score === null ? null : Math.min(score, work.maximum);
+  if (!graded?.byHand) return score === null || work.needsRubric ? null : Math.min(score, work.maximum);
   // "Your points stay on top of later attempts too. Earlier attempts then only count if someone has graded them by hand."
   const isCarriedOver = attempt.number > graded.number && score !== null && !replacesScore(graded.byHand);
   const grade = attempt.byHand ?? (isCarriedOver ? graded.byHand : null);

@@ -73,6 +73,8 @@ export type CountedAttempt = "best" | "latest" | "first" | "mean";
 export interface Work {
   readonly title: string;
   readonly isForTeams: boolean;
+  /** Whether a rubric adds to its tests. */
+  readonly needsRubric?: boolean;
   /** False if Lyceum can't know that nothing was submitted. */
   readonly canBeMissing: boolean;
   readonly questions: readonly Question[];

@@ -191,7 +191,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       ...(gradedBy === "points" ? [() => changeMaximum(play, work, deductions.scale)] : []),
     ],
     finishing: () => [
-      ...(tests
+      ...(tests && !rubric
         ? [tests.apply]
         : work.submissions.flatMap((submission) =>
             gradable(submission)
@@ -224,6 +224,7 @@ async function create(play: Play, title: string, gradedBy: Grading): Promise<Wor
     latePolicy,
     isForTeams,
     countedAttempt,
+    needsRubric: gradedBy === "tests and rubric",
     showsGrades: "on_release",
   });
 }

@@ -22,12 +22,16 @@ export function Scores({ assignment }: TestsProps) {
     <section className="section">
       <h2>{text("scores.title")}</h2>
       <Loaded of={found}>
-        {({ scores, hasTwoGraders }) =>
+        {({ scores, hasTwoGraders, needsRubric }) =>
           scores.length === 0 ? (
             <p className="soft">{text("scores.none")}</p>
           ) : (
             <>
-              <p className="soft">{text(hasTwoGraders ? "scores.twoGraders" : "scores.lead")}</p>
+              <p className="soft">
+                {text(
+                  hasTwoGraders ? "scores.twoGraders" : needsRubric ? "scores.needsRubric" : "scores.lead",
+                )}
+              </p>
               <Actions assignment={assignment} scores={scores} />
               <ScoreTable assignment={assignment} scores={scores} />
             </>

@@ -192,6 +192,9 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
         timeZone={found.assignment.timeZone}
         onReopen={(request) => void reopen.run(request).catch(() => undefined)}
       />
+      {work.grade !== null && work.grade.attempt !== work.attempt && (
+        <Notice>{text("attempts.ungraded", { attempt: work.grade.attempt })}</Notice>
+      )}
       {isAgreeing && <Notice title={text("grading.agreeHint")} />}
       {rubric === null ? (
         <TextField
@@ -321,7 +324,9 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
           </Button>
         )}
       </GradeActions>
-      {work.grade !== null && <GivenGrade grade={work.grade} timeZone={found.assignment.timeZone} />}
+      {work.grade?.attempt === work.attempt && (
+        <GivenGrade grade={work.grade} timeZone={found.assignment.timeZone} />
+      )}
     </form>
   );
 }

@@ -182,12 +182,14 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
             <ClaimNotice claim={claim} id={work.submissionId} />
           )}
           <ChooseAttempt work={work} onOpen={onOpen} />
-          {found.formerMembersToGrade.map(({ name, attempt }) => (
+          {found.membersToGrade.map(({ name, attempt }) => (
             <Notice
               key={`${attempt} ${name}`}
               tone="warm"
-              title={text("attempts.formerMember", { name, attempt })}
-            />
+              title={text("attempts.memberWaits", { name, attempt })}
+            >
+              {text("attempts.memberWaitsHint")}
+            </Notice>
           ))}
           {typeof work.queuedAt === "number" && (
             <Notice
