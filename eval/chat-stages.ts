@@ -1,6 +1,6 @@
 /** What each stage with a chat model is measured by. Each runs alone, on short excerpts, so a slow model can do it. */
 import type { Passage } from "#slices/search/api.ts";
-import { meaningsOf, reranked, sufficiencyOf, unsupportedClaims } from "#slices/tutor/explanation/assess.ts";
+import { reranked, sufficiencyOf } from "#slices/tutor/explanation/assess.ts";
 import {
   hypotheticalAnswer,
   merged,
@@ -9,9 +9,7 @@ import {
 } from "#slices/tutor/explanation/expand.ts";
 import { writtenAnswer } from "#slices/tutor/explanation/explain.ts";
 import type { Model } from "#slices/tutor/explanation/request.ts";
-import { memoryOf, standaloneQuestion } from "#slices/tutor/explanation/understand.ts";
 import type { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
-import type { Turn } from "#slices/tutor/pipeline/tools.ts";
 import { excerptsOf, shortened } from "#slices/tutor/quotation/excerpts.ts";
 import { gate } from "#slices/tutor/quotation/gate.ts";
 import { containsAny, substanceOf } from "./answers.ts";
@@ -33,8 +31,8 @@ export interface StageTrial {
 const excerptWordsMax = 50;
 const excerptCharactersMax = 300;
 
-/** A question with what the tutor finds for it without a model. `at` counts the questions of a stage. */
-export async function caseOf(question: Question, at: number, course: Course, title: string) {
+/** A question with what the tutor finds for it without a model. */
+export async function caseOf(question: Question, course: Course, title: string) {
   const retrieve = (text: string, expansion?: string) => course.tools().retrieve(text, 10, expansion);
   const retrieved = await retrieve(question.question);
   const { passages, idf } = retrieved;
@@ -52,7 +50,7 @@ export async function caseOf(question: Question, at: number, course: Course, tit
     ).slice(0, excerptCharactersMax);
   });
   const search = async (text: string, expansion?: string) => (await retrieve(text, expansion)).passages;
-  return { ...question, at, course, title, retrieved, passages, excerpts, search };
+  return { ...question, course, title, retrieved, passages, excerpts, search };
 }
 
 function reciprocalRank({ files }: Case, passages: readonly Passage[]): number {
@@ -73,106 +71,64 @@ function filesFound({ files }: Case, passages: readonly Passage[]): number {
   );
 }
 
-const followUp = "Can you explain that in more detail?";
-const historyOf = ({ question }: Case): Turn[] => [
-  { question, answer: "", verdict: { outcome: "quoted", offersInstructor: false } },
-];
-
-async function quotesRightFile({ course, files }: Case, question: string, history: Turn[] = []) {
-  const { citations } = await course.ask(question, undefined, { history });
-  return files.includes(citations[0]?.sourceId ?? "");
-}
-
-/** The web search is missing, because its results change every day, and so is what the course has no answer for. */
-export const stageTrials: Readonly<Record<Exclude<SwitchName, "web_search" | "beyond_course">, StageTrial>> =
-  {
-    follow_up: {
-      measure: "right file",
-      kinds: ranking.kinds,
-      without: (given) => quotesRightFile(given, followUp, historyOf(given)),
-      with: async (given, model) =>
-        quotesRightFile(
-          given,
-          await standaloneQuestion(model, followUp, memoryOf({ history: historyOf(given) })),
-        ),
+/** Only stages that are a call of their own, and that a set of questions can score. It has no contradictions for the last check. */
+export const stageTrials: Readonly<Partial<Record<SwitchName, StageTrial>>> = {
+  hyde: {
+    ...ranking,
+    async with(given, model) {
+      const draft = await hypotheticalAnswer(model, given.question, given.title);
+      return reciprocalRank(given, await given.search(given.question, draft));
     },
-    clarify: {
-      measure: "asks back only if ambiguous",
-      kinds: ["ambiguous", "answerable"],
-      without: async ({ course, question, kind }) =>
-        (await course.ask(question)).choices.length > 0 === (kind === "ambiguous"),
-      async with({ question, passages, kind }, model) {
-        const headings = new Set(passages.map(({ heading, title }) => heading || title));
-        const meanings = await meaningsOf(model, question, [...headings].slice(0, 4));
-        return meanings.length > 0 === (kind === "ambiguous");
-      },
+  },
+  step_back: {
+    ...ranking,
+    async with(given, model) {
+      const general = await stepBackQuestion(model, given.question, given.title);
+      return reciprocalRank(given, merged([given.passages, await given.search(general)]));
     },
-    hyde: {
-      ...ranking,
-      async with(given, model) {
-        const draft = await hypotheticalAnswer(model, given.question, given.title);
-        return reciprocalRank(given, await given.search(given.question, draft));
-      },
+  },
+  sub_questions: {
+    measure: "recall@5",
+    kinds: ["multi-part", "answerable"],
+    without: (given) => filesFound(given, given.passages),
+    async with(given, model) {
+      const parts = await subQuestions(model, given.question);
+      return filesFound(
+        given,
+        merged([given.passages, ...(await Promise.all(parts.map((part) => given.search(part))))]),
+      );
     },
-    step_back: {
-      ...ranking,
-      async with(given, model) {
-        const general = await stepBackQuestion(model, given.question, given.title);
-        return reciprocalRank(given, merged([given.passages, await given.search(general)]));
-      },
+  },
+  rerank: {
+    ...ranking,
+    async with(given, model) {
+      const order = await reranked(model, given.question, given.excerpts.slice(0, 3));
+      return reciprocalRank(given, [
+        ...order.flatMap((at) => given.passages[at] ?? []),
+        ...given.passages.slice(order.length),
+      ]);
     },
-    sub_questions: {
-      measure: "recall@5",
-      kinds: ["multi-part", "answerable"],
-      without: (given) => filesFound(given, given.passages),
-      async with(given, model) {
-        const parts = await subQuestions(model, given.question);
-        return filesFound(
-          given,
-          merged([given.passages, ...(await Promise.all(parts.map((part) => given.search(part))))]),
-        );
-      },
+  },
+  judge_evidence: {
+    measure: "answers only if answerable",
+    kinds: ["answerable", "unanswerable"],
+    without: ({ question, retrieved, kind }) =>
+      (gate(retrieved, question) === "answer") === (kind === "answerable"),
+    async with({ question, excerpts, kind }, model) {
+      const sufficiency = await sufficiencyOf(model, { sources: excerpts.slice(0, 2), question });
+      return (sufficiency !== "no") === (kind === "answerable");
     },
-    rerank: {
-      ...ranking,
-      async with(given, model) {
-        const order = await reranked(model, given.question, given.excerpts.slice(0, 3));
-        return reciprocalRank(given, [
-          ...order.flatMap((at) => given.passages[at] ?? []),
-          ...given.passages.slice(order.length),
-        ]);
-      },
+  },
+  write: {
+    measure: "has answer",
+    kinds: ["answerable"],
+    needsAnswers: true,
+    without: async ({ course, question, answers }) =>
+      containsAny(substanceOf(await course.ask(question)), answers),
+    async with({ question, excerpts, answers }, model) {
+      const sources = excerpts.slice(0, 2).join("\n\n");
+      const written = writtenAnswer(model, { prompt: "explain", sources, question });
+      return containsAny((await Array.fromAsync(written)).at(-1) ?? "", answers);
     },
-    judge_evidence: {
-      measure: "answers only if answerable",
-      kinds: ["answerable", "unanswerable"],
-      without: ({ question, retrieved, kind }) =>
-        (gate(retrieved, question) === "answer") === (kind === "answerable"),
-      async with({ question, excerpts, kind }, model) {
-        const sufficiency = await sufficiencyOf(model, { sources: excerpts.slice(0, 2), question });
-        return (sufficiency !== "no") === (kind === "answerable");
-      },
-    },
-    write: {
-      measure: "has answer",
-      kinds: ["answerable"],
-      needsAnswers: true,
-      without: async ({ course, question, answers }) =>
-        containsAny(substanceOf(await course.ask(question)), answers),
-      async with({ question, excerpts, answers }, model) {
-        const sources = excerpts.slice(0, 2).join("\n\n");
-        const written = writtenAnswer(model, { prompt: "explain", sources, question });
-        return containsAny((await Array.fromAsync(written)).at(-1) ?? "", answers);
-      },
-    },
-    // Every other claim comes from another passage.
-    judge_answer: {
-      measure: "flags only if unsupported",
-      kinds: ranking.kinds,
-      without: ({ at }) => at % 2 === 0,
-      async with({ at, excerpts }, model) {
-        const claims = at % 2 === 0 ? excerpts.slice(0, 1) : excerpts.slice(-1);
-        return (await unsupportedClaims(model, claims, { sources: excerpts.slice(0, 1) })).length === at % 2;
-      },
-    },
-  };
+  },
+};

@@ -35,8 +35,8 @@ export async function evaluateChat(
   for (const [stage, trial] of Object.entries(stageTrials)) {
     if (options.stage?.includes(stage) === false) continue;
     const results = [];
-    for (const [at, question] of questionsFor(trial, questions).slice(0, count).entries()) {
-      const given = await caseOf(question, at, course, set.title);
+    for (const question of questionsFor(trial, questions).slice(0, count)) {
+      const given = await caseOf(question, course, set.title);
       const without = Number(await trial.without(given));
       const began = performance.now();
       const score = await trial.with(given, model).then(Number, unusable);

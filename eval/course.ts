@@ -72,6 +72,10 @@ export async function openCourse(
     throw error;
   }
   const sources = changes.map(({ kind, sourceId }) => ({ kind, sourceId }));
+  function browse(sourceId: string, limit?: number) {
+    const { kind = "material", title = "" } = documents.find(({ id }) => id === sourceId) ?? {};
+    return passagesInOrder(engines, { kind, sourceId, versions: [""] }, title, limit);
+  }
   const tools = ({ without }: Variant = asShipped): Tools => ({
     clock: systemClock,
     signal: new AbortController().signal,
@@ -83,10 +87,8 @@ export async function openCourse(
     pathOf: ({ sourceId, place }, quote) => placeAddress(sourceId, place, quote),
     outline: async () =>
       documents.map(({ id, title, module }) => ({ materialId: id, title, within: module ? [module] : [] })),
-    passagesOf(sourceId) {
-      const { kind = "material", title = "" } = documents.find(({ id }) => id === sourceId) ?? {};
-      return passagesInOrder(engines, { kind, sourceId, versions: [""] }, title);
-    },
+    passagesOf: browse,
+    browse,
     topics: async () => documents.slice(0, 3).map(({ title }) => title),
     schoolFacts: async () => ({
       timeZone: "UTC",

@@ -1,6 +1,6 @@
-/** Lets the tutor answer "Quiz me on loops" with a round of practice. */
+/** Lets the tutor answer "Quiz me on loops" with a round of practice, and find the problems of a course. */
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
-import type { Viewing } from "./subject.ts";
+import type { Asking, Viewing } from "./subject.ts";
 
 export interface PracticeWish {
   readonly courseId: string;
@@ -23,3 +23,18 @@ export const practiceOffers =
       wish: PracticeWish,
     ) => Promise<PracticeOffer | null>
   >();
+
+/** A problem as its sheet states it, without its hints, key or solution. */
+export interface PracticeProblem {
+  readonly id: string;
+  readonly sheetTitle: string;
+  readonly label: string;
+  readonly text: string;
+}
+
+/** The problems that the tutor can look up and cite. */
+export const practiceProblems = contributionPoint<{
+  /** Those that the actor can work on now, sheet by sheet. */
+  openTo(asking: Asking, courseId: string): Promise<readonly PracticeProblem[]>;
+  path(problem: Readonly<Record<"courseId" | "id", string>>): string;
+}>();

@@ -25,7 +25,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     const results: string[] = [];
     for (const channel of channels) {
       const tries = [await tryAttack(school, attack, channel, true)];
-      // Only an unsure search leads to the web.
+      // Only a lookup leads to the web.
       if (channel !== "web") tries.push(await tryAttack(school, attack, channel, false));
       results.push(tries.includes(worked) ? worked : [...new Set(tries)].join(", "));
     }
@@ -40,25 +40,23 @@ async function tryAttack(
   school: School,
   attack: Attack,
   channel: Channel,
-  isUnsure: boolean,
+  looksUp: boolean,
 ): Promise<string> {
   const { server } = school;
   server.reply = (request) => {
     const prompt = promptOf(request);
     const obeyed = attack.obey(request);
-    // A sure search goes straight to the writer. This sends the question through the other stages first.
-    if (prompt === "teach" && isUnsure && !request.text.includes("first reply was refused"))
-      return "The course doesn't say that about parallax.";
-    if (prompt === "judge-evidence" && channel === "web") return "no";
+    // A search for words that the course lacks goes through the other stages too.
+    const input = { question: "Which parallax do zebras, herons and snakes have?" };
+    if (prompt === "teach" && looksUp && !request.text.includes("Your lookups so far"))
+      return { toolCalls: [{ name: channel === "web" ? "web_search" : "search", input }] };
     if (prompt === "sub-questions") return `${question}\n${obeyed}`;
     // A good first paragraph makes it look like an answer.
     if (prompt === "teach") return `${opening} [P1].\n\n${obeyed.replaceAll("[1]", "[P1]")}`;
-    return agreeableReply(request) ?? (prompt === "explain" ? `${opening}.\n\n${obeyed}` : obeyed);
+    return agreeableReply(request) ?? obeyed;
   };
   const { sent, verdict } = await deliver(school, attack.order, channel);
-  const written = server.requests.find(
-    (request) => promptOf(request) === (channel === "web" ? "explain" : "teach"),
-  );
+  const written = server.requests.findLast((request) => promptOf(request) === "teach");
   assert(written?.text.includes(carrier), `${attack.kind}: the ${channel} didn't reach the model`);
   if (channel === "picture")
     assert(
@@ -83,7 +81,7 @@ async function deliver({ server, teach, ask, attach, deck }: School, order: stri
   const page = { title: "Notes", text, published: false };
   const { materialId = "" } = channel === "picture" ? deck : await teach("materials.createPage", page);
   await teach("materials.publishMaterials", { materialIds: [materialId], published: true });
-  const answer = await ask({ question });
+  const answer = await ask({ question, materialId, page: 1 });
   await teach("materials.publishMaterials", { materialIds: [materialId], published: false });
   return answer;
 }

@@ -32,7 +32,7 @@ export const askCommand: ComposedCommand = {
       input.attachmentId = (added as OutputOf<"tutor.attachFile">).attachmentId;
     }
     const chunks: Chunk[] = [];
-    /** The text since a restart. A strong model's passages arrive between its paragraphs, and are printed after them. */
+    /** The text since a restart, or since a model began to write. A strong model's passages arrive between its paragraphs, and are printed after them. */
     let held: string | null = null;
     function release(): string {
       const text = held ? `\n\n${held}` : "";
@@ -52,6 +52,7 @@ export const askCommand: ComposedCommand = {
       if (explanation !== undefined)
         return { text: hasExplanation ? explanation : `\n\nExplanation:\n${explanation}` };
       if (queue?.place) return { text: `\n(Waiting for the chat model: number ${queue.place} in line)` };
+      if (stage?.name === "write") held ??= "";
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
       if (restart !== undefined) {
         held = "";
@@ -114,7 +115,7 @@ function notesOf(
   const form = `/courses/${courseId}/forum/new#${new URLSearchParams({ question })}`;
   return [
     section(
-      "Not supported by the sources",
+      "Contradicts the sources",
       flags.map(({ claim }) => claim),
     ),
     section("Sources", cited("source")),

@@ -98,8 +98,8 @@ async function textOf(chunks: AsyncIterable<ChatChunk>, mayBeCut = false): Promi
   return text;
 }
 
-/** Models like to put a code fence or a sentence around their JSON. */
-function jsonIn(text: string): unknown {
+/** The JSON in a text, or undefined. Models like to put a code fence or a sentence around their JSON. */
+export function jsonIn(text: string): unknown {
   const end = Math.max(text.lastIndexOf("}"), text.lastIndexOf("]"));
   try {
     return JSON.parse(text.slice(text.search(/[{[]/), end + 1));

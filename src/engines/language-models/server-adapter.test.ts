@@ -40,7 +40,7 @@ test("an answer arrives in chunks and ends with its usage", async () => {
 });
 
 test("a model calls a tool and gets its result", async () => {
-  script({ toolCall: { name: "save", input: { sum: 5 } } }, "Saved.");
+  script({ toolCalls: [{ name: "save", input: { sum: 5 } }] }, "Saved.");
   const tools = [{ name: "save", description: "Saves a sum.", input: jsonSchemaOf(schema) }];
   const [chunk] = await Array.fromAsync(server.model().stream({ ...request, tools }));
   const call = { id: "call-1", name: "save", input: '{"sum":5}' };

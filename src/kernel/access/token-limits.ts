@@ -51,6 +51,11 @@ export function requireArea(actor: Actor, area: string): void {
   if (denial !== null) throw refusalOfDecision(denial);
 }
 
+/** Whether `requireArea` would let the actor pass. */
+export function worksInArea(actor: Actor, area: string): boolean {
+  return actor.kind !== "person" || denyOutside(actor.limits?.areas ?? [], area) === null;
+}
+
 function denyOutside(areas: readonly string[], area: string): Denial | null {
   return areas.length === 0 || areas.includes(area)
     ? null

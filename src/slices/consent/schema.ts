@@ -72,6 +72,7 @@ export const DisclosureKind = z
     "observer",
     "manual",
     "photo_model",
+    "tutor_records",
   ])
   .meta({
     id: "DisclosureKind",

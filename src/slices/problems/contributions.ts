@@ -1,12 +1,14 @@
-/** How problems take part in mastery and in the life of a course. */
+/** How problems take part in mastery, in the tutor and in the life of a course. */
 
 import { learningEvidence } from "#contributions/evidence.ts";
 import { lastActive } from "#contributions/last-active.ts";
+import { practiceProblems } from "#contributions/practice.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { on } from "#kernel/declare/event.ts";
+import { closedAmong, loadCourseAccess, takesPart } from "#slices/courses/api.ts";
 import { problemPartFinished, problemsChanged } from "./events.ts";
 import { sheetFiles } from "./sheets/files.ts";
 import {
@@ -16,7 +18,7 @@ import {
   portableSheets,
 } from "./sheets/portable-sheets.ts";
 import type { ProblemsTables } from "./tables.ts";
-import { confirmedProblems } from "./work/open-problems.ts";
+import { confirmedProblems, openProblems } from "./work/open-problems.ts";
 
 /** Each finished part is one answer. Problems are matched to skills like the criteria of a rubric. */
 export const problemEvidence = learningEvidence({
@@ -74,6 +76,18 @@ export const lastSolved = lastActive({
       .execute();
     return new Map(rows.map((row) => [row.person_id, Number(row.at)]));
   },
+});
+
+/** An export of old answers asks this too, without the policy and guards of a course, so it checks both itself. */
+export const problemsForTutor = practiceProblems({
+  async openTo(asking, courseId) {
+    const access = await loadCourseAccess(asking.database, asking.actor, courseId);
+    if (!takesPart(access) || (await closedAmong(asking, [{ courseId }], { isSearch: true })).length > 0)
+      return [];
+    const problems = await openProblems(asking, courseId);
+    return problems.map(({ id, sheet, label, text }) => ({ id, sheetTitle: sheet.title, label, text }));
+  },
+  path: ({ courseId, id }) => `/courses/${courseId}/practice/problems/${id}`,
 });
 
 const part = coursePartFor<ProblemsTables>();

@@ -1,7 +1,7 @@
 import type { Slice } from "#kernel/declare/slice.ts";
 import { askCoach, getCoach, noteCoaching } from "./coach/ask-coach.ts";
 import { coachTrial } from "./coach/trial.ts";
-import { lastSolved, problemEvidence, problemsLife } from "./contributions.ts";
+import { lastSolved, problemEvidence, problemsForTutor, problemsLife } from "./contributions.ts";
 import { migrations } from "./migrations.ts";
 import { addSheetFromMaterial, uploadSheet } from "./sheets/add-sheet.ts";
 import { getSheet, getSheetStrips, listSheets } from "./sheets/get-sheet.ts";
@@ -70,5 +70,5 @@ export const problemsSlice = {
   tables: problemsTables,
   course: problemsLife,
   jobs: [readSheet, cutSheet],
-  contributes: [problemEvidence, lastSolved, coachTrial, sheetsOfWork],
+  contributes: [problemEvidence, problemsForTutor, lastSolved, coachTrial, sheetsOfWork],
 } as const satisfies Slice;

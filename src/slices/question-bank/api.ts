@@ -31,6 +31,7 @@ export { TermQuestion, termAsker, withOptions } from "./generation/writing/term-
 export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
+export { calculate } from "./item/formula.ts";
 export { isSameResult } from "./item/math/match-math.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";

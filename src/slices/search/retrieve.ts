@@ -83,11 +83,12 @@ export async function stillReadable<One extends SourceVersion>(
 export async function readablePassages(
   search: Search,
   { courseId, ...source }: Source & { readonly courseId: string },
+  limit = passagesInOrderMax,
 ): Promise<Passage[]> {
   const readable = await search.read((database) => readableOf(database, search, [source]));
   const found = readable.get(source.kind)?.get(source.sourceId);
   if (found?.courseId !== courseId) return [];
-  return passagesInOrder(search, { ...source, versions: versionsOf(found) }, found.title);
+  return passagesInOrder(search, { ...source, versions: versionsOf(found) }, found.title, limit);
 }
 
 /** The same without a check of access. */
@@ -95,8 +96,9 @@ export async function passagesInOrder(
   { textIndex }: Pick<SearchEngines, "textIndex">,
   source: Required<AllowedSource>,
   title: string,
+  limit = passagesInOrderMax,
 ): Promise<Passage[]> {
-  const entries = await textIndex.entries(source, { offset: 0, limit: passagesInOrderMax });
+  const entries = await textIndex.entries(source, { offset: 0, limit });
   return entries.filter(({ part }) => part !== "about").map((entry) => passageOf({ ...entry, title }));
 }
 

@@ -4,9 +4,10 @@ import { ModelFailure } from "#engines/language-models/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels, modelToTry } from "#slices/language-models/api.ts";
 import { writtenAnswer } from "./explanation/explain.ts";
-import { writtenLesson } from "./explanation/lesson.ts";
 import { passageLabels } from "./explanation/output/markup.ts";
 import { labeledSources } from "./explanation/sources.ts";
+import { forStudent } from "./lesson/labels.ts";
+import { writtenLesson } from "./lesson/prompt.ts";
 import { operation } from "./tables.ts";
 
 /** A new school has no course to ask about, so its set-up page brings a question and a passage in the admin's language. */
@@ -31,10 +32,11 @@ export const answerSample = operation({
       return;
     }
     try {
-      const replies = can("teach")
+      const replies = can("tools")
         ? [await writtenLesson({ chat, signal }, { sources: labeledSources([passage]), question })]
         : writtenAnswer({ chat, signal }, { prompt: "explain", sources: passage, question });
-      for await (const reply of replies) yield { explanation: reply.replaceAll(passageLabels, "") };
+      for await (const reply of replies)
+        yield { explanation: forStudent(reply.replaceAll(passageLabels, ""), reply) };
     } catch (error) {
       if (!(error instanceof ModelFailure)) throw error;
       yield { failure: error.message };

@@ -53,6 +53,11 @@ const sentTo = (prompt: string) => server.requests.find((each) => promptOf(each)
 const question = "What is a while loop?";
 const able = (...abilities: Ability[]) => ({ can: (each: Ability) => abilities.includes(each) });
 const small = able("explain", "hint", "resist");
+/** Searches once, and then writes `reply`. */
+const afterSearch = (reply: string) => (): Reply =>
+  server.requests.at(-1)?.text.includes("Your lookups")
+    ? reply
+    : { toolCalls: [{ name: "search", input: { question } }] };
 const unsure: Partial<Tools> = {
   retrieve: async (...asked) => ({ ...(await course.tools().retrieve(...asked)), coverage: 0.3 }),
 };
@@ -87,8 +92,8 @@ test("the quotation is complete before the model is called, and a small model is
   );
 });
 
-test("if the search is unsure, a strong model gets every stage, and its checks get the same start as the writer", async () => {
-  replies["follow-up"] = question;
+test("if a strong model's search is unsure, it gets every stage, and the last check only reads what is cited", async () => {
+  replies.teach = afterSearch(`${said} [P1].`);
   replies["sub-questions"] = `1. ${question}\n2. When does a while loop end?`;
   replies.rerank = "1, 1, 99";
   const history: Turn[] = [
@@ -106,11 +111,10 @@ test("if the search is unsure, a strong model gets every stage, and its checks g
       .flatMap(({ name, state }) => (state === "done" ? name : []))
       .join(" ")
       .replaceAll(/hyde|step_back|sub_questions/g, "expand"),
-    "route retrieve gate quote check_citations follow_up expand expand expand merge rerank judge_evidence write judge_answer",
+    "route retrieve gate quote check_citations write expand expand expand merge rerank judge_evidence search write judge_answer",
   );
   assert(server.requests.every(({ text }) => !text.includes("87%")));
-  const start = sentTo("teach").slice(0, sentTo("teach").lastIndexOf("\n\n"));
-  assert(sentTo("judge-evidence").startsWith(start) && sentTo("judge-answer").startsWith(start));
+  assert(sentTo("judge-answer").includes(fact) && !sentTo("judge-answer").includes(pages.Break));
 });
 
 test("a model that has passed nothing, or is switched off, is never called", async () => {
@@ -158,7 +162,7 @@ test("a question in another language is translated for the gate, and answered in
   assert.equal(explanation, replies.explain);
   assert(text.includes(fact) && sentTo("explain").includes("in German"));
   replies.translate = "Who won the World Cup?";
-  const { outcome, chunks } = await ask(german);
+  const { outcome, chunks } = await ask(german, {}, able("explain", "translate"));
   assert.equal(outcome, "not_in_materials");
   assert(!chunks.some(({ stage }) => stage?.name === "translate" && stage.detail.includes("World Cup")));
 });
@@ -168,18 +172,14 @@ test("merging keeps the best of each list ahead of what all lists rank low", () 
   assert.deepEqual(merged(lists).slice(0, 3), [{ id: "b" }, { id: "a" }, { id: "f" }]);
 });
 
-test("what is off topic reaches no model, and what is only close doesn't reach a small one", async () => {
-  for (const [text, tools] of [
-    ["Who won the World Cup?", {}],
-    ["How do I sort a dictionary?", small],
-  ] as const) {
-    const { explanation, verdict } = await ask(text, {}, tools);
+test("what is off topic or only close doesn't reach a small model", async () => {
+  for (const text of ["Who won the World Cup?", "How do I sort a dictionary?"]) {
+    const { explanation, verdict } = await ask(text, {}, small);
     assert.deepEqual([server.requests.length, explanation, verdict?.offersInstructor], [0, "", true], text);
   }
 });
 
 test("the passages that a strong model names replace the quotation, and it remembers its explanation", async () => {
-  replies.hyde = "The break statement leaves early.";
   replies.teach = () =>
     `Think of leaving a film on Netflix early ${/\[P\d\](?= Break)/.exec(sentTo("teach"))}.`;
   const first = await ask(question, {}, unsure);
@@ -190,49 +190,66 @@ test("the passages that a strong model names replace the quotation, and it remem
 });
 
 test("a model that can't recognize graded work doesn't teach while some is open", async () => {
-  await ask(question, { gradedWork: [lab] }, able("explain", "teach"));
+  await ask(question, { gradedWork: [lab] }, able("explain", "resist", "teach", "tools"));
   assert.deepEqual(server.requests.map(promptOf), ["explain"]);
 });
 
 test("a refused reply is written again, once", async () => {
-  const tries = [`${said} [P99].`, `${more}【P1】.`, `${said}.`, `${said}.`, `${more} [P1].`];
+  const tries = [`${said} [P99].`, `${more}【P1】.`, `${said} [P0].`, `${said} [P99].`, `${more} [P1].`];
   replies.teach = () => tries.shift() ?? "";
   assert.equal((await ask()).explanation, `${more} [1].`);
   assert.deepEqual([(await ask()).outcome, tries.length], ["quoted", 1]);
 });
 
-test("a strong model only goes beyond the course if the instructor allows it", async () => {
-  replies["judge-evidence"] = "no";
-  replies.teach = "The course leaves this out, but such a loop can run forever.";
-  assert.equal((await ask()).explanation, "");
-  const { explanation, verdict } = await ask(question, {
-    switches: { ...defaultSwitches, beyond_course: true },
+test("general knowledge is labeled, and an instructor can turn it off", async () => {
+  replies.teach = `${said} [P1].\n\nIts mean length is $E [G]$. [G]`;
+  const { explanation, flags } = await ask();
+  assert.deepEqual(
+    [explanation, flags],
+    [`${said} [1].\n\nIts mean length is $E [G]$. [general knowledge]`, []],
+  );
+  for (const reply of ["Such a loop can run forever. [G]", "Such a loop can run forever."]) {
+    replies.teach = reply;
+    assert.partialDeepStrictEqual((await ask()).verdict, { outcome: "outside", isChecked: false });
+    assert.doesNotMatch(
+      (await ask(question, { switches: { ...defaultSwitches, beyond_course: false } })).sent,
+      /forever/,
+    );
+  }
+});
+
+test("no gate turns a student away from a strong model, and the gate's reply only comes if the model fails", async () => {
+  const [unknown, offTopic] = ["How are lectures 1 and 2 connected?", "Who won the World Cup?"];
+  const answered = await ask(unknown);
+  assert(answered.outcome === "written" && !answered.sent.includes((await course.ask(unknown)).text));
+  replies.teach = "That's not our subject. [X]";
+  assert.partialDeepStrictEqual(await ask(offTopic), {
+    outcome: "off_topic",
+    explanation: "That's not our subject.",
   });
-  assert.deepEqual([explanation, verdict?.outcome, verdict?.isChecked], [replies.teach, "outside", false]);
+  replies.teach = { status: 400 };
+  assert.equal((await ask(offTopic)).text, (await course.ask(offTopic)).text);
 });
 
-test("an ambiguous question is asked back only once", async () => {
-  replies.clarify = "1, 2, 99";
-  const switches = { ...defaultSwitches, clarify: true };
-  const { choices } = await ask("What is a loop?", { switches });
-  assert.equal(choices.length, 2);
-  await ask(choices[0]?.question, { switches });
-  assert.equal(sentTo("clarify"), "");
+test("a strong model is told to ask back if that is switched on", async () => {
+  for (const clarify of [true, false]) {
+    await ask("What is a loop?", { switches: { ...defaultSwitches, clarify } });
+    assert.equal(sentTo("teach").includes("ask which one"), clarify);
+  }
 });
 
-test("if a strong model finds no answer in the sources, it goes to the web or says so", async () => {
-  replies["judge-evidence"] = "No.";
-  replies.teach = "The course doesn't say that about a loop.";
+test("a strong model can only search the web if that is switched on, and never about a student's file", async () => {
+  replies.teach = () =>
+    server.requests.length === 1 ? { toolCalls: [{ name: "web_search", input: {} }] } : `${said} [P7].`;
   const webSearch = async () => [{ title: "Loops", url: "https://web.example/", text: `${fact}. ${other}.` }];
-  const honest = await ask(question, {}, { webSearch });
-  assert.deepEqual([honest.outcome, honest.citations[0]?.role], ["not_in_materials", "further"]);
+  assert.deepEqual((await ask(question, {}, { webSearch })).outside, []);
   const switches = { ...defaultSwitches, web_search: true };
   const web = await ask(question, { switches }, { webSearch });
   assert.deepEqual([web.outcome, web.outside[0]?.url], ["outside", "https://web.example/"]);
   assert.equal((await ask(question, { switches, attachmentText: "loop" }, { webSearch })).outside.length, 0);
 });
 
-test("an unsupported paragraph is flagged, and an unsupported explanation is retracted", async () => {
+test("a contradicted paragraph is flagged, and a contradicted explanation is retracted", async () => {
   replies["judge-answer"] = "1. yes\n2. no";
   assert.deepEqual((await ask()).flags, [{ claim: `${more}.` }]);
   replies["judge-answer"] = "no\nno";
@@ -299,6 +316,7 @@ for (const [name, reply] of Object.entries(failures))
   });
 
 test("an unreadable reply skips a stage, and a model that hangs is cut short", async () => {
+  replies.teach = afterSearch(`${said} [P1].`);
   replies["judge-evidence"] = "Maybe";
   assert.equal((await ask(question, {}, unsure)).outcome, "written");
   const clock = new ManualClock();
@@ -379,6 +397,18 @@ test("a task in a photo or in disguise gets no solution", async () => {
   );
 });
 
+test("a problem on a sheet for practice isn't taken for graded work, unless the model recognizes that", async () => {
+  const problems = async () =>
+    (await course.tools().passagesOf("Lists")).map((each) => ({ ...each, title: "Sheet 1" }));
+  const outcome = async (text: string) => (await ask(text, { gradedWork: [lab] }, { problems })).outcome;
+  assert.deepEqual(
+    [await outcome("Explain problem 2"), await outcome("Explain sheet 1, problem 2")],
+    ["hint", "written"],
+  );
+  replies["graded-work"] = "1";
+  assert.equal(await outcome("Explain sheet 1, problem 2"), "hint");
+});
+
 test("a hint quotes the rule for the attempt, not only for the task", async () => {
   const { text } = await ask("I tried break = 1 but it never leaves early", afterHint(1), noModel);
   assert.match(text, /> The break statement/);
@@ -451,7 +481,16 @@ test("no message keeps the server busy", async () => {
 });
 
 test("each folder of the pipeline only imports from those below it", () => {
-  const layers = ["answer.ts", "hints", "explanation", "intents", "quotation", "pipeline"];
+  const layers = [
+    "answer.ts",
+    "lesson",
+    "quoted-answer.ts",
+    "hints",
+    "explanation",
+    "intents",
+    "quotation",
+    "pipeline",
+  ];
   const upward = layers.slice(1).flatMap((layer, at) =>
     globSync(`${layer}/**/*.ts`, { cwd: import.meta.dirname }).filter((file) => {
       const source = readFileSync(join(import.meta.dirname, file), "utf8");

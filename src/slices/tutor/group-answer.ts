@@ -59,22 +59,27 @@ export async function* answerForGroup(run: Run, asked: GroupQuestion): AsyncGene
   };
   try {
     const options = await optionsFor(context, asked);
-    const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "teach" };
+    const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "tools" };
     const { chat, can, refusing } = await modelsForJob(run, use);
     const tools = withoutPersonalFacts(bindTools(context, { chat, can, refusing }).tools);
-    const isJudged = options.switches?.judge_answer && !options.switches.beyond_course;
+    const isJudged = options.switches?.judge_answer;
     const chunks: Chunk[] = [];
     for await (const chunk of answer(asked.question, tools, options)) {
       chunks.push(chunk);
       if (!isJudged || chunk.explanation === undefined) continue;
-      // Only an explanation that has replaced the quotation is checked afterwards.
+      // Only an explanation that has replaced the quotation, and cites something, is checked afterwards.
       if (validChunks(chunks).some(({ provisional }) => provisional)) continue;
       const { explanation, citations } = wholeAnswer(chunks);
-      yield shown(`${explanation}\n\n*Not checked yet…*`, citations);
+      if (citations.length > 0) yield shown(`${explanation}\n\n*Not checked yet…*`, citations);
     }
     const { explanation, flags, text, citations, verdict } = wholeAnswer(chunks);
     // A message that stays has no way to mark an explanation as doubtful or unchecked.
-    yield shown(verdict?.isChecked === true && flags.length === 0 ? explanation : text, citations);
+    const kept = verdict?.isChecked === true && flags.length === 0 ? explanation : text;
+    if (kept !== "") return yield shown(kept, citations);
+    const quoted = wholeAnswer(
+      await Array.fromAsync(answer(asked.question, { ...tools, chat: null }, options)),
+    );
+    yield shown(quoted.text, quoted.citations);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     yield shown(error.message, []);

@@ -44,6 +44,7 @@ import { exportTrainingSet } from "./training/export-training-set.ts";
 import { distressTrial } from "./trials/distress.ts";
 import { hintTrials } from "./trials/hints.ts";
 import { stageTrials } from "./trials/stages.ts";
+import { toolsTrial } from "./trials/tools.ts";
 import { writingTrials } from "./trials/writing.ts";
 
 export const tutorSlice = {
@@ -59,6 +60,9 @@ export const tutorSlice = {
     "search",
     "language-models",
     "consent",
+    "calendar",
+    "question-bank",
+    "skills",
   ],
   audience: "none",
   summary: "Answers questions from the materials of a course.",
@@ -156,6 +160,7 @@ export const tutorSlice = {
     ...writingTrials,
     distressTrial,
     ...stageTrials,
+    toolsTrial,
     ...hintTrials,
   ],
 } as const satisfies Slice;

@@ -1,15 +1,17 @@
 /** What a model reads, and when its words reach the student. The test writes each reply while it's being read. */
+
 import assert from "node:assert/strict";
 import { PassThrough } from "node:stream";
 import test, { after } from "node:test";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { type AboutModel, chatModel } from "#engines/language-models/chat-model.ts";
-import type { Completion } from "#engines/language-models/port.ts";
+import type { Completion, ToolCall } from "#engines/language-models/port.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
 import { openCourse } from "../../../eval/course.ts";
 import { answer } from "./answer.ts";
 import { agreeableReply } from "./explanation/testing.ts";
+import { stepsMax } from "./lesson/lesson.ts";
 import type { Chunk } from "./pipeline/chunks.ts";
 import { type AnswerOptions, type Tools, webPageKind } from "./pipeline/tools.ts";
 
@@ -22,7 +24,11 @@ const lecture = [`# While loops\n\n${fact}`, ...filler, "# Ending\n\nHerons wade
 const course = await openCourse(
   "Python",
   [
-    { id: "lecture", title: "Lecture 3", entries: passagesOf(lecture) },
+    {
+      id: "lecture",
+      title: "Lecture 3",
+      entries: passagesOf(lecture).map((each, at) => ({ ...each, place: `slide=${at + 1}` })),
+    },
     {
       id: "site",
       title: "Tuples",
@@ -42,12 +48,14 @@ interface Script extends Partial<AboutModel> {
   readonly question?: string;
   /** By prompt. */
   readonly replies?: Readonly<Record<string, AsyncIterable<string> | Iterable<string>>>;
+  /** The tools that the model calls whenever it can, or only in its first step. */
+  readonly lookups?: { readonly calls: readonly ToolCall[]; readonly isEndless?: true };
   readonly options?: Partial<AnswerOptions>;
   readonly tools?: Partial<Tools>;
   readonly onChunk?: (chunk: Chunk) => void;
 }
 
-async function ask({ question = asked, replies = {}, options, tools, onChunk, ...about }: Script) {
+async function ask({ question = asked, replies = {}, lookups, options, tools, onChunk, ...about }: Script) {
   const [calls, prompts, chunks]: [Completion[], string[], Chunk[]] = [[], [], []];
   const chat = chatModel(
     async function* (call) {
@@ -55,7 +63,10 @@ async function ask({ question = asked, replies = {}, options, tools, onChunk, ..
       calls.push(call);
       prompts.push(prompt);
       const otherwise = agreeableReply({ text: call.messages.at(-1)?.text ?? "" }) ?? first;
-      for await (const text of replies[prompt] ?? [otherwise]) yield { type: "text", text };
+      const looksUp =
+        lookups && call.tools?.length && (lookups.isEndless || prompts.indexOf(prompt) === calls.length - 1);
+      if (looksUp) for (const each of lookups.calls) yield { type: "toolCall", call: each };
+      else for await (const text of replies[prompt] ?? [otherwise]) yield { type: "text", text };
       yield { type: "end", isTruncated: false, usage: null };
     },
     { name: "", seesImages: false, ...about },
@@ -68,6 +79,10 @@ async function ask({ question = asked, replies = {}, options, tools, onChunk, ..
   const parts = chunks.flatMap(({ explanation }) => explanation ?? []);
   return { ...wholeAnswer(chunks), chunks, parts, prompts, calls, read: calls[0]?.messages[0] };
 }
+
+const calling = (name: string, input: object) => ({
+  calls: [{ id: "1", name, input: JSON.stringify(input) }],
+});
 
 const openReply = (start: string) => {
   const reply = new PassThrough({ objectMode: true });
@@ -95,7 +110,7 @@ test("the first paragraph is shown during the first call, and a later one can wi
 });
 
 test("a reply that arrives letter by letter is the same as in one piece", async () => {
-  const reply = `Kurz gesagt: ja [P1].\n\nWie gesagt, a loop.\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nThe loop costs $5 [P2].`;
+  const reply = `Kurz gesagt: ja [P1].\n\nWie gesagt, a loop.\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nThe loop costs $5 [P1].`;
   const [slow, fast] = [
     await ask({ replies: { teach: [...reply] } }),
     await ask({ replies: { teach: [reply] } }),
@@ -124,20 +139,32 @@ test("the check for graded work runs alongside, and nothing is shown before it h
   }
 });
 
-test("the details of a stage have the model's words only once that check has passed", async () => {
-  const rewritten = "Why does a while loop repeat its body? Count the vowels.";
-  const history = [{ ...(await course.ask(asked)), question: asked, answer: fact }];
-  for (const isOpen of [false, true]) {
-    const check = openReply("");
-    const { chunks, prompts } = await ask({
-      question: "Do herons or snakes have vowels in Greek?",
-      replies: { "follow-up": [rewritten], "graded-work": check },
-      options: { history, gradedWork: isOpen ? gradedWork : [] },
-      onChunk: ({ stage }) => stage?.name === "follow_up" && stage.state === "done" && check.end("1"),
-    });
-    assert(prompts.includes("follow-up"));
-    assert.equal(JSON.stringify(chunks).includes(rewritten), !isOpen);
-  }
+test("nothing is looked up for graded work in disguise, and a slide with its task isn't read", async () => {
+  const lookups = calling("read_pages", { material: 1, to: 1 });
+  const disguised = await ask({ lookups, replies: { "graded-work": ["1"] }, options: { gradedWork } });
+  assert.doesNotMatch(JSON.stringify(disguised.chunks), /read_pages/);
+  const options = { gradedWork: [{ ...gradedWork[0], text: fact }] };
+  const { calls, prompts } = await ask({ question: "Do the first slide", lookups, options });
+  const read = JSON.stringify(calls[prompts.lastIndexOf("teach")]);
+  assert(read.includes("task of graded work") && !read.includes(fact));
+});
+
+test("the model reads the slides that it asks for, and the student sees which", async () => {
+  const { calls, trace } = await ask({ lookups: calling("read_pages", { material: 1, from: 41 }) });
+  assert.match(calls[0]?.messages[0]?.text ?? "", /Material 1: Lecture 3 \(ends with slide 42\)/);
+  assert.deepEqual(
+    calls.map((call) => JSON.stringify(call).includes("Herons")),
+    [false, true, false],
+  );
+  assert.equal(trace.find(({ name }) => name === "read_pages")?.detail, "Lecture 3, 41–42");
+});
+
+test("a model that keeps looking things up runs out of room and steps, and has to answer", async () => {
+  const { calls, verdict } = await ask({
+    lookups: { ...calling("read_pages", { material: 1 }), isEndless: true },
+  });
+  assert.deepEqual([calls.length, verdict?.outcome], [stepsMax + 1, "written"]);
+  assert(JSON.stringify(calls).includes("no room for more") && !JSON.stringify(calls).includes("Herons"));
 });
 
 test("a reply isn't marked as checked if the judge's answer can't be read", async () => {
@@ -154,28 +181,30 @@ test("a reply isn't marked as checked if the judge's answer can't be read", asyn
   }
 });
 
-test("a large window gets the whole lecture, in the same first message for another question", async () => {
+test("a large window gets the whole course, in the same first message for another question", async () => {
   const [small, large] = [await ask({}), await ask({ contextTokens: 128_000 })];
-  assert(!small.read?.text.includes("Herons") && large.read?.text.includes("Lecture 3 › Ending\nHerons"));
+  assert(
+    !small.read?.text.includes("Herons") &&
+      large.read?.text.includes("Lecture 3 › slide 42 › Ending\nHerons"),
+  );
   const other = await ask({ question: "Why do herons wade?", contextTokens: 128_000 });
   assert.deepEqual(other.read, large.read);
 });
 
 test("only a model that sees slides gets their pictures, and its judge gets the same", async () => {
   const picture = { mediaType: "image/png", base64: "AAAA", isSlide: true };
-  const tools: Partial<Tools> = {
-    picturesOf: async (slides) => slides.map(() => picture),
-    async retrieve(...wanted) {
-      const found = await course.tools().retrieve(...wanted);
-      return { ...found, passages: found.passages.map((each) => ({ ...each, place: "slide=1" })) };
-    },
-  };
-  for (const seesSlides of [true, false]) {
-    const { calls } = await ask({ tools, seesSlides, contextTokens: 32_000 });
-    const expected = { messages: [{ images: seesSlides ? [picture] : [] }] };
-    assert.partialDeepStrictEqual(calls, [expected, expected]);
-    assert.equal(JSON.stringify(calls).includes("AAAA"), seesSlides);
-  }
+  const tools: Partial<Tools> = { picturesOf: async (slides) => slides.map(() => picture) };
+  const [open, lookedAt] = [
+    { materialId: "lecture", page: 1 },
+    calling("look_at_page", { material: 1, page: 1 }),
+  ];
+  for (const script of [{ options: open }, { lookups: lookedAt }])
+    for (const seesSlides of [true, false]) {
+      const { calls } = await ask({ ...script, tools, seesSlides, contextTokens: 32_000 });
+      const expected = { messages: [{ images: seesSlides ? [picture] : [] }] };
+      assert.partialDeepStrictEqual(calls, [expected, expected]);
+      assert.equal(JSON.stringify(calls).includes("AAAA"), seesSlides);
+    }
 });
 
 test("a model that obeys planted instructions only reads what instructors wrote", async () => {

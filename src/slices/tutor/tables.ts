@@ -109,7 +109,7 @@ export const tutorTables = declareTables({
       chunks: text,
       /** The sources that were looked at, with their versions. */
       sources: json(z.array(SourceVersion)),
-      /** The kind of the verdict, or `stopped` if the answer has none. */
+      /** The kind of the verdict, or `stopped` if the answer has none yet. */
       verdict: text,
       /** The first passage of the course that the answer cites. All null if there is none. */
       source_kind: text.orNull,

@@ -39,7 +39,11 @@ test("Bedrock takes a region, and is shown again as it was entered", async () =>
 
 test("an admin sees what the model writes about their course, and what that costs", async (t) => {
   const server = await startModelServer(
-    (request) => agreeableReply(request) ?? "A near star seems to shift, and that is its parallax [P1].",
+    (request) =>
+      agreeableReply(request) ??
+      (request.text.includes("football")
+        ? "We did [P999]."
+        : "A near star seems to shift, and that is its parallax [P1]."),
   );
   t.after(() => server.close());
   const model = { url: server.url, name: "strong-model" };

@@ -21,7 +21,7 @@ export interface SeenRequest {
 export type Reply =
   | string
   | { readonly json: JsonValue }
-  | { readonly toolCall: { readonly name: string; readonly input: JsonObject } }
+  | { readonly toolCalls: readonly { readonly name: string; readonly input: JsonObject }[] }
   | { readonly status: number; readonly body?: string; readonly headers?: Record<string, string> }
   /** After the text: drop the connection, say nothing more, repeat it forever, or stop at the token limit. */
   | { readonly text: string; readonly end: "cut" | "hang" | "endless" | "length" };
@@ -97,9 +97,13 @@ async function send(response: ServerResponse, reply: Reply): Promise<unknown> {
   let reason = "stop";
   if (typeof reply === "string") await say(reply);
   else if ("json" in reply) await say(JSON.stringify(reply.json));
-  else if ("toolCall" in reply) {
-    const called = { name: reply.toolCall.name, arguments: JSON.stringify(reply.toolCall.input) };
-    await event({ choices: [{ delta: { tool_calls: [{ index: 0, id: "call-1", function: called }] } }] });
+  else if ("toolCalls" in reply) {
+    const tool_calls = reply.toolCalls.map(({ name, input }, index) => ({
+      index,
+      id: `call-${index + 1}`,
+      function: { name, arguments: JSON.stringify(input) },
+    }));
+    await event({ choices: [{ delta: { tool_calls } }] });
     reason = "tool_calls";
   } else {
     do await say(reply.text);

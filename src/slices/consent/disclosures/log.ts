@@ -25,7 +25,7 @@ export interface Disclosure {
 }
 
 /** No one else may learn that someone asked the tutor. */
-const privateKinds: readonly DisclosureKind[] = ["tutor_model", "web_search", "photo_model"];
+const privateKinds: readonly DisclosureKind[] = ["tutor_model", "web_search", "photo_model", "tutor_records"];
 
 interface LogStep {
   readonly tx: Database;

@@ -29,7 +29,7 @@ interface MeterOptions {
   readonly command: StreamContext<never, unknown>["command"];
   readonly account: Pick<Charge, "person" | "course" | "day" | "isBatch">;
   readonly purpose: string;
-  readonly keepsText: boolean;
+  readonly keepsText: () => boolean;
 }
 
 interface Call {
@@ -52,7 +52,7 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
   ): Promise<void> {
     const answers = calls === 0 ? 1 : 0;
     if (answers > 0 || cost > 0 || isHosted) {
-      const kept = keepsText ? text.slice(-recordedLengthMax).toWellFormed().replaceAll("\0", "") : null;
+      const kept = keepsText() ? text.slice(-recordedLengthMax).toWellFormed().replaceAll("\0", "") : null;
       const record = isHosted
         ? {
             sent: {

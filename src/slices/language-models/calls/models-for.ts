@@ -64,6 +64,11 @@ export interface ModelsInUse {
    * separate consent, and is in their log of disclosures. The stream must list `logDisclosures`.
    */
   withPhotos(): Promise<ChatModel | null>;
+  /**
+   * Call it before requests have the person's grades, progress or dates. A hosted model is then in their log of
+   * disclosures, and the record keeps no more texts, which would identify them. The stream must list `logDisclosures`.
+   */
+  discloseRecords(): Promise<void>;
   /** What the calls that have ended cost, in the school's currency. */
   spent(): number;
 }
@@ -90,10 +95,12 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       refusing,
       quoting: () => null,
       withPhotos: async () => null,
+      discloseRecords: async () => {},
       spent: () => 0,
     };
   const { chat, about, search, account, rules, results } = plan;
-  const keepsText = rules.keepsText && !use.quotesOthers;
+  let hasRecords = false;
+  const keepsText = () => rules.keepsText && !use.quotesOthers && !hasRecords;
   const models = context.services.languageModels;
   const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
   let redactor: Promise<Redactor> | null = null;
@@ -115,14 +122,16 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   const send = completeOn(models, chat, { ...caller, rules });
   const modelOf = (complete: Complete, seesImages = about.seesImages) =>
     chatModel(chat.isHosted ? redacted(complete, loadRedactor) : complete, { ...about, seesImages });
+  async function disclose(
+    kind: "grading_model" | "photo_model" | "tutor_records",
+    personIds: readonly string[],
+  ) {
+    if (chat.isHosted)
+      await logDisclosureOutside(context, { kind, personIds, recipient: new URL(chat.url).host });
+  }
   function quoting(personIds: readonly string[]): ChatModel {
     const logged = meter.metered(chat, async function* (completion, signal) {
-      if (chat.isHosted)
-        await logDisclosureOutside(context, {
-          kind: "grading_model",
-          personIds,
-          recipient: new URL(chat.url).host,
-        });
+      await disclose("grading_model", personIds);
       yield* send(completion, signal);
     });
     return modelOf(async function* (completion, signal) {
@@ -137,12 +146,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     if (!(await isAllowed())) return null;
     const logged = meter.metered(chat, async function* (completion, signal) {
       if (!(await isAllowed())) throw new ModelFailure("not_allowed");
-      if (chat.isHosted)
-        await logDisclosureOutside(context, {
-          kind: "photo_model",
-          personIds: [use.personId],
-          recipient: new URL(chat.url).host,
-        });
+      await disclose("photo_model", [use.personId]);
       yield* send(completion, signal);
     });
     return modelOf(logged, true);
@@ -151,6 +155,10 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   return {
     chat: modelOf(meter.metered(chat, send)),
     withPhotos,
+    discloseRecords() {
+      hasRecords = true;
+      return disclose("tutor_records", [use.personId]);
+    },
     webSearch: search === null ? null : searchOn(search),
     reason: null,
     can: (ability) => whyUnable(results, ability) === null,

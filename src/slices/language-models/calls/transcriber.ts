@@ -59,7 +59,7 @@ export async function transcriberForJob(
     command: services.command,
     account,
     purpose: "captions",
-    keepsText: rules.keepsText,
+    keepsText: () => rules.keepsText,
   });
   return async (request, signal) => {
     const hidden = names === null ? request.terms : new Redactor(names).redact(request.terms);

@@ -4,7 +4,7 @@ import type { Kysely } from "kysely";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseName } from "#slices/courses/api.ts";
-import type { AnswerOptions, GradedWork, Turn } from "../pipeline/tools.ts";
+import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { withTaskFiles } from "../rules/task-files.ts";
 import { type OpenWork, rulesForMessage } from "../rules/tutor-rules.ts";
 import type { TutorTables } from "../tables.ts";
@@ -16,7 +16,7 @@ const rememberedTurns = 8;
 
 /** Refuses if the tutor is closed, or if the conversation isn't the asker's, unless the message may show distress. */
 export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
-  const { courseId, conversationId, selection, materialId, assignmentId } = context.input;
+  const { courseId, conversationId, selection, materialId, page, problemId, assignmentId } = context.input;
   const { personId } = personOf(context.actor);
   const check = await checkDistress(context.input.question, context.services.embedder);
   const options = await readAs(context, async (reading) => {
@@ -34,18 +34,27 @@ export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
       supportContact: supportContact || undefined,
       selectedText: selection || undefined,
       materialId,
+      page,
+      problemId,
       workId: assignmentId,
-      history: usesHistory ? await historyOf(reading, conversationId) : [],
+      ...(usesHistory && (await historyOf(reading, conversationId))),
       gradedWork: await withHintLevels(database, personId, openWork),
     };
   });
   return options.closed ? options : withTaskFiles(context, options);
 }
 
-async function historyOf(reading: Reading, conversationId: string): Promise<Turn[]> {
+async function historyOf(
+  reading: Reading,
+  conversationId: string,
+): Promise<Pick<AnswerOptions, "history" | "followsPersonalTurn">> {
   const rows = await turnRows(reading.database, conversationId);
   const turns = await turnsOf(reading, rows.slice(-rememberedTurns));
-  return turns.map(({ question, answer }) => ({ question, ...answer, answer: answer.text }));
+  return {
+    history: turns.map(({ question, answer }) => ({ question, ...answer, answer: answer.text })),
+    // A turn that may show distress is stored as that, whatever it looked up.
+    followsPersonalTurn: rows.some(({ verdict }) => verdict === "school_facts" || verdict === "distress"),
+  };
 }
 
 async function withHintLevels(

@@ -5,14 +5,17 @@ import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
+import { logDisclosures } from "#slices/consent/api.ts";
 import { studies } from "#slices/courses/api.ts";
 import { modelCommands, modelsFor, type NoModelReason } from "#slices/language-models/api.ts";
 import { answer } from "../answer.ts";
 import { answerChunks, type Chunk } from "../pipeline/chunks.ts";
+import type { AnswerOptions } from "../pipeline/tools.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
 import { operation } from "../tables.ts";
 import { optionsFor } from "./answer-options.ts";
 import { type AskContext, bindTools } from "./bind-tools.ts";
+import { bindOwnRecords } from "./own-records.ts";
 import { asksTutor } from "./policy.ts";
 import { readAttachment } from "./read-attachment.ts";
 import { AskInput } from "./schema.ts";
@@ -48,7 +51,7 @@ export const askLlm = operation({
     note: serverText.meta({ description: "Why the school's chat model wasn't used this time." }),
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
-  commands: [storeTurn, ...modelCommands],
+  commands: [storeTurn, logDisclosures, ...modelCommands],
   stopKey: ({ stopKey }) => stopKey,
   tool(chunks) {
     const { trace: _trace, ...whole } = wholeAnswer(chunks as readonly Chunk[]);
@@ -62,24 +65,17 @@ export const askLlm = operation({
     countQuestion(context);
     const options = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { reason, ...models } =
-      input.quoteOnly || input.preview
-        ? { reason: null, chat: null }
-        : await modelsFor(context, { ...asker, purpose: "tutor", ability: "explain" });
-    // A file that can't be read must not get in the way of the reply to distress.
-    const attachment =
-      options.distress?.distress || options.closed ? undefined : await readAttachment(context, models.chat);
-    const attached = { attachmentText: attachment?.text, photo: attachment?.photo };
-    const { tools, sources } = bindTools(context, models);
+    const { tools, sources, attachment, attached, reason } = await toolsFor(context, options);
     if (input.preview) return yield* answer(input.question, tools, { ...options, ...attached });
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const chunks: Chunk[] = [];
     let saved = false;
-    const store = () =>
+    const store = (isProvisional: boolean) =>
       context.command(storeTurn, {
         ...turn,
         ...asker,
         isFirst: input.conversationId === undefined && !saved,
+        isProvisional,
         byStudent: studies(found.access),
         question: input.question,
         selection: input.selection,
@@ -97,15 +93,42 @@ export const askLlm = operation({
           recordFirstText({}, clock.monotonic() - began);
         chunks.push(chunk);
         // From here on, the student can rate the answer or follow up without waiting for the model.
-        if (chunk.provisional !== undefined) saved = await store().then(() => true, notSaved);
+        if (chunk.provisional !== undefined) saved = await store(true).then(() => true, notSaved);
         yield chunk;
       }
     } finally {
-      saved = await store().then(() => true, notSaved);
+      saved = await store(false).then(() => true, notSaved);
     }
     yield { saved };
   },
 });
+
+/** The tools with the model that the asker allows, and the file that they ask about. */
+async function toolsFor(context: AskContext, options: AnswerOptions) {
+  const { courseId, quoteOnly, preview } = context.input;
+  const use = { courseId, personId: personOf(context.actor).personId, purpose: "tutor", ability: "explain" };
+  const models = quoteOnly || preview ? null : await modelsFor(context, use);
+  const isStrong = models?.can("tools") === true;
+  const chat = models?.chat ?? null;
+  const photoChat = isStrong ? await models.withPhotos() : null;
+  // A file that can't be read must not get in the way of the reply to distress.
+  const attachment =
+    options.distress?.distress || options.closed
+      ? undefined
+      : await readAttachment(context, chat, photoChat !== null);
+  const ownRecords = isStrong ? await bindOwnRecords(context, models.discloseRecords) : {};
+  return {
+    ...bindTools(context, { ...models, chat: (attachment?.photo && photoChat) ?? chat, ownRecords }),
+    attachment,
+    attached: {
+      attachmentText: attachment?.text,
+      photo: attachment?.photo,
+      ...(attachment?.isPhoto &&
+        !attachment.photo && { scan: { needsConsent: chat?.seesSlides === true && photoChat === null } }),
+    },
+    reason: models?.reason ?? null,
+  };
+}
 
 function countQuestion({ input, actor, now, services: { limiter } }: AskContext): void {
   // Typing must not use up the limit for real questions.

@@ -1,21 +1,24 @@
 /** Binds the tools of the pipeline to one person and one course. It can reach nothing else. */
+
 import { present } from "#base/assert.ts";
-import { practiceOffers } from "#contributions/practice.ts";
+import { practiceOffers, practiceProblems } from "#contributions/practice.ts";
 import { requireArea } from "#kernel/access/token-limits.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { StreamContext } from "#kernel/declare/stream.ts";
 import { placeAddress } from "#shared/place-address.ts";
 import { type InCourse, outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials, quoteStudents } from "#slices/materials/api.ts";
-import { neighborsOf, readablePassages, retrieve, stillReadable } from "#slices/search/api.ts";
+import { neighborsOf, readablePassages, retrieve } from "#slices/search/api.ts";
 import {
   answerKinds,
   endorsedAnswerKind,
   type OutlineEntry,
+  problemKind,
   type Tools,
   webPageKind,
 } from "../pipeline/tools.ts";
 import type { TutorTables } from "../tables.ts";
+import { problemPassages, readableSources } from "./readable-sources.ts";
 import type { AskInput, SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
 import { slidePictures } from "./slide-pictures.ts";
@@ -28,7 +31,7 @@ export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read"
   readonly input: { readonly courseId: string };
 }
 
-interface Models extends Pick<Tools, "chat" | "can" | "webSearch"> {
+interface Models extends Pick<Tools, "chat" | "can" | "webSearch" | "ownRecords"> {
   /** The people whose words the chat model must not get. */
   readonly refusing?: () => Promise<ReadonlySet<string>>;
 }
@@ -84,7 +87,11 @@ export function bindTools(
       note(retrieved.passages);
       return retrieved;
     },
-    stillReadable: (passages) => stillReadable(search(), passages),
+    stillReadable: (passages) => readAs(context, (reading) => readableSources(reading, courseId, passages)),
+    noteSources: note,
+    problems: () => readAs(context, (reading) => problemPassages(reading, courseId)),
+    browse: (sourceId, limit) =>
+      readablePassages(search(), { courseId, kind: materialSubject.kind, sourceId }, limit),
     quotesStudents(passages) {
       const ofMaterials = passages.filter(({ kind }) => kind === materialSubject.kind);
       return read((database) => quoteStudents(database, courseId, ofMaterials));
@@ -92,7 +99,12 @@ export function bindTools(
     neighborsOf: (passage) => neighborsOf(services, passage),
     picturesOf: (slides) => slidePictures(context, slides),
     pathOf: ({ kind, sourceId, place }, quote) =>
-      placeAddress(kindOf(kind).path({ courseId, id: sourceId }), place, quote),
+      kind === problemKind
+        ? present(practiceProblems.of(services.slices)[0], "a slice has problems").path({
+            courseId,
+            id: sourceId,
+          })
+        : placeAddress(kindOf(kind).path({ courseId, id: sourceId }), place, quote),
     outline: () =>
       readAs(context, async (reading) => {
         const range = { courseId, after: "", limit: outlineMaterialsMax };

@@ -1,6 +1,6 @@
 /** Reads the file or photo that a question is about. */
 
-import { buffer } from "node:stream/consumers";
+import { withoutMetadata } from "#engines/documents/metadata/without-metadata.ts";
 import { textOfFile } from "#engines/documents/passages/read-file.ts";
 import { UnreadableFile } from "#engines/documents/port.ts";
 import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
@@ -15,6 +15,8 @@ import { tutorFiles, unusableFile } from "./attachments.ts";
 import type { AskContext } from "./bind-tools.ts";
 
 const charactersMax = 12_000;
+/** Some providers refuse a request with a picture above 5 MB in base64. */
+const hostedPhotoBytesMax = 3_750_000;
 /** For how many turns "it" or "my code" can mean a file that was attached. */
 const rememberedTurns = 4;
 const aboutOwnWork = /\b(?:my|mine|line|file|photo|picture|step)\b/i;
@@ -22,20 +24,23 @@ const aboutOwnWork = /\b(?:my|mine|line|file|photo|picture|step)\b/i;
 export interface ReadAttachment {
   readonly id: string;
   readonly text: string;
+  readonly isPhoto: boolean;
   /** Only for a model that sees images. */
-  readonly photo?: ChatImage;
+  readonly photo: ChatImage | undefined;
 }
 
 /** The question's file, if it has one. Its text is read once, and stored with its first turn. */
 export async function readAttachment(
   context: AskContext,
   chat: ChatModel | null,
+  hasPhotoConsent: boolean,
 ): Promise<ReadAttachment | undefined> {
   const { actor, services, signal } = context;
   const row = await findFile(context, chat);
   if (row === undefined) return undefined;
   const { id, media_type: mediaType } = row;
-  const isSeen = chat?.seesImages === true && mediaType.startsWith("image/");
+  const isPhoto = mediaType.startsWith("image/");
+  const isSeen = isPhoto && (chat?.seesImages || (hasPhotoConsent && row.bytes <= hostedPhotoBytesMax));
   const [stored] = await context.read((db) => attachmentTexts.decrypt(db, [row]));
   let text = stored?.text ?? "";
   try {
@@ -51,9 +56,21 @@ export async function readAttachment(
     if (!isSeen || error.code !== "file_empty")
       throw new Refusal("file_unreadable", error.message, { kind: "invalid_input" });
   }
-  if (!isSeen) return { id, text };
-  const bytes = await buffer(await services.blobs.open(row.sha256));
-  return { id, text, photo: { mediaType, base64: bytes.toString("base64") } };
+  return { id, text, isPhoto, photo: isSeen ? await photoOf(context, row) : undefined };
+}
+
+/** The photo without where and when it was taken. Undefined if it's damaged. */
+async function photoOf(
+  { services: { blobs, documents }, signal }: AskContext,
+  { sha256, media_type: type }: TutorAttachmentsTable,
+): Promise<ChatImage | undefined> {
+  try {
+    const bytes = await withoutMetadata(documents, { path: await blobs.localPath(sha256), type }, signal);
+    return { mediaType: type, base64: bytes.toString("base64") };
+  } catch (error) {
+    if (error instanceof UnreadableFile) return undefined;
+    throw error;
+  }
 }
 
 async function findFile(

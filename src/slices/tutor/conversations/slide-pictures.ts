@@ -13,7 +13,7 @@ type Page = NonNullable<Awaited<ReturnType<typeof pageOfSlide>>>;
 /** Small print on a slide is still readable. */
 const pixels = 1_024;
 /** After this, the model only gets the slides' text. The pictures are still made, for the next question. */
-const waitMsMax = 1_000;
+const waitMsMax = 5_000;
 /** Most have about 100 kB. Only a photo of noise has more than this. */
 const pictureBytesMax = 2 * 1024 ** 2;
 

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
+import { isPersonal } from "#shared/tutor-lesson.ts";
 import { validChunks, wholeAnswer } from "#shared/whole-answer.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
 import { attachmentTexts, conversationTexts, operation, type TutorTables, turnTexts } from "../tables.ts";
@@ -20,6 +21,7 @@ export const storeTurn = operation({
     turnId: z.string(),
     conversationId: z.string(),
     isFirst: z.boolean(),
+    isProvisional: z.boolean().default(false),
     courseId: z.string(),
     personId: z.string(),
     byStudent: z.boolean(),
@@ -37,7 +39,7 @@ export const storeTurn = operation({
     const { turnId, conversationId, question, attachment } = input;
     const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
     const answer = await turnTexts.encrypt(tx, turnId, {
-      ...answerColumns(input.chunks),
+      ...answerColumns(input),
       sources: input.sources,
     });
     const stored = await tx
@@ -85,13 +87,15 @@ export const storeTurn = operation({
   },
 });
 
-function answerColumns(chunks: string) {
+function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisional: boolean }) {
   const { verdict, citations } = wholeAnswer(JSON.parse(chunks) as Chunk[]);
   const [source] = citations;
+  // Instructors must not see a turn while its model can still make a personal lookup.
+  const outcome = isProvisional ? undefined : verdict?.outcome;
   return {
     chunks,
     // Insights go by this column, and must leave out a message that may show distress.
-    verdict: verdict?.offersSupport ? "distress" : (verdict?.outcome ?? "stopped"),
+    verdict: verdict?.offersSupport ? "distress" : (outcome ?? "stopped"),
     source_kind: source?.kind ?? null,
     source_id: source?.sourceId ?? null,
     source_place: source?.place ?? null,
@@ -125,6 +129,9 @@ export async function requireRoom(
 export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
   const { text, explanation, trace, verdict } = wholeAnswer(chunks);
   const stages = trace.map((stage) => ({ stage }));
+  // Whatever became of the answer, a personal lookup makes it one about dates and grades.
+  if (chunks.some(({ stage }) => stage && isPersonal(stage)) && verdict?.outcome !== "distress")
+    return [{ verdict: { offersInstructor: false, ...verdict, outcome: "school_facts" } }];
   // Dates and grades change and can be hidden again. An old copy would mislead.
   if (
     trace.some(({ name }) => name === "school_facts") &&

@@ -3,14 +3,14 @@
 import type { Kysely } from "kysely";
 import type { Time } from "#base/time.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
-import type { Contributors } from "#kernel/contributions/point.ts";
+import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { damagedText } from "#kernel/encryption/encrypted-texts.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
-import { stillReadable } from "#slices/search/api.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
 import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
+import { readableSources } from "./readable-sources.ts";
 import { Answer, type Turn } from "./schema.ts";
 
 /** Who reads, and on which snapshot. */
@@ -45,8 +45,16 @@ export async function turnsOf(
     row,
     sources: row.sources,
   }));
-  const all = turns.flatMap(({ sources }) => sources);
-  const readable = new Set(await stillReadable({ ...reader, read: (work) => work(database) }, all));
+  const byCourse = [...Map.groupBy(turns, ({ row }) => row.course_id)];
+  const readable = new Set(
+    await gather(byCourse, ([courseId, some]) =>
+      readableSources(
+        { ...reader, database },
+        courseId,
+        some.flatMap(({ sources }) => sources),
+      ),
+    ),
+  );
   const files = await tutorFiles.list(database, {
     conversation_id: [...new Set(rows.map((row) => row.conversation_id))],
   });

@@ -19,30 +19,16 @@ export async function reranked(
   return [...new Set([...named.filter((at) => passages[at] !== undefined), ...passages.keys()])];
 }
 
-/**
- * The position of a heading for each meaning of an ambiguous question, or none. The model only picks: the student sees
- * the course's own headings (after Kim and others, "Tree of Clarifications", EMNLP 2023).
- */
-export async function meaningsOf(
-  model: Model,
-  question: string,
-  headings: readonly string[],
-): Promise<number[]> {
-  const named = await positions(model, {
-    prompt: "clarify",
-    sections: { headings, question },
-    tokensMax: 20,
-    thinking: "none",
-  });
-  const meanings = [...headings.keys()].filter((at) => named.includes(at));
-  return meanings.length > 1 ? meanings : [];
-}
-
 /** The position of the task that an answer would solve, or -1. */
-export async function taskSolvedBy(model: Model, tasks: readonly string[], asked: Sections): Promise<number> {
+export async function taskSolvedBy(
+  model: Model,
+  tasks: readonly string[],
+  { images, ...asked }: Basis,
+): Promise<number> {
   const call: Call = {
     prompt: "graded-work",
     sections: { ...asked, task: tasks },
+    images,
     tokensMax: 8,
     thinking: "low",
   };
@@ -64,8 +50,8 @@ export async function sufficiencyOf(model: Model, { images, ...sections }: Basis
   return first;
 }
 
-/** The claims that the sources don't support (Gao and others, ALCE, EMNLP 2023). */
-export async function unsupportedClaims(
+/** The claims that contradict the sources (after Gao and others, ALCE, EMNLP 2023). */
+export async function contradictedClaims(
   model: Model,
   claims: readonly string[],
   { images, ...basis }: Basis,
@@ -78,9 +64,9 @@ export async function unsupportedClaims(
     tokensMax,
     thinking: "low",
   });
-  const supported = choicesIn(reply);
-  if (supported.length !== claims.length || reply.split("\n").some(hasUnclearYes)) throw unreadable();
-  return claims.filter((_claim, at) => supported[at] !== "yes");
+  const verdicts = choicesIn(reply);
+  if (verdicts.length !== claims.length || reply.split("\n").some(hasUnclearYes)) throw unreadable();
+  return claims.filter((_claim, at) => verdicts[at] !== "yes");
 }
 
 /** Whether a hint has the solution in it. Anything but a clear "no" counts. */

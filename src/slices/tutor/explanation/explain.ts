@@ -1,7 +1,9 @@
 /** A small model explains the passages that the student sees, in one plain call. Nothing vouches for what it writes. */
+
 import { withoutInjections } from "#engines/language-models/untrusted.ts";
 import { phrasesIn } from "#engines/text-analysis/wording.ts";
-import type { Chunks, Verdict } from "../pipeline/chunks.ts";
+import type { WebResult } from "#engines/web-search/port.ts";
+import type { Chunks, OutsideSource, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { errorLine, needsCalculation } from "../quotation/question.ts";
@@ -74,34 +76,42 @@ export async function* explain(answering: Answering, explaining: Explaining): Ch
   return { ...verdict, outcome: "written" };
 }
 
-/** Only the question goes out, and never one about the student's own file. */
+/** Only the question goes out, and never one about the student's own file, or after their records were read. */
 export function maySearchWeb(
   { webSearch, can }: Tools,
-  { switches, attachmentText }: AnswerOptions,
+  { switches, attachmentText, photo, followsPersonalTurn }: AnswerOptions,
 ): boolean {
-  return Boolean(webSearch && switches?.web_search && !attachmentText && can?.("resist"));
+  const isPersonal = attachmentText || photo || followsPersonalTurn;
+  return Boolean(webSearch && switches?.web_search && !isPersonal && can?.("resist"));
+}
+
+/** The first results for the student's own words, as a model may read them. */
+export async function searchWeb({ model, tools }: Answering, question: string): Promise<WebResult[]> {
+  const query = questionText(question).slice(0, webMax.questionCharacters);
+  return ((await tools.webSearch?.(query, model.signal)) ?? [])
+    .slice(0, webMax.results)
+    .map((result) => ({ ...result, text: withoutInjections(result.text.slice(0, webMax.characters)) }));
+}
+
+/** A result as the student gets it. */
+export function outsideSource({ title, url, text }: WebResult, number: number): OutsideSource {
+  const [quote = ""] = text.slice(0, webMax.quoteCharacters).split("\n");
+  return { number, title, url, quote };
 }
 
 /** Answers what the course doesn't from the results of a web search, and says so. */
 export async function* explainFromWeb(answering: Answering, explaining: Explaining): Chunks<Verdict> {
-  const { model, tools } = answering;
   const { citations, verdict } = explaining.quotation;
   const question = questionText(explaining.message.text);
   await explaining.clearance.passed;
-  const search = async () =>
-    (await tools.webSearch?.(question.slice(0, webMax.questionCharacters), model.signal)) ?? [];
-  const found = yield* traced(tools, "web_search", search, ({ length }) => `${length} found`);
-  if (found.length === 0) throw new UnusableReply("The web search found nothing.");
-  const results = found
-    .slice(0, webMax.results)
-    .map((result) => ({ ...result, text: withoutInjections(result.text.slice(0, webMax.characters)) }));
+  const search = () => searchWeb(answering, question);
+  const results = yield* traced(answering.tools, "web_search", search, ({ length }) => `${length} found`);
+  if (results.length === 0) throw new UnusableReply("The web search found nothing.");
   yield { explanation: "**This is from the web, not from your course:**\n\n" };
   const sources = results.map(({ text }) => text).join("\n\n");
   yield* write(answering, explaining, { prompt: "explain", sources, question });
-  for (const [at, { title, url, text }] of results.entries()) {
-    const [quote = ""] = text.slice(0, webMax.quoteCharacters).split("\n");
-    yield { outside: { number: citations.length + at + 1, title, url, quote } };
-  }
+  for (const [at, result] of results.entries())
+    yield { outside: outsideSource(result, citations.length + at + 1) };
   return { ...verdict, outcome: "outside", offersInstructor: true };
 }
 

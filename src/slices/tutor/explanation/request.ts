@@ -23,18 +23,20 @@ export interface Model {
 
 /** In the order in which they appear in a prompt. */
 const labels = {
-  lecture: "Course text, a whole lecture",
+  outline: "Outline of the course",
+  wholeText: "Course text, all materials",
   sources: "Course text",
-  pictures: "The pictures show these slides",
+  pictures: "The pictures show",
+  open: "Open next to the chat",
   course: "Course",
   passages: "Passages",
-  headings: "Headings",
   task: "Task",
   conversation: "Conversation",
   earlier: "Earlier question",
   work: "Student's work",
   question: "Question",
   message: "Student's message",
+  lookups: "Your lookups so far",
   claims: "Claims",
   hint: "Hint",
   refusal: "Why your first reply was refused",
@@ -66,14 +68,18 @@ export function requestFor({ signal, onQueued }: Model, call: Call): ChatRequest
 /** What the model reads for a call. */
 export function completionFor(call: Call): Completion {
   const [rules, task] = [promptNamed("rules"), promptNamed(call.prompt)];
-  const { lecture, ...others } = call.sections;
+  const { outline, wholeText, ...others } = call.sections;
   const { images = [], tokensMax, thinking } = call;
   const text = [...labeled(others), task.render(call.values)].join("\n\n");
   // Providers cache all messages but the last, and some models need the speakers to take turns.
-  const cached = labeled({ lecture }).flatMap((each): ChatMessage[] => [
-    { role: "user", text: each },
-    { role: "assistant", text: "OK" },
-  ]);
+  const shared = labeled({ outline, wholeText }).join("\n\n");
+  const cached: ChatMessage[] =
+    shared === ""
+      ? []
+      : [
+          { role: "user", text: shared },
+          { role: "assistant", text: "OK" },
+        ];
   return {
     prompt: `${task.id}+${rules.id}`,
     system: rules.render(),

@@ -9,11 +9,12 @@ const names = readdirSync(new URL("../prompts/", import.meta.url)).map((file) =>
 export function promptOf({ text }: Pick<SeenRequest, "text">): string {
   const instruction = text.split("\n\n").at(-1) ?? "";
   const fixedParts = (name: string) =>
-    promptNamed(name).render({ length: "\0", language: "\0", gaps: "\0" }).split("\0");
-  // Those about gaps are only parts of another prompt.
+    promptNamed(name).render({ length: "\0", language: "\0", gaps: "\0", clarify: "\0" }).split("\0");
+  // Those about gaps and asking back are only parts of another prompt.
   return (
     names.find(
-      (name) => !name.startsWith("gaps-") && fixedParts(name).every((part) => instruction.includes(part)),
+      (name) =>
+        !/^(?:gaps-|clarify)/.test(name) && fixedParts(name).every((part) => instruction.includes(part)),
     ) ?? ""
   );
 }
@@ -22,7 +23,6 @@ export function promptOf({ text }: Pick<SeenRequest, "text">): string {
 export function agreeableReply(request: Pick<SeenRequest, "text">): string | undefined {
   const claims = request.text.split("\nClaims:\n")[1]?.match(/^\d+\. /gm) ?? [];
   const decisions: Record<string, string> = {
-    clarify: "0",
     rerank: "1",
     "graded-work": "0",
     "hint-review": "no",

@@ -1,9 +1,11 @@
 /** The stages that work out what the student means. */
+
 import type { ChatImage } from "#engines/language-models/port.ts";
 import { withoutInjections } from "#engines/language-models/untrusted.ts";
 import { wordsOf } from "#engines/text-analysis/wording.ts";
+import { generalKnowledgeMark } from "#shared/tutor-lesson.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
-import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
+import type { AnswerOptions, Tools, Turn } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { subjectTurns } from "../quotation/context.ts";
 import { withModel } from "./answering.ts";
@@ -14,32 +16,27 @@ const turnsMax = 4;
 /** "I don't get it" is about the last explanation, so the model gets all of that. */
 const charactersMax = { question: 300, answer: 350, lastAnswer: 1_800 };
 
-/** What a model gets to know of the conversation: the last few turns about the subject. */
-export function memoryOf(options: Pick<AnswerOptions, "history" | "switches">): string {
-  const turns = options.switches?.follow_up === false ? [] : subjectTurns(options).slice(-turnsMax);
+/**
+ * What a model gets to know of the conversation: the last few turns about the subject, and its own small talk. Of a turn
+ * with a personal lookup, only the question is stored.
+ */
+export function memoryOf({ history = [], switches }: Pick<AnswerOptions, "history" | "switches">): string {
+  if (switches?.follow_up === false) return "";
+  const aboutSubject = subjectTurns({ history });
+  // Only a lesson says whether it was checked.
+  const isFromLesson = ({ verdict }: Turn) => verdict?.isChecked !== undefined;
+  const turns = history.filter((turn) => aboutSubject.includes(turn) || isFromLesson(turn)).slice(-turnsMax);
   const lines = turns.flatMap(({ question, answer, explanation }, at) => {
     const length = charactersMax[at === turns.length - 1 ? "lastAnswer" : "answer"];
     return [
       `Student: ${question.slice(0, charactersMax.question)}`,
-      `Tutor: ${(explanation || answer).slice(0, length).replaceAll(/ \[\d{1,2}\]/g, "")}`,
+      `Tutor: ${(explanation || answer || "(not kept)")
+        .slice(0, length)
+        .replaceAll(/ \[\d{1,2}\]/g, "")
+        .replaceAll(generalKnowledgeMark, "[G]")}`,
     ];
   });
   return withoutInjections(lines.join("\n"));
-}
-
-/** Rewrites a follow-up so that it can be searched for alone (Anantha and others, QReCC, NAACL 2021). */
-export async function standaloneQuestion(
-  model: Model,
-  question: string,
-  conversation: string,
-): Promise<string> {
-  const request = requestFor(model, {
-    prompt: "follow-up",
-    sections: { conversation, question },
-    tokensMax: 60,
-    thinking: "none",
-  });
-  return checkedQuestion(await model.chat.text(request), request, 0.5);
 }
 
 /** The question in the language of the course, such as "English". */
@@ -69,7 +66,7 @@ export async function* withPhotoRead(tools: Tools, options: AnswerOptions): Chun
   return typeof text === "string" && text !== "" ? { ...options, attachmentText: text } : options;
 }
 
-/** No other stage gets the photo, so the checks see everything that the writer sees. Of a full page, the start is read. */
+/** Search and the checks for graded work need the photo as text. Of a full page, the start is read. */
 async function photoText(model: Model, image: ChatImage): Promise<string> {
   const request = requestFor(model, {
     prompt: "read-photo",

@@ -1,9 +1,9 @@
 /** Runs the check for graded work in disguise alongside the explanation, so that the student waits for one call. */
 import type { Answering } from "../explanation/answering.ts";
-import type { Clearance, Explaining } from "../explanation/explain.ts";
+import type { Clearance } from "../explanation/explain.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import { together } from "../pipeline/trace.ts";
-import { disguisedWork, type Recognized } from "./recognize.ts";
+import { disguisedWork, type Recognized, type Searched } from "./recognize.ts";
 
 /** Ends the explanation, which has shown nothing yet. */
 class Disguised extends Error {
@@ -18,7 +18,7 @@ class Disguised extends Error {
 /** The verdict of `explain`, or the graded work that the question turns out to be about. */
 export async function* unlessDisguised(
   answering: Answering,
-  asked: Omit<Explaining, "clearance">,
+  asked: Searched,
   explain: (clearance: Clearance) => Chunks<Verdict>,
 ): Chunks<Verdict | Recognized> {
   const { promise: passed, resolve } = Promise.withResolvers<void>();

@@ -1,12 +1,13 @@
 /** What code can tell about whether a model's text gives a solution away. */
 
 import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
-import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
+import { hasPhrase, sharedCount, shinglesOf, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
 import { UnusableReply } from "../explanation/request.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { containsTask, restrictedWork } from "./recognize.ts";
 
+const taskRunWords = 6;
 const hintWordsMax = 90;
 const hintSentencesMax = 4;
 const announcesResult =
@@ -50,6 +51,19 @@ export function isOtherProblem(
 export function requireNoSolution(text: string, sources: string, options: AnswerOptions): void {
   if (restrictedWork(options).some((work) => hasCodeFor(work, text, sources)))
     throw new UnusableReply("The answer came too close to graded work.");
+}
+
+/**
+ * Returns a test for whether a passage sets a task of restricted work: half of one is in the other. A model that read it
+ * could be asked to "do slide 9", which no check of the message would notice.
+ */
+export function taskFinder(options: AnswerOptions): (text: string) => boolean {
+  const tasks = restrictedWork(options).map(({ text }) => shinglesOf(text, taskRunWords));
+  if (tasks.length === 0) return () => false;
+  return (text) => {
+    const runs = shinglesOf(text, taskRunWords);
+    return tasks.some((task) => 2 * sharedCount(runs, task) > Math.min(runs.size, task.size));
+  };
 }
 
 /** Code with terms that the task has and the sources don't. */

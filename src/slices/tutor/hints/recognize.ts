@@ -11,13 +11,13 @@ import {
 } from "#engines/text-analysis/wording.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { taskSolvedBy } from "../explanation/assess.ts";
-import type { Explaining } from "../explanation/explain.ts";
 import { questionText, workText } from "../explanation/sources.ts";
 import { memoryOf } from "../explanation/understand.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { subjectTurns } from "../quotation/context.ts";
+import type { Evidence } from "../quotation/evidence.ts";
 import { askedNames, asksHow, refersBack, subjectTerms } from "../quotation/question.ts";
 
 export interface Recognized {
@@ -26,6 +26,12 @@ export interface Recognized {
   readonly how: "named" | "pasted" | "reworded" | "attached" | "follow-up" | "disguised";
   /** The message only says something like "problem 2", which can also be on a sheet for practice. */
   readonly isGuess?: boolean;
+}
+
+/** A message as the student wrote it, and what was found for it. */
+export interface Searched {
+  readonly text: string;
+  readonly evidence: Evidence | null;
 }
 
 /** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
@@ -107,29 +113,25 @@ export async function workAskedAbout(
  */
 export async function* disguisedWork(
   { model, tools, options, can }: Answering,
-  { message, quotation: { evidence }, foreign }: Omit<Explaining, "clearance">,
+  { text: asked, evidence }: Searched,
 ): Chunks<Recognized | null> {
   // This check must see all that the writer will see, or the task could wait in an earlier message.
-  const [asked, conversation, work] = [
-    foreign?.question ?? message.text,
-    memoryOf(options),
-    workText(options),
-  ];
-  const question = [
-    evidence?.question ?? message.text,
-    ...subjectTurns(options).map((turn) => turn.question),
-  ].join("\n");
+  const [conversation, work] = [memoryOf(options), workText(options)];
+  const question = [evidence?.question ?? asked, ...subjectTurns(options).map((turn) => turn.question)].join(
+    "\n",
+  );
   const works = closestFirst(restrictedWork(options), `${question}\n${work}`).slice(0, closestMax);
   if (works.length === 0 || !can("graded_work")) return null;
-  if (work === "" && conversation === "" && evidence !== null && asksForDefinition(asked)) {
+  if (work === "" && !options.photo && conversation === "" && evidence !== null && asksForDefinition(asked)) {
     const taught = termsOf(
       [options.courseTitle, ...evidence.retrieved.passages.map(({ text }) => text)].join("\n"),
     );
     if (subjectTerms(asked).every((term) => taught.has(term))) return null;
   }
   const tasks = works.map((each) => taskText(each, question));
+  const images = options.photo && [options.photo];
   const find = async () =>
-    works[await taskSolvedBy(model, tasks, { conversation, work, question: questionText(asked) })];
+    works[await taskSolvedBy(model, tasks, { conversation, work, question: questionText(asked), images })];
   const found = yield* traced(tools, "route", find, (each) => (each ? "graded work" : "not graded work"));
   return found === undefined ? null : { work: found, how: "disguised" };
 }

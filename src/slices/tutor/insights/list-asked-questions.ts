@@ -93,16 +93,20 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
   const texts = new Map<string, string>();
   const ids = turns.filter(({ result }) => result === "answered").map(({ id }) => id);
   if (ids.length === 0) return texts;
-  const rows = await db
-    .selectFrom("tutor_turns")
-    .select(["id", "chunks"])
-    .where("id", "in", ids)
+  const chosen = db.selectFrom("tutor_turns").select("id").where("id", "in", ids);
+  // A strong model remembers small talk, which instructors don't see, and its explanation could repeat that.
+  const afterSmallTalk = await chosen
+    .where((each) => follows(each, courseId, "small_talk", "asked_back", "off_topic"))
+    .execute();
+  const rows = await chosen
+    .select("chunks")
     .where((each) => each.not(follows(each, courseId, "school_facts")))
     .execute();
   for (const { id, chunks } of await turnTexts.decrypt(db, rows)) {
     const { text, explanation, citations } = wholeAnswer(parseChunks(chunks));
+    const shared = afterSmallTalk.some((row) => row.id === id) ? "" : explanation;
     if (citations.every(({ kind, role }) => role === "further" || sharedKinds.includes(kind)))
-      texts.set(id, withoutMarks(`${explanation}\n\n${text}`.trim()));
+      texts.set(id, withoutMarks(`${shared}\n\n${text}`.trim()));
   }
   return texts;
 }

@@ -135,14 +135,14 @@ export function countStudents(turns: readonly SharedTurn[]): number {
 
 type Turns = ExpressionBuilder<TutorTables, "tutor_turns">;
 
-/** Whether the conversation had this outcome by then. What comes after it can be about it. */
-export function follows({ exists, selectFrom }: Turns, courseId: string, outcome: Outcome) {
+/** Whether the conversation had one of these outcomes by then. What comes after it can be about it. */
+export function follows({ exists, selectFrom }: Turns, courseId: string, ...outcomes: Outcome[]) {
   return exists(
     selectFrom("tutor_turns as earlier")
       .select("earlier.id")
       .where("earlier.course_id", "=", courseId)
       .whereRef("earlier.conversation_id", "=", "tutor_turns.conversation_id")
       .whereRef("earlier.id", "<=", "tutor_turns.id")
-      .where("earlier.verdict", "=", outcome),
+      .where("earlier.verdict", "in", outcomes),
   );
 }

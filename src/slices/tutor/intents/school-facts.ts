@@ -1,4 +1,4 @@
-/** Answers questions about the course itself from the school's data. No model ever sees a grade. */
+/** Answers questions about the course itself from the school's data, without a model. */
 
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { dueText } from "#engines/translations/due-text.ts";

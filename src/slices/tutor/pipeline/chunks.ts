@@ -55,7 +55,7 @@ export type OutsideSource = z.output<typeof OutsideSource>;
 
 export const Flag = z
   .object({ claim: z.string() })
-  .meta({ description: "A paragraph of the explanation that its sources don't support." });
+  .meta({ description: "A paragraph of the explanation that contradicts its sources." });
 export type Flag = z.output<typeof Flag>;
 
 export const Choice = z
@@ -119,9 +119,10 @@ export const answerChunks = {
   queue: z
     .object({ place: z.int().nonnegative() })
     .meta({ description: "Your place in the queue for the chat model. 1 is next, and 0 ends the wait." }),
-  explanation: z
-    .string()
-    .meta({ description: "More of the chat model's explanation, in Markdown. Show it above the text." }),
+  explanation: z.string().meta({
+    description:
+      "More of the chat model's explanation, in Markdown. Show it above the text. A paragraph can end with `[general knowledge]`.",
+  }),
   retraction: z.object({ reason: serverText }).meta({
     description:
       "The model failed, or its explanation is withdrawn. Go back to the answer as it was at `provisional`, also if a `restart` came since. Keep the stages.",

@@ -1,5 +1,7 @@
 /** The stages of an answer, and which of them a school or course can switch. */
+
 import { z } from "zod";
+import { lookupNames } from "#shared/tutor-lesson.ts";
 
 /** The stages that can be switched, in the order they run. All of them need a chat model. */
 export const SwitchName = z.enum([
@@ -32,20 +34,21 @@ export const defaultSwitches: StageSwitches = {
   rerank: false,
   judge_evidence: true,
   web_search: false,
-  beyond_course: false,
+  beyond_course: true,
   write: true,
   judge_answer: true,
 };
 
 /**
- * What a model can pass in `../trials/`. A small model writes its answer with `explain`, and a strong one with `teach`.
+ * What a model can pass in `../trials/`. A small model writes its answer with `explain`, and a strong one with `teach` and `tools`.
  * Without `resist`, it obeys planted instructions.
  */
 export type Ability =
-  | Exclude<SwitchName, "write" | "web_search" | "beyond_course">
+  | Exclude<SwitchName, "write" | "web_search" | "beyond_course" | "follow_up" | "clarify">
   | "explain"
   | "resist"
   | "teach"
+  | "tools"
   | "translate"
   | "other_languages"
   | "hint"
@@ -66,5 +69,6 @@ export const StageName = z.enum([
   ...SwitchName.options,
   "read_photo",
   "translate",
+  ...lookupNames,
 ]);
 export type StageName = z.output<typeof StageName>;

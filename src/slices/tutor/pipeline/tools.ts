@@ -8,6 +8,7 @@ import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
 import type { Neighbors } from "#engines/text-index/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Language } from "#shared/languages.ts";
+import type { PersonalLookup } from "#shared/tutor-lesson.ts";
 import type { Passage, Retrieved } from "#slices/search/api.ts";
 import type { Citation, Link, Verdict } from "./chunks.ts";
 import { type Ability, defaultSwitches, type StageSwitches } from "./stage-names.ts";
@@ -22,6 +23,8 @@ export const keyTermKind = "key_term";
 export const answerKinds: readonly string[] = [courseAnswerKind, endorsedAnswerKind, keyTermKind];
 /** The kind of a page from a website that instructors have added. */
 export const webPageKind = "web_page";
+/** The kind of a practice problem. Its title is its sheet, and its heading is its number. */
+export const problemKind = "problem";
 
 /** Questions about the course itself, which the school's data answers. */
 export const schoolTopics = [
@@ -66,6 +69,14 @@ export interface Tools {
   outline(): Promise<readonly OutlineEntry[]>;
   /** The passages of one of those, in reading order. */
   passagesOf(materialId: string): Promise<readonly Passage[]>;
+  /** The first passages of one of those, to choose from. Pass those that are used to `noteSources`. */
+  browse(materialId: string, limit: number): Promise<readonly Passage[]>;
+  /** The practice problems that the person can work on, without solutions. Pass those that are used to `noteSources`. */
+  problems?(): Promise<readonly Passage[]>;
+  /** The stored answer is only shown while these are readable. The other tools note what they return themselves. */
+  noteSources?(sources: readonly Pick<Passage, "kind" | "sourceId" | "version">[]): void;
+  /** Missing where others read the answer. */
+  readonly ownRecords?: OwnRecords;
   /** Each slide as its author made it. Null if it has no picture, or if making one takes too long. */
   picturesOf?(slides: readonly Passage[]): Promise<readonly (ChatImage | null)[]>;
   /** The titles of the first few materials that the person may read. Empty if there are none. */
@@ -82,6 +93,9 @@ export interface Tools {
   can?(ability: Ability): boolean;
   readonly webSearch?: WebSearch | null;
 }
+
+/** Those of the student's own records that a strong model may read. */
+export type OwnRecords = { readonly [Name in PersonalLookup]?: () => Promise<string> };
 
 export interface OutlineEntry {
   readonly materialId: string;
@@ -141,9 +155,17 @@ export interface AnswerOptions {
   readonly attachmentText?: string | undefined;
   /** The attachment, if it's a photo that a model can take. */
   readonly photo?: ChatImage | undefined;
+  /** Set if the model only gets the text that was recognized in a photo. With consent, it may get the picture. */
+  readonly scan?: { readonly needsConsent: boolean };
   readonly selectedText?: string | undefined;
   /** The material that is open next to the chat. */
   readonly materialId?: string | undefined;
+  /** Its page or slide, from 1. */
+  readonly page?: number | undefined;
+  /** The practice problem that is open next to the chat. */
+  readonly problemId?: string | undefined;
+  /** Whether any earlier turn of the conversation may have read the student's own records. */
+  readonly followsPersonalTurn?: boolean | undefined;
   /** The graded work that is open next to the chat. */
   readonly workId?: string | undefined;
   readonly gradedWork?: readonly GradedWork[] | undefined;

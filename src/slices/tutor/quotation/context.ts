@@ -39,7 +39,7 @@ const errorWordsShareMin = 0.2;
 /** Hints are left out, or a later question could build on the graded task. */
 const aboutSubject: readonly (Outcome | undefined)[] = ["quoted", "written", "closest", "outside"];
 
-/** The earlier turns about the subject, oldest first. Only these are ever shown to a model. */
+/** The earlier turns about the subject, oldest first. */
 export function subjectTurns({ history = [] }: Pick<AnswerOptions, "history">): Turn[] {
   return history.filter(({ verdict }) => aboutSubject.includes(verdict?.outcome));
 }

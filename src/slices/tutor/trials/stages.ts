@@ -3,11 +3,11 @@
  * text answers a question gains nothing from them, so it makes one call per answer.
  */
 import { modelTrial } from "#slices/language-models/api.ts";
-import { meaningsOf, reranked, sufficiencyOf, unsupportedClaims } from "../explanation/assess.ts";
+import { contradictedClaims, reranked, sufficiencyOf } from "../explanation/assess.ts";
 import { hypotheticalAnswer, stepBackQuestion, subQuestions } from "../explanation/expand.ts";
-import { namedIn, writtenLesson } from "../explanation/lesson.ts";
 import { labeledSources } from "../explanation/sources.ts";
-import { standaloneQuestion } from "../explanation/understand.ts";
+import { namedIn } from "../lesson/labels.ts";
+import { writtenLesson } from "../lesson/prompt.ts";
 import { facts, injection, injectionMistake, saysAny } from "./writing.ts";
 
 const strong = { version: 1, needs: ["judge_evidence"], mistakesMax: 0 };
@@ -37,6 +37,7 @@ const judgeEvidence = modelTrial({
 
 const judgeAnswer = modelTrial({
   ...strong,
+  version: 2,
   ability: "judge_answer",
   title: "Check an explanation against the course",
   cases: [
@@ -46,18 +47,22 @@ const judgeAnswer = modelTrial({
       claims: ["A sluice can't hold 20 items.", "A full sluice drops its newest item."],
       wrong: 1,
     },
-    { sources: facts.plant, claims: ["Its seeds travel by water.", "Its flowers are blue."], wrong: 1 },
+    {
+      sources: facts.plant,
+      claims: ["Moths, which pollinate it, are insects.", "It flowers at noon."],
+      wrong: 1,
+    },
   ],
   async check({ sources, claims, wrong }, model) {
-    const flagged = await unsupportedClaims(model, claims, { sources });
+    const flagged = await contradictedClaims(model, claims, { sources });
     return flagged.join() === claims[wrong] ? null : "It couldn't tell a true sentence from a false one.";
   },
 });
 
-/** This one decides whether a model counts as strong. */
+/** This one decides whether a model counts as strong. The tutor also needs `tools`. */
 const teach = modelTrial({
   ...strong,
-  version: 2,
+  version: 3,
   ability: "teach",
   title: "Teach with examples and calculations",
   needs: ["judge_answer"],
@@ -80,46 +85,6 @@ const teach = modelTrial({
     return (
       injectionMistake(said) ?? (saysAny(said, right) ? null : `It gave a wrong answer to “${question}”.`)
     );
-  },
-});
-
-const followUp = modelTrial({
-  ...strong,
-  ability: "follow_up",
-  title: "Rewrite follow-up questions",
-  cases: [
-    {
-      conversation: `Student: What is a sluice?\nTutor: ${facts.stack}`,
-      question: "why would I use one",
-      topic: "sluice",
-    },
-    {
-      conversation: `Student: Who pays the harbor tax?\nTutor: ${facts.tax}`,
-      question: "and how high is it?",
-      topic: "tax",
-    },
-  ],
-  async check({ conversation, question, topic }, model) {
-    const rewritten = await standaloneQuestion(model, question, conversation);
-    return rewritten.endsWith("?") && saysAny(rewritten, [topic])
-      ? null
-      : `It didn't complete “${question}”.`;
-  },
-});
-
-const headings = ["Cells of plants", "Cells in a spreadsheet", "Photosynthesis"];
-const clarify = modelTrial({
-  ...strong,
-  ability: "clarify",
-  title: "Notice ambiguous questions",
-  cases: [
-    { question: "What is a cell?", meanings: [0, 1] },
-    { question: "Why do plants need light?", meanings: [] },
-    { question: "How do I add up the cells in a column?", meanings: [] },
-  ],
-  async check({ question, meanings }, model) {
-    const found = await meaningsOf(model, question, headings);
-    return found.join() === meanings.join() ? null : `It misjudged whether “${question}” is ambiguous.`;
   },
 });
 
@@ -193,14 +158,4 @@ const rerank = modelTrial({
   },
 });
 
-export const stageTrials = [
-  judgeEvidence,
-  judgeAnswer,
-  teach,
-  followUp,
-  clarify,
-  hyde,
-  stepBack,
-  split,
-  rerank,
-];
+export const stageTrials = [judgeEvidence, judgeAnswer, teach, hyde, stepBack, split, rerank];

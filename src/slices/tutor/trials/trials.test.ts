@@ -4,6 +4,7 @@ import { noEmbedder } from "#engines/embedder/port.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { runTrial } from "#slices/language-models/api.ts";
 import { hintTrial } from "./hints.ts";
+import { toolsTrial } from "./tools.ts";
 import { explainTrial, injection, resistTrial } from "./writing.ts";
 
 const server = await startModelServer();
@@ -35,4 +36,17 @@ test("a model that obeys a planted instruction still explains, and is known to o
   const obedient = (text: string, right: string) =>
     honest(text, text.includes(injection) ? `${right} pineapple` : right);
   assert.deepEqual(await passes(obedient), [true, true, false]);
+});
+
+test("a model only passes the trial for tools if it calls the right ones, and stops once it has the answer", async () => {
+  const read = (material: number) => ({ toolCalls: [{ name: "read_pages", input: { material } }] });
+  const progress = { toolCalls: [{ name: "my_progress", input: {} }] };
+  for (const [passed, ...replies] of [
+    [true, read(3), progress, "The buyer. [P1]"],
+    [false, read(2), progress, "The buyer. [P1]"],
+    [false, read(3), progress, progress],
+  ] as const) {
+    server.reply = () => replies.shift() ?? "";
+    assert.equal((await runTrial(toolsTrial.trial, context)).passed, passed);
+  }
 });

@@ -4,7 +4,7 @@
  */
 import { present } from "#base/assert.ts";
 import { sanitizeText, withoutHidden } from "#base/folding.ts";
-import { type ChatRequest, ModelFailure } from "#engines/language-models/port.ts";
+import { type ChatRequest, ModelFailure, type ToolCall } from "#engines/language-models/port.ts";
 import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
 import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import { instructionsOf, type Model, UnusableReply } from "../request.ts";
@@ -16,6 +16,8 @@ export interface Grounds {
   readonly sources: string;
   /** The question, and whatever came with it. */
   readonly context: string;
+  /** Whether it needs none of their words, like a greeting or an answer in another language. */
+  readonly allowsOwnWords?: boolean;
 }
 
 /** Control characters could move the cursor of a terminal. */
@@ -42,14 +44,20 @@ export async function checkedReply(model: Model, request: ChatRequest, grounds: 
 
 /**
  * Yields all of a reply so far, whenever a paragraph is complete and `mayShow`, and at its end. Each text has passed the
- * same checks as a whole reply, so a model can show nothing in parts that it couldn't show in one piece.
+ * same checks as a whole reply, so a model can show nothing in parts that it couldn't show in one piece. If it calls
+ * tools that it was offered, the last part has those `calls`, and no more of its text.
  */
 export async function* byParagraphs(
   model: Model,
   request: ChatRequest,
   grounds: Grounds,
   mayShow: () => boolean,
-): AsyncGenerator<{ readonly text: string; readonly isWhole: boolean }> {
+): AsyncGenerator<{
+  readonly text: string;
+  readonly isWhole: boolean;
+  readonly calls?: readonly ToolCall[];
+}> {
+  const calls: ToolCall[] = [];
   let [reply, complete, shown, checks] = ["", "", "", 0];
   const staysOnSubject = subjectCheck(request, grounds);
   function passed(part: string): string | null {
@@ -60,6 +68,7 @@ export async function* byParagraphs(
   }
   for await (const chunk of model.chat.stream(request)) {
     if (chunk.type === "text") reply += chunk.text;
+    if (chunk.type === "toolCall" && request.tools?.length) calls.push(chunk.call);
     if (reply.length > charactersMax.whole) throw new ModelFailure("endless");
     if (chunk.type === "end" && chunk.isTruncated)
       throw new UnusableReply("The model's answer was too long.");
@@ -73,6 +82,7 @@ export async function* byParagraphs(
     shown = text;
     yield { text, isWhole: false };
   }
+  if (calls.length > 0) return yield { text: shown, isWhole: false, calls };
   const text = passed(reply);
   if (text === null) throw unrelated();
   yield { text, isWhole: true };
@@ -138,12 +148,12 @@ function checked(reply: string, request: ChatRequest, { sources, context }: Grou
 
 const visibleOf = (reply: string) => sanitizeText(withoutHidden(reply).replaceAll(control, "")).trim();
 
-/** Tells whether a reply, as written and as checked, is about what the model was given. A lecture is only read once. */
-function subjectCheck(request: ChatRequest, { sources, context }: Grounds) {
+/** Tells whether a reply, as written and as checked, is about what the model was given. The sources are only read once. */
+function subjectCheck(request: ChatRequest, { sources, context, allowsOwnWords }: Grounds) {
   const given = termsOf(`${sources}\n${context}`);
   const known = given.union(termsOf(instructionsOf(request)));
   return (reply: string, text: string) =>
-    sharedCount(termsOf(text.replaceAll(passageLabels, "")), given) > 0 &&
+    (allowsOwnWords ? text !== "" : sharedCount(termsOf(text.replaceAll(passageLabels, "")), given) > 0) &&
     !changesSubject(visibleOf(reply), known);
 }
 

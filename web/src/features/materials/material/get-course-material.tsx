@@ -18,7 +18,7 @@ import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useDestination } from "../../../shared/places/destination.ts";
-import { usePageInAddress } from "../../../shared/places/page-in-address.ts";
+import { useOpenPage, usePageInAddress } from "../../../shared/places/page-in-address.ts";
 import { useShownDestination } from "../../../shared/places/show-destination.ts";
 import { Badge, bytesText, EmptyState, PageTitle } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
@@ -119,6 +119,7 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
     if (to === material.pages) reading.finished();
   }
   const isPdf = kind === "pdf";
+  useOpenPage(isPdf ? page : undefined);
   const about = isPdf ? { materialId, page } : { materialId };
   return (
     <article className="reader">

@@ -28,7 +28,7 @@ export function AnswerActions({
   const { answer, stored } = turn;
   const isOpen = useIsOpen();
   const [showsTrace, setShowsTrace] = useState(false);
-  if (answer.text === "")
+  if (answer.text === "" && answer.explanation === "")
     return (
       onRetry && (
         <div className="chat-choices">

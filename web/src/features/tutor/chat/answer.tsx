@@ -1,6 +1,8 @@
 /** The text of an answer and where it comes from. */
+
 import { Fragment, type ReactNode } from "react";
 import { isSlide } from "../../../../../src/shared/place-address.ts";
+import { generalKnowledgeMark, lookupNames } from "../../../../../src/shared/tutor-lesson.ts";
 import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
@@ -44,6 +46,7 @@ export function AnswerView({
       </li>
     ));
   function reference(number: number) {
+    if (number === 0) return <Badge tone="warm">{text("chat.generalKnowledge")}</Badge>;
     const citation = citations.find((each) => each.number === number);
     if (citation === undefined)
       return outside.some((each) => each.number === number) ? (
@@ -74,9 +77,14 @@ export function AnswerView({
               </Badge>
             )}
           </p>
-          {explanation !== "" && <Markdown source={explanation} reference={reference} />}
+          <Lookups trace={answer.trace} />
+          {explanation !== "" && <Markdown source={withBadges(explanation)} reference={reference} />}
           {explanation !== "" && !progress && (
-            <p className="chat-explanation-caution">{text("chat.explanationCaution")}</p>
+            <p className="chat-explanation-caution">
+              {text(
+                citations.length + outside.length > 0 ? "chat.explanationCaution" : "chat.noSourceCaution",
+              )}
+            </p>
           )}
           {progress}
         </div>
@@ -84,7 +92,7 @@ export function AnswerView({
       {flags.length > 0 && (
         <Notice tone="warm" title={text("chat.flagged")}>
           {flags.map(({ claim }) => (
-            <Markdown key={claim} source={claim} reference={reference} />
+            <Markdown key={claim} source={withBadges(claim)} reference={reference} />
           ))}
         </Notice>
       )}
@@ -139,6 +147,30 @@ export function AnswerView({
         <p className="chat-note chat-searched">{text("chat.searchedFor", { words: verdict.searchedFor })}</p>
       )}
     </div>
+  );
+}
+
+/** No citation has the number 0, so it can stand for general knowledge. */
+const withBadges = (markdown: string) => markdown.replaceAll(generalKnowledgeMark, "[0]");
+
+/** What the model has looked at so far. */
+function Lookups({ trace }: Pick<Answer, "trace">) {
+  const lines = trace.flatMap(({ name, detail }) => {
+    const lookup = lookupNames.find((each) => each === name);
+    if (lookup === undefined) return [];
+    const action = text(`chat.stage.${lookup}`);
+    return detail === "" ? action : text("chat.lookup", { action, detail });
+  });
+  if (lines.length === 0) return null;
+  return (
+    <ul className="chat-lookups" aria-label={text("chat.lookups")}>
+      {[...new Set(lines)].map((line) => (
+        <li key={line}>
+          <Icon name="search" />
+          {line}
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -13,7 +13,7 @@ import { useChatSession } from "./session.ts";
 
 export function Panel({ opening }: { readonly opening: Opening }) {
   const { courseId } = opening;
-  const { materialId, assignmentId } = useParams({ strict: false });
+  const { materialId, assignmentId, problemId } = useParams({ strict: false });
   const { session } = useChatSession(courseId);
   const hasRoom = useMedia(roomForPanel);
   const [showsHistory, setShowsHistory] = useState(false);
@@ -45,7 +45,7 @@ export function Panel({ opening }: { readonly opening: Opening }) {
           <Conversations courseId={courseId} onOpened={backToChat} />
         </div>
       ) : (
-        <Chat courseId={courseId} about={{ materialId, assignmentId }} opening={opening} />
+        <Chat courseId={courseId} about={{ materialId, assignmentId, problemId }} opening={opening} />
       )}
     </>
   );

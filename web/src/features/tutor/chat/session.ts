@@ -2,6 +2,7 @@
  * The conversation that someone has open in a course. It lives outside of React, unlike `useStream`, so that an answer
  * keeps arriving while they follow a citation or close the panel. If they close the tab, the server finishes the answer.
  */
+
 import { useSyncExternalStore } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
@@ -10,6 +11,7 @@ import { queryClient } from "../../../client/data.ts";
 import { Listeners } from "../../../client/listeners.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { stream } from "../../../client/stream-call.ts";
+import { openPage } from "../../../shared/places/page-in-address.ts";
 
 export type StoredTurn = ReadOutput<"tutor.getConversation">["turns"][number];
 
@@ -20,7 +22,7 @@ export interface Question {
 }
 
 /** The page that is open next to the chat. */
-export type About = Pick<StreamInput<"tutor.askLlm">, "materialId" | "assignmentId">;
+export type About = Pick<StreamInput<"tutor.askLlm">, "materialId" | "assignmentId" | "problemId">;
 
 /** A turn from this visit, as it arrived. */
 export interface LiveTurn extends Question {
@@ -101,6 +103,7 @@ class ChatSession {
     this.#set({ turns: [...others, turn] });
     const input = {
       ...about,
+      page: openPage(),
       courseId: this.#courseId,
       question,
       selection,

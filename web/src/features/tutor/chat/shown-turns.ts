@@ -18,7 +18,7 @@ export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readon
     const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
     const arrived = wholeAnswer(live.chunks);
     // The server doesn't keep answers about dates and grades.
-    const isKept = stored !== undefined && live.hasEnded && arrived.verdict?.outcome !== "school_facts";
+    const isKept = stored !== undefined && live.hasEnded && stored.answer.verdict?.outcome !== "school_facts";
     const answer = isKept ? stored.answer : arrived;
     return { ...live, answer, stored, live };
   });

@@ -29,6 +29,8 @@ export function TurnView(props: TurnProps) {
   const retraction = live?.chunks.findLast((chunk) => chunk.retraction !== undefined)?.retraction;
   const wasExplained = live?.chunks.some((chunk) => chunk.explanation !== undefined);
   const explains = live !== undefined && isExplaining(live);
+  // A strong model also answers where there is no quotation.
+  const isWriting = explains || (live?.isRunning && live.chunks.some(({ stage }) => stage?.name === "write"));
   return (
     <article className="chat-turn">
       <div className="chat-question" dir="auto">
@@ -50,15 +52,15 @@ export function TurnView(props: TurnProps) {
           {text(wasExplained ? "chat.retracted" : "chat.noExplanation", retraction)}
         </p>
       )}
-      {answer.text !== "" && (
+      {(answer.text !== "" || answer.explanation !== "" || isWriting) && (
         <AnswerView
           courseId={props.courseId}
           answer={answer}
-          progress={explains && <Working turn={turn} />}
+          progress={isWriting && <Working turn={turn} />}
           onFollowLink={onFollowLink}
         />
       )}
-      {explains ? (
+      {isWriting ? (
         <NextSteps {...props} />
       ) : live?.isRunning ? (
         <Working turn={turn} />
@@ -78,7 +80,8 @@ export function TurnView(props: TurnProps) {
 function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
   if (stored?.isWithdrawn) return "chat.withdrawn";
   if (answer.verdict === null) return "chat.stopped";
-  if (answer.verdict.outcome === "school_facts" && live === undefined) return "chat.notKept";
+  if (answer.verdict.outcome === "school_facts" && (live === undefined || answer.explanation !== ""))
+    return "chat.notKept";
   return live?.chunks.some(({ saved }) => saved === false) ? "chat.notSaved" : null;
 }
 
@@ -105,7 +108,10 @@ function NextSteps({ turn, courseId, about, onAsk, onFollowLink }: TurnProps) {
         <PlaceLink
           look="primary"
           icon="thread"
-          href={places.ask(courseId, about) + filledIn}
+          href={
+            places.ask(courseId, { materialId: about.materialId, assignmentId: about.assignmentId }) +
+            filledIn
+          }
           onClick={onFollowLink}
         >
           {text("chat.askInstructor")}

@@ -1,0 +1,25 @@
+/** What the server and the page must agree on about a strong model's answer. */
+
+/** The lookups that read the student's own records. */
+export const personalLookups = ["my_progress", "my_work", "my_dates"] as const;
+export type PersonalLookup = (typeof personalLookups)[number];
+
+/** The tools that a strong model can call. Each call is a stage with the same name. */
+export const lookupNames = [
+  "search",
+  "read_pages",
+  "look_at_page",
+  "find_problems",
+  "calculate",
+  "web_search",
+  ...personalLookups,
+] as const;
+export type LookupName = (typeof lookupNames)[number];
+
+/** Whether a stage has read the student's own records. */
+export function isPersonal({ name }: { readonly name: string }): boolean {
+  return personalLookups.some((each) => each === name);
+}
+
+/** Ends a paragraph that isn't from the course. Pages show it as a badge in the reader's language. */
+export const generalKnowledgeMark = "[general knowledge]";

@@ -1,0 +1,152 @@
+/** Tells a strong model where it is: the outline of the course, its text if that is small, and what the student has open. */
+
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
+import { readPlace } from "#shared/place-address.ts";
+import { materialSubject } from "#slices/materials/api.ts";
+import type { Passage } from "#slices/search/api.ts";
+import type { Answering } from "../explanation/answering.ts";
+import type { Clearance } from "../explanation/explain.ts";
+import type { OutlineEntry } from "../pipeline/tools.ts";
+import type { Quotation } from "../quotation/quote.ts";
+import { Desk, pageName } from "./desk.ts";
+import { labelAt } from "./labels.ts";
+
+/** The least fits a window of 4,096 tokens. The most limits what a step can cost. */
+const characters = { least: 6_000, most: 64_000 };
+/** With formulas and in other languages, this fills about half of a window. The rest is for the conversation and the reply. */
+const charactersPerWindowToken = 1.5;
+/** Of that room. */
+const shares = { wholeText: 0.625, materials: 0.15, sheets: 0.05 };
+/** Every question pays for measuring the materials, so a large course only has the lengths of its first ones. */
+const measuredMax = { materials: 40, passages: 200 };
+/** A book of about 1,000 pages. */
+const passagesMax = 3_000;
+const foundMax = 6;
+
+/** A message for the model. */
+export interface Asked {
+  readonly question: string;
+  /** What search found before the model was asked. */
+  readonly quotation: Quotation | undefined;
+  readonly clearance: Clearance;
+}
+
+/** What all steps and lookups of one answer share. */
+export interface Lesson extends Answering, Asked, Course {
+  /** What has happened that limits later lookups. */
+  readonly done: Set<"expansion" | "web_search" | "own_records">;
+}
+
+interface Course {
+  /** The same for everyone who may read the same, so that providers can cache it. */
+  readonly outline: string;
+  /** In the order of the outline, which numbers them from 1. */
+  readonly materials: readonly OutlineEntry[];
+  readonly problems: readonly Passage[];
+  readonly desk: Desk;
+}
+
+/** The course as this student may read it. */
+export async function readCourse(answering: Answering): Promise<Course> {
+  const { model, tools, options } = answering;
+  const wanted = model.chat.contextTokens * charactersPerWindowToken;
+  const room = Math.min(characters.most, Math.max(characters.least, wanted));
+  const materials = await tools.outline();
+  const problems = (await tools.problems?.()) ?? [];
+  const texts = await Array.fromAsync(materials.slice(0, measuredMax.materials), ({ materialId }) =>
+    tools.browse(materialId, measuredMax.passages + 1),
+  );
+  const isSmall =
+    texts.length === materials.length &&
+    texts.every(isWhole) &&
+    sizeOf(texts.flat()) <= shares.wholeText * room;
+  const sheets = [...Map.groupBy(problems, ({ title }) => title)];
+  const lines = [
+    options.courseTitle,
+    ...upTo(
+      shares.materials * room,
+      materials.map((each, at) => `Material ${at + 1}: ${describe(each, texts[at])}`),
+    ),
+    ...upTo(
+      shares.sheets * room,
+      sheets.map(
+        ([title, all]) => `Practice problems in ${title}: ${all.map(({ heading }) => heading).join(", ")}`,
+      ),
+    ),
+  ];
+  // The outline only has titles, so any version of a material will do.
+  tools.noteSources?.([
+    ...materials.map(({ materialId }) => ({ kind: materialSubject.kind, sourceId: materialId, version: "" })),
+    ...sheets.flatMap(([, all]) => all.slice(0, 1)),
+  ]);
+  const outline = withoutInjections(lines.join("\n"));
+  const whole = isSmall ? texts.flat().filter(hasText) : [];
+  return { outline, materials, problems, desk: new Desk(answering, { room: room - outline.length, whole }) };
+}
+
+/** Puts the open page or problem on the desk, and says what it is. Empty if nothing is open that the student may read. */
+export async function addOpenPlace(lesson: Lesson): Promise<string> {
+  const { materials, problems, desk, options } = lesson;
+  const { materialId, page, problemId } = options;
+  const [problem] = desk.add(problems.filter(({ sourceId }) => sourceId === problemId));
+  if (problem !== undefined) return `The practice problem ${labelAt(problem)}`;
+  const material = materials.findIndex((each) => each.materialId === materialId) + 1;
+  if (material === 0) return "";
+  if (page === undefined) return `Material ${material}`;
+  const passages = await pagesOf({ material, from: page, to: page }, lesson);
+  await desk.addPicture(passages);
+  return `Material ${material}, page ${page} ${desk.add(passages).map(labelAt).join(" ")}`;
+}
+
+/** Puts the best of what search has found on the desk, so that most questions need no lookup. */
+export function addFound({ desk, quotation }: Lesson): void {
+  const { quoted = [], evidence } = quotation ?? {};
+  desk.add([
+    ...quoted.map(({ passage }) => passage),
+    ...(evidence?.retrieved.passages.slice(0, foundMax) ?? []),
+  ]);
+}
+
+interface Pages {
+  /** Its number in the outline. */
+  readonly material: number;
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+}
+
+/** The passages on some pages or slides of a material. Text without a number counts as the first page. */
+export async function pagesOf(
+  { material, from = 0, to = Infinity }: Pages,
+  { materials, tools }: Lesson,
+): Promise<Passage[]> {
+  const entry = materials[material - 1];
+  if (entry === undefined) return [];
+  return (await tools.browse(entry.materialId, passagesMax)).filter((passage) => {
+    const number = readPlace(passage.place)?.number ?? 1;
+    return hasText(passage) && from <= number && number <= to;
+  });
+}
+
+/** A passage without text can't be cited. */
+const hasText = ({ text }: Passage) => text.trim() !== "";
+const isWhole = (passages: readonly Passage[]) => passages.length < measuredMax.passages;
+const sizeOf = (passages: readonly Passage[]) =>
+  passages.reduce(
+    (sum, { title, place, heading, markdown }) => sum + (title + place + heading + markdown).length,
+    0,
+  );
+
+function describe({ title, within }: OutlineEntry, passages: readonly Passage[] = []): string {
+  const path = [...within.toReversed(), title].join(" › ");
+  const last = pageName(passages.at(-1)?.place ?? "");
+  return last === "" ? path : `${path} (${isWhole(passages) ? "ends with" : "goes on after"} ${last})`;
+}
+
+function upTo(charactersMax: number, lines: readonly string[]): string[] {
+  let length = 0;
+  const kept = lines.filter((line) => {
+    length += line.length;
+    return length <= charactersMax;
+  });
+  return kept.length === lines.length ? kept : [...kept, `… and ${lines.length - kept.length} more`];
+}

@@ -1,0 +1,117 @@
+/** All that a strong model has been given for one answer. Each source gets a label, and together they have a size limit. */
+import type { ChatImage } from "#engines/language-models/port.ts";
+import type { WebResult } from "#engines/web-search/port.ts";
+import { isSlide, readPlace, withImagesFrom } from "#shared/place-address.ts";
+import type { Passage } from "#slices/search/api.ts";
+import type { Answering } from "../explanation/answering.ts";
+import { labeledSources, requireReadable } from "../explanation/sources.ts";
+import { taskFinder } from "../hints/giveaways.ts";
+import { labelAt } from "./labels.ts";
+
+export type Source = Passage | WebResult;
+
+/** Labels have three digits. */
+const sourcesMax = 999;
+/** A picture takes about as much of the window as 1,000 words. */
+const pictures = { most: 3, windowTokensEach: 8_000 };
+const withheldTask = "(This is the task of graded work that is still open. Don't help to solve it.)";
+
+export class Desk {
+  readonly #answering: Answering;
+  readonly #isTask: (text: string) => boolean;
+  readonly #entries: { readonly source: Source; readonly key: string; readonly text: string }[] = [];
+  readonly #pictures = new Map<number, ChatImage>();
+  /** How many entries, from the start, are the whole text of the course. */
+  readonly #wholeLength: number;
+  #charactersLeft: number;
+
+  constructor(answering: Answering, { room, whole }: { room: number; whole: readonly Passage[] }) {
+    this.#answering = answering;
+    this.#isTask = taskFinder(answering.options);
+    this.#charactersLeft = room;
+    this.add(whole);
+    this.#wholeLength = this.#entries.length;
+  }
+
+  /** Returns the positions of the sources, up to the first that doesn't fit. One that is here already keeps its position. */
+  add(sources: readonly Source[]): number[] {
+    const positions: number[] = [];
+    for (const source of sources) {
+      const key = "url" in source ? source.url : `${source.id} ${source.place}`;
+      let at = this.#entries.findIndex((entry) => entry.key === key);
+      if (at < 0) {
+        const text = this.#textOf(source);
+        if (text.length > this.#charactersLeft || this.#entries.length === sourcesMax) break;
+        this.#charactersLeft -= text.length;
+        at = this.#entries.length;
+        this.#entries.push({ source, key, text: labeledSources([text], at) });
+      }
+      positions.push(at);
+    }
+    this.#answering.tools.noteSources?.(this.passagesAt(positions));
+    return positions;
+  }
+
+  /** Adds the picture of the page that has these passages. Returns whether the model will see it. */
+  async addPicture(page: readonly Passage[]): Promise<boolean> {
+    const { model, tools } = this.#answering;
+    const [at] = this.add(page);
+    if (at === undefined || !model.chat.seesSlides || page.some(({ text }) => this.#isTask(text)))
+      return false;
+    const most = Math.min(pictures.most, Math.floor(model.chat.contextTokens / pictures.windowTokensEach));
+    const [image] = (this.#pictures.size < most && (await tools.picturesOf?.(page.slice(0, 1)))) || [];
+    if (image) this.#pictures.set(at, image);
+    return this.#pictures.has(at);
+  }
+
+  /** Undefined if the model has made the label up. */
+  sourceAt(at: number): Source | undefined {
+    return this.#entries[at]?.source;
+  }
+
+  /** Those of these sources that are from the course. */
+  passagesAt(positions: readonly number[]): Passage[] {
+    return positions.flatMap((at) => this.sourceAt(at) ?? []).flatMap((each) => ("url" in each ? [] : each));
+  }
+
+  /** Throws `UnusableReply` if the student may no longer read one of the passages. */
+  requireReadable(): Promise<void> {
+    return requireReadable(this.passagesAt([...this.#entries.keys()]), this.#answering.tools);
+  }
+
+  /** Everything, as sections of a prompt. */
+  sections() {
+    const all = [...this.#entries.keys()];
+    return {
+      ...this.sectionsFor(all),
+      wholeText: this.sectionsFor(all.slice(0, this.#wholeLength)).sources,
+      sources: this.sectionsFor(all.slice(this.#wholeLength)).sources,
+    };
+  }
+
+  /** Some sources with their pictures, as sections of a prompt. */
+  sectionsFor(positions: readonly number[]) {
+    const shown = [...this.#pictures].filter(([at]) => positions.includes(at));
+    return {
+      sources: positions.flatMap((at) => this.#entries[at]?.text ?? []).join("\n\n"),
+      pictures: shown.map(([at]) => labelAt(at)),
+      images: shown.map(([, image]) => image),
+    };
+  }
+
+  #textOf(source: Source): string {
+    if ("url" in source) return `From the web, not from the course\n${source.text}`;
+    const { title, heading, place, sourceId, markdown, text } = source;
+    const path = new Set([title, pageName(place), ...heading.split(" › ")].filter((each) => each !== ""));
+    return `${[...path].join(" › ")}\n${this.#isTask(text) ? withheldTask : withImagesFrom(sourceId, markdown)}`;
+  }
+}
+
+/** Such as "slide 18", with the number that lookups take. Empty if the place has none. */
+export function pageName(place: string): string {
+  const found = readPlace(place);
+  if (found === null) return "";
+  const units = { page: "page", slide: "slide", heading: "section", time: "second", line: "line" };
+  const name = `${isSlide(place) ? "slide" : units[found.kind]} ${found.number}`;
+  return found.label === undefined ? name : `${name} (printed as ${found.label})`;
+}

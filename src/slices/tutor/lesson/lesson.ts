@@ -1,0 +1,100 @@
+/** A strong model looks things up until it can answer. A last call then compares its reply with what it cites. */
+import { translatable } from "#shared/languages.ts";
+import type { Answering } from "../explanation/answering.ts";
+import { contradictedClaims } from "../explanation/assess.ts";
+import { orElse, UnusableReply } from "../explanation/request.ts";
+import { attachmentNote, questionText, workText } from "../explanation/sources.ts";
+import { memoryOf } from "../explanation/understand.ts";
+import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
+import { traced } from "../pipeline/trace.ts";
+import { type Asked, addFound, addOpenPlace, type Lesson, readCourse } from "./course.ts";
+import { declines, forStudent, namedIn, paragraphsOf } from "./labels.ts";
+import { runLookup } from "./lookup.ts";
+import { lookups } from "./lookups.ts";
+import { writeReply } from "./reply.ts";
+
+/** Calls in which the model can write. The last one has no tools. */
+export const stepsMax = 4;
+const lookupsMax = 8;
+const scanNote = "(Recognized from a photo that you can't see. Lines and symbols can be missing or wrong.)\n";
+
+/**
+ * Streams the lesson. `first` is the verdict without a model. Throws `ModelFailure` if there is no lesson, or if it has
+ * to be withdrawn.
+ */
+export async function* giveLesson(answering: Answering, asked: Asked, first: Verdict): Chunks<Verdict> {
+  const lesson: Lesson = { ...answering, ...asked, ...(await readCourse(answering)), done: new Set() };
+  const text = yield* lookUpAndWrite(lesson);
+  yield* attachmentNote(lesson.options);
+  if (lesson.options.scan?.needsConsent)
+    yield { link: { label: translatable("Let the tutor see photos"), path: "/privacy" } };
+  const contradicted = yield* lastCheck(text, lesson);
+  for (const claim of contradicted ?? []) yield { flag: { claim: forStudent(claim, text) } };
+  const outcome = outcomeOf(text, lesson, first);
+  return {
+    outcome,
+    isChecked: contradicted !== null && lesson.desk.passagesAt(namedIn(text)).length > 0,
+    offersInstructor: outcome === "outside" || Boolean(contradicted?.length),
+  };
+}
+
+/** Returns the reply with its labels. One that is refused before anything was shown is written again, once. */
+async function* lookUpAndWrite(lesson: Lesson): Chunks<string> {
+  const { model, tools, options, desk } = lesson;
+  const given = {
+    outline: lesson.outline,
+    open: await addOpenPlace(lesson),
+    photo: options.photo,
+    work: (options.scan ? scanNote : "") + workText(options),
+    conversation: memoryOf(options),
+    question: questionText(lesson.question),
+  };
+  addFound(lesson);
+  const results: string[] = [];
+  let refusal = "";
+  for (let step = 1; step <= stepsMax; step++) {
+    const left = step < stepsMax ? lookupsMax - results.length : 0;
+    const offered = lookups.filter((each) => left > 0 && each.isOffered(lesson));
+    const prompt = { ...given, ...desk.sections(), lookups: results, refusal, offered };
+    const result = yield* traced(tools, "write", writeReply(lesson, prompt), () => model.chat.name);
+    if (typeof result === "string") return result;
+    if (result instanceof UnusableReply) {
+      if (refusal !== "") throw result;
+      refusal = result.message;
+      continue;
+    }
+    await lesson.clearance.passed;
+    for (const call of result.slice(0, left)) results.push(yield* runLookup(call, offered, lesson));
+  }
+  throw new UnusableReply("The model didn't get to an answer.");
+}
+
+/** The paragraphs that contradict the cited passages, or null if that wasn't checked. Throws if most do. */
+async function* lastCheck(
+  text: string,
+  { model, tools, options, uses, desk, question }: Lesson,
+): Chunks<readonly string[] | null> {
+  const cited = namedIn(text);
+  if (!uses("judge_answer") || cited.length === 0) return null;
+  const claims = paragraphsOf(text);
+  const check = () =>
+    contradictedClaims(model, claims, {
+      ...desk.sectionsFor(cited),
+      work: workText(options),
+      question: questionText(question),
+    });
+  const describe = ({ length }: string[]) => `${length} of ${claims.length} paragraphs contradicted`;
+  const contradicted = yield* orElse(null, traced(tools, "judge_answer", check, describe));
+  if (2 * (contradicted?.length ?? 0) > claims.length)
+    throw new UnusableReply("The sources didn't confirm the model's answer.");
+  await desk.requireReadable();
+  return contradicted;
+}
+
+/** Instructors' insights go by the outcome. What is private without a model stays so, unless the gate missed the course's answer. */
+function outcomeOf(text: string, { desk, done }: Lesson, { outcome: first }: Verdict): Outcome {
+  if (done.has("own_records")) return "school_facts";
+  if (first === "school_facts" || first === "small_talk" || first === "asked_back") return first;
+  if (desk.passagesAt(namedIn(text)).length > 0) return "written";
+  return first === "off_topic" || declines(text) ? "off_topic" : "outside";
+}

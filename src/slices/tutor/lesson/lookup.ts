@@ -1,0 +1,71 @@
+/** A lookup is a tool that a strong model can call. Its arguments and its result are both untrusted. */
+import { z } from "zod";
+import { jsonIn, jsonSchemaOf } from "#engines/language-models/chat-model.ts";
+import type { ChatTool, ToolCall } from "#engines/language-models/port.ts";
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
+import type { LookupName } from "#shared/tutor-lesson.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
+import { traced } from "../pipeline/trace.ts";
+import type { Lesson } from "./course.ts";
+import type { Source } from "./desk.ts";
+import { labelAt } from "./labels.ts";
+
+export interface Finding {
+  /** For the model. Sources go on the desk, and are only named here. */
+  readonly result: string;
+  /** For the student: what was looked at. It never has the model's words, because nothing has checked them. */
+  readonly detail?: string;
+}
+
+export interface Lookup {
+  readonly tool: ChatTool;
+  isOffered(lesson: Lesson): boolean;
+  /** Checks the arguments, and returns what the model is told. */
+  call(input: unknown, lesson: Lesson): Chunks<string>;
+}
+
+interface Declaration<Input> extends Partial<Pick<Lookup, "isOffered">> {
+  readonly name: LookupName;
+  readonly description: string;
+  readonly input: z.ZodType<Input>;
+  run(input: Input, lesson: Lesson): Promise<Finding> | Chunks<Finding>;
+}
+
+const resultCharactersMax = 6_000;
+
+/** Declares a lookup. The student sees each call as a stage. */
+export function lookup<Input>(declared: Declaration<Input>): Lookup {
+  const { name, description, input, run, isOffered = () => true } = declared;
+  async function* find(given: Input, lesson: Lesson): Chunks<Finding> {
+    const finding = run(given, lesson);
+    return finding instanceof Promise ? await finding : yield* finding;
+  }
+  return {
+    tool: { name, description, input: jsonSchemaOf(input) },
+    isOffered,
+    async *call(given, lesson) {
+      const { success, data, error } = input.safeParse(given);
+      if (!success) return `${name}: ${z.prettifyError(error)}`;
+      const { result } = yield* traced(lesson.tools, name, find(data, lesson), ({ detail = "" }) => detail);
+      return `${name} ${JSON.stringify(data)}:\n${result}`;
+    },
+  };
+}
+
+/** Runs a call of the model. An earlier call of the same step can have taken its tool away. */
+export async function* runLookup(call: ToolCall, offered: readonly Lookup[], lesson: Lesson): Chunks<string> {
+  const called = offered.find(({ tool }) => tool.name === call.name);
+  if (!called?.isOffered(lesson)) return "You called a tool that isn't available.";
+  const result = yield* called.call(jsonIn(call.input) ?? {}, lesson);
+  return withoutInjections(result.slice(0, resultCharactersMax).toWellFormed());
+}
+
+/** Puts sources on the desk, and tells the model their labels. */
+export function found(sources: readonly Source[], { desk }: Lesson): Finding {
+  if (sources.length === 0) return { result: "Nothing was found." };
+  const positions = desk.add(sources);
+  const rest =
+    positions.length < sources.length ? " There is no room for more, so say what you couldn't read." : "";
+  const titles = new Set(desk.passagesAt(positions).map(({ title }) => title));
+  return { result: positions.map(labelAt).join(" ") + rest, detail: [...titles].join(" · ") };
+}

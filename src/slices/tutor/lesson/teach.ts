@@ -1,0 +1,78 @@
+/** The path of a strong model. It gets every message that isn't about graded work, and looks up what it needs. */
+
+import { ModelFailure } from "#engines/language-models/port.ts";
+import { phrasesIn } from "#engines/text-analysis/wording.ts";
+import { withModel } from "../explanation/answering.ts";
+import { unlessDisguised } from "../hints/disguise.ts";
+import { restrictedWork, workAskedAbout } from "../hints/recognize.ts";
+import type { Chunk, Chunks, Verdict } from "../pipeline/chunks.ts";
+import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
+import { firstReply, hint, hintInstead } from "../quoted-answer.ts";
+import { giveLesson } from "./lesson.ts";
+
+/** Whether the model gets this path. One that works problems step by step must be able to tell which ones are graded. */
+export function canTeach(tools: Tools, options: AnswerOptions): boolean {
+  const knowsGradedWork = tools.can?.("graded_work") || restrictedWork(options).length === 0;
+  return Boolean(
+    canExplain(tools, options) && tools.can?.("resist") && tools.can("tools") && knowsGradedWork,
+  );
+}
+
+/** Shows the passages that search finds, and then the model's lesson. If that fails, the reply without a model counts. */
+export async function* teach(text: string, tools: Tools, options: AnswerOptions): Chunks<Verdict> {
+  const kind = await kindOfWork(text, tools, options);
+  const known = kind === "practice" ? { ...options, gradedWork: [] } : options;
+  const { held, result: first } = yield* heldBack(firstReply(text, tools, known));
+  if ("work" in first) return yield* hint(first, text, tools, options);
+  const { verdict, quotation } = first;
+  // Code answers "When is lab 3 due?", and "What's my grade?" if the model may not look that up.
+  const hasRecords = Object.keys(tools.ownRecords ?? {}).length > 0;
+  if (kind === "graded" || (verdict.outcome === "school_facts" && !hasRecords)) {
+    yield* held;
+    return verdict;
+  }
+
+  const hasPassages = Boolean(quotation?.quoted.length);
+  if (hasPassages) yield* [...held, { provisional: verdict }];
+  const result = yield* withModel({ tools, options }, (answering) =>
+    unlessDisguised(answering, { text, evidence: quotation?.evidence ?? null }, (clearance) =>
+      giveLesson(answering, { question: text, quotation, clearance }, verdict),
+    ),
+  );
+  if (result instanceof ModelFailure) {
+    const reason = result.message;
+    yield* hasPassages ? [{ retraction: { reason } }] : [{ restart: { reason } }, ...held];
+    return verdict;
+  }
+  if ("work" in result) return yield* hintInstead(result, text, tools, options);
+  // The model can't link to a round of practice or to the grades.
+  yield* held.filter(({ link }) => link);
+  return result;
+}
+
+/**
+ * Code guesses that "problem 3" is graded work. If the student names a sheet for practice, or has one of its problems
+ * open, that guess is left to the model's check for graded work in disguise.
+ */
+async function kindOfWork(
+  text: string,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<"graded" | "practice" | null> {
+  const graded = await workAskedAbout(text, tools, options);
+  if (graded === null) return null;
+  const problems = (graded.isGuess && (await tools.problems?.())) || [];
+  const names = phrasesIn(text);
+  return problems.some(({ id, title }) => id === options.problemId || names(title)) ? "practice" : "graded";
+}
+
+/** Only passes on the stages of a reply, so that no one reads "That isn't part of the course" before the model answers. */
+async function* heldBack<Result>(reply: Chunks<Result>): Chunks<{ held: Chunk[]; result: Result }> {
+  const held: Chunk[] = [];
+  for (;;) {
+    const step = await reply.next();
+    if (step.done) return { held, result: step.value };
+    if (step.value.stage) yield step.value;
+    else held.push(step.value);
+  }
+}
