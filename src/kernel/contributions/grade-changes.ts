@@ -4,10 +4,46 @@
  */
 
 import { z } from "zod";
+import type { Database } from "#engines/store/port.ts";
 import type { GuardedQuestion } from "../access/guards.ts";
+import { anonymous } from "../declare/actor.ts";
 import type { Step } from "../declare/step.ts";
 import type { NewEvent } from "../events/event-log.ts";
 import { contributionPoint } from "./point.ts";
+
+/** The points that a job is about to give in one activity, before any late deduction. Points are whole hundredths. */
+export interface GradeForecast {
+  readonly activityId: string;
+  /** By student. It only has those whose points change, and the job notifies them. */
+  readonly points: ReadonlyMap<string, ForecastPoints>;
+}
+
+/** What a student's work will have. */
+export interface ForecastPoints {
+  /** Null if it will wait for a grader. With several attempts, it's the latest graded one's. */
+  readonly hundredths: number | null;
+  readonly attempts?: readonly { readonly attempt: number; readonly hundredths: number }[];
+}
+
+/** The grades in one activity that a job is about to release or hide. */
+interface ReleaseForecast {
+  readonly activityId: string;
+  readonly studentIds: ReadonlySet<string>;
+  readonly isReleased: boolean;
+}
+
+/** The cells of the gradebook that a job is about to set. */
+interface CellsForecast {
+  readonly cells: readonly {
+    readonly column_id: string;
+    readonly student_id: string;
+    readonly hundredths: number | null;
+    readonly excused: boolean;
+  }[];
+}
+
+/** What a command leaves to a job. The job tells the students, as it gets to them. */
+export type JobForecast = GradeForecast | ReleaseForecast | CellsForecast;
 
 /** The grades that a command can change. Work that shares late days with them is always compared too. */
 export interface GradeScope {
@@ -23,11 +59,18 @@ export interface GradeScope {
   readonly onlyOtherWork?: true;
   /** Whether the input gives this very grade. The caller knows about it then, so it's no reason to ask. */
   isGiven?(activityId: string, studentId: string): boolean;
+  /** For a command that leaves the grades to a job. It's called after the handler, and the comparison uses its result. */
+  forecast?(): JobForecast | Promise<JobForecast>;
 }
 
 /** Runs after the policy and before the handler. Returns null if this call can't change a grade. */
-export type GradeScopeOf<Input, Found> = (
-  question: Omit<GuardedQuestion, "input"> & { readonly input: Input; readonly found: Found },
+export type GradeScopeOf<Input, Found, Facts = unknown> = (
+  question: Omit<GuardedQuestion, "input"> & {
+    readonly input: Input;
+    readonly found: Found;
+    /** What `prepare` returned. */
+    readonly facts: Facts;
+  },
 ) => GradeScope | null | Promise<GradeScope | null>;
 
 /** The most grades, and the most totals, that are listed. */
@@ -94,7 +137,7 @@ export const gradeChangesOutput = {
 };
 
 /** A command that is being watched. */
-export interface WatchedCommand extends GuardedQuestion, Pick<Step<never>, "emit" | "enqueue"> {
+export interface WatchedCommand extends GuardedQuestion, Pick<Step<never>, "emit" | "enqueue" | "newId"> {
   /** What its handler has emitted. */
   readonly events: readonly NewEvent[];
   /** False if the caller isn't told of the changes. */
@@ -113,3 +156,20 @@ export const gradeWatchers =
   contributionPoint<
     (command: WatchedCommand, scope: GradeScope) => Promise<() => Promise<GradeComparison | null>>
   >();
+
+/** What `announcesGrades` does for a command, for one step of a job. Call it before the step's changes, and what it returns after them. */
+export async function watchGradesInStep(
+  {
+    tx: database,
+    ...step
+  }: Pick<Step<never>, "now" | "emit" | "enqueue" | "newId"> & { readonly tx: Database },
+  slices: WatchedCommand["slices"],
+  scope: GradeScope | null,
+): Promise<() => Promise<unknown>> {
+  const [watch] = gradeWatchers.of(slices);
+  if (watch === undefined || scope === null) return async () => null;
+  return watch(
+    { ...step, database, slices, actor: anonymous, input: {}, events: [], isReported: false },
+    scope,
+  );
+}

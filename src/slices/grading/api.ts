@@ -26,7 +26,6 @@ export {
   type DeductionChange,
   deduct,
   deductionFields,
-  scaledPoints,
   shownDeductions,
   startOf,
 } from "./deductions/deducted.ts";
@@ -60,21 +59,28 @@ export {
   gradedPapers,
   papersOf,
   papersOfKind,
+  type ReadSnapshot,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
-export { fromHundredths, hasTwoDecimals, type Scale, scaleBetween, toHundredths } from "./points.ts";
-export { regradeRequestColumns } from "./regrade-requests/columns.ts";
+export { requireNotOwn } from "./own-work.ts";
+export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
+export { acceptRequest, answerRequest, reopenRequest, requestRowsOf } from "./regrade-requests/answers.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
-  answeredRequest,
+  dropRequests,
+  moveRequests,
+  openRequest,
+  queuedRequest,
+  requestsAbout,
+  selectRequests,
+  threadReader,
+  unansweredRequests,
+} from "./regrade-requests/requests.ts";
+export {
   type MayRequestRegrade,
   mayRequestRegrade,
-  openedRequest,
   openRequestRefusals,
   regradeRequestRefused,
-  requireAnswered,
-  samePoints,
-  threadReader,
 } from "./regrade-requests/rules.ts";
 export {
   acceptsField,
@@ -83,16 +89,33 @@ export {
   reasonField,
   regradeRequestDaysMax,
   regradeRequestDaysUsual,
+  seenRequestFields,
 } from "./regrade-requests/schema.ts";
 export {
   bestOf,
   Choice,
   Criterion,
-  Level,
   moveGrade,
   pointsOfChoices,
   requireSound,
 } from "./rubric.ts";
+export { criteriaOf, movedScore } from "./rubrics/changes.ts";
+export { fitRubric } from "./rubrics/fit-rubric.ts";
+export { rubricsPart } from "./rubrics/rubric-life.ts";
+export { ChosenLevelInput, CriterionInput, criteriaMax, RubricCriterion } from "./rubrics/schema.ts";
+export {
+  adoptRubric,
+  currentRubric,
+  dropRubrics,
+  proposeRubric,
+  refuseWhileApplying,
+  requireProposal,
+  requireRubricVersion,
+  rubricsInForce,
+  selectRubrics,
+  updateRubric,
+} from "./rubrics/versions.ts";
+export { scaledParts, scaledScore } from "./scaled-scores.ts";
 export {
   dropScores,
   type ScoredAttempt,
@@ -103,4 +126,11 @@ export {
   selectScores,
   withScores,
 } from "./scores.ts";
-export type { DeductionRow, Score, ScoreChange } from "./tables.ts";
+export {
+  discriminationOf,
+  reliabilityOf,
+  studentsEnough,
+  studentsMin,
+  summaryOfGrades,
+} from "./statistics.ts";
+export type { DeductionRow, RegradeRequestRow, RubricRow, Score, ScoreChange } from "./tables.ts";

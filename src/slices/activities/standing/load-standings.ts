@@ -6,6 +6,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
+import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
@@ -19,10 +20,10 @@ import {
 } from "#slices/courses/api.ts";
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
-import { loadKeptGrades } from "../kept-grades/kept-grades.ts";
+import { loadKeptDuringUpdate } from "../kept-grades/old-calculation.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
-import type { ActivityRow, Facts } from "../tables.ts";
+import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
 import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
@@ -35,10 +36,12 @@ export interface StandingsQuestion {
   readonly reader: Reader;
   /** Leaves out the grades that were kept from an earlier version, to show today's. */
   readonly isCorrected?: boolean;
-  /** Replaces what is stored, to preview the corrections after the update from 0.3. */
+  /** Shows the standings as they will be once a job has done this. */
+  readonly forecast?: JobForecast | undefined;
+  /** Replaces what is stored, to preview a change: a late attempt, or the corrections after an update. */
   readonly corrected?: {
     readonly facts: readonly CorrectedFacts[];
-    readonly since: ReadonlyMap<string, number>;
+    readonly since?: ReadonlyMap<string, number>;
   };
 }
 
@@ -46,7 +49,7 @@ export interface StandingsQuestion {
 export async function loadStandings(
   looking: Looking,
   activities: readonly ActivityRow[],
-  { studentIds, reader, isCorrected, corrected }: StandingsQuestion,
+  { studentIds, reader, isCorrected, corrected, forecast }: StandingsQuestion,
 ): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
   const { database, slices, now } = looking;
   const kinds = kindsOf(slices);
@@ -73,7 +76,9 @@ export async function loadStandings(
     gradeKey(row.group_set_id, row.person_id),
   );
   const factRows = await loadFacts(looking, all, [...studentIds, ...new Set(groups.values())]);
-  const facts = new Map<string, Facts>(factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), row]));
+  const facts = new Map<string, Facts>(
+    factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), withForecast(row, forecast)]),
+  );
   for (const each of corrected?.facts ?? [])
     facts.set(gradeKey(each.activityId, each.studentId), { ...noFacts, ...each.facts });
   const cellRows = await gather(courseIds.length === 0 ? [] : gradebookFacts.of(slices), (gradebook) =>
@@ -83,7 +88,9 @@ export async function loadStandings(
     }),
   );
   const cells = new Map(cellRows.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
-  const kept = await loadKeptGrades(looking, isCorrected ? [] : all, studentIds);
+  for (const cell of forecast && "cells" in forecast ? forecast.cells : [])
+    cells.set(gradeKey(cell.column_id, cell.student_id), { ...cell, hundredths_max: null, version: 1 });
+  const kept = await loadKeptDuringUpdate(looking, isCorrected ? [] : all, studentIds, loadStandings);
   const deducting = new Set(all.flatMap((row) => (row.late_policy === "none" ? [] : row.course_id)));
   const timeZones = new Map(
     await gather([...deducting].sort(), async (id) => [[id, await courseTimeZone(database, id)] as const]),
@@ -120,7 +127,7 @@ export async function loadStandings(
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,
       formerGroups: ownerId === null ? (formerGroups.get(gradeKey(setId ?? "", studentId)) ?? []) : [],
-      since: Math.max(corrected?.since.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
+      since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
       absences,
       stoppedAt,
       facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,
@@ -140,6 +147,22 @@ export async function loadStandings(
     makeUps.apply((id, studentId) => standingIn(id, studentId, reader)),
   );
   return ({ id }, studentId) => standings(id, studentId);
+}
+
+/** A student's facts as a job is about to leave them. */
+function withForecast(row: FactsRow, forecast: JobForecast | undefined): Facts {
+  if (forecast === undefined || "cells" in forecast || forecast.activityId !== row.activity_id) return row;
+  if ("isReleased" in forecast)
+    return forecast.studentIds.has(row.owner_id)
+      ? { ...row, released_at: forecast.isReleased ? 0 : null }
+      : row;
+  const points = forecast.points.get(row.owner_id);
+  if (points === undefined) return row;
+  const attempts = row.attempts?.map((each) => ({
+    ...each,
+    hundredths: points.attempts?.find(({ attempt }) => attempt === each.attempt)?.hundredths ?? null,
+  }));
+  return { ...row, hundredths: points.hundredths, attempts: attempts ?? null };
 }
 
 /** The groups of these students, by the `gradeKey` of group set and student. */

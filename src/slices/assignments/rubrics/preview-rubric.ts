@@ -1,15 +1,14 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { cutPage, decodeCursor, pageFields } from "#kernel/declare/paging.ts";
-import { fromHundredths, scaleBetween } from "#slices/grading/api.ts";
-import { scaledScore, scalesGradesField } from "../assignment/scale-grades.ts";
+import { isScalable } from "#shared/grade-totals/scaling.ts";
+import { fromHundredths, movedScore, rubricsInForce, scaledScore } from "#slices/grading/api.ts";
+import { scalesGradesField } from "../assignment/scale-grades.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { movedScore } from "./rubric-job.ts";
-import { rubricsInForce } from "./rubrics.ts";
 
 const RubricMove = z
   .object({
@@ -56,8 +55,8 @@ export const previewRubric = operation({
     const { assignmentId } = input;
     const { next } = await rubricsInForce(db, assignmentId);
     if (next === null) throw new Refusal("not_found", "There is no proposed change to this rubric.");
-    const [earlierMax, hundredthsMax] = [found.row.points_max_hundredths, next.row.points_max_hundredths];
-    const scaled = input.scalesGrades ? scaleBetween(earlierMax, hundredthsMax) : null;
+    const [earlierMax, hundredthsMax] = [found.row.points_max_hundredths, next.points_max_hundredths];
+    const isScaled = input.scalesGrades && isScalable([earlierMax, hundredthsMax]);
     const rows = await db
       .selectFrom("grades")
       .selectAll()
@@ -71,11 +70,9 @@ export const previewRubric = operation({
       if (earlierMax === hundredthsMax && grade.scores.every((score) => score.rubric_version === null))
         return [];
       const given = grade.scores.map((score) =>
-        scaled === null ? score : scaledScore(score, scaled, hundredthsMax),
+        isScaled ? scaledScore(score, [earlierMax, hundredthsMax]) : score,
       );
-      const moved = given.map((score) =>
-        score.rubric_version === null ? score : movedScore(score, next.row),
-      );
+      const moved = given.map((score) => (score.rubric_version === null ? score : movedScore(score, next)));
       const after = moved.includes(null)
         ? null
         : grade.recount(
@@ -113,7 +110,7 @@ export const previewRubric = operation({
       }),
     );
     return {
-      version: next.row.version,
+      version: next.version,
       pointsMaxBefore: fromHundredths(earlierMax),
       pointsMax: fromHundredths(hundredthsMax),
       moves: changed.length - regrades,

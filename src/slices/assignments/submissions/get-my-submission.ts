@@ -7,7 +7,7 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Standing } from "#slices/activities/api.ts";
 import { lateCostOf, ownReader, ownStandings } from "#slices/activities/api.ts";
-import { mayRequestRegrade } from "#slices/grading/api.ts";
+import { mayRequestRegrade, requestsAbout } from "#slices/grading/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
@@ -26,6 +26,7 @@ import {
 } from "../tables.ts";
 import { attemptKey, filesOfAttempts, staffSubmissionOf } from "./attempts.ts";
 import { workThatCounts } from "./belonging.ts";
+import { nextAttempt } from "./next-attempt.ts";
 import { ownAttempts } from "./own-attempts.ts";
 import { submissionOf } from "./owners.ts";
 import { refusalOf, submit } from "./submission.ts";
@@ -141,13 +142,7 @@ async function myRegradeRequests(
   },
 ): Promise<Pick<MySubmission, "regradeRequests" | "regradeRequestUntil">> {
   const { assignment, submissionId, personId, grade, now } = facts;
-  const rows = await db
-    .selectFrom("regrade_requests")
-    .selectAll()
-    .where("submission_id", "=", submissionId)
-    .where("student_id", "=", personId)
-    .orderBy("id", "desc")
-    .execute();
+  const rows = await requestsAbout(db, { work_id: submissionId, student_id: personId });
   const decision = mayRequestRegrade({
     releasedAt: grade?.released_at ?? null,
     regradeRequestDays: (await gradingRow(db, assignment)).regrade_request_days,
@@ -182,7 +177,7 @@ async function termsOf(
     submit(state, allowance);
   });
   const isOfOthers = row !== undefined && row.withdrawn_at === null && row.id !== countedId;
-  const lateCost = await lateCostOf(asking, assignment, dates.dueAt);
+  const lateCost = await lateCostOf(asking, nextAttempt(db, submitter, personOf(asking.actor).personId));
   const people = await peopleByIds(db, [...owner.memberIds]);
   return {
     ...dates,

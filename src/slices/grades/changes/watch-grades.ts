@@ -3,7 +3,12 @@
 import { gradeKey } from "#contributions/grades.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { type GradeScope, gradeWatchers, type WatchedCommand } from "#kernel/contributions/grade-changes.ts";
+import {
+  type GradeScope,
+  gradeWatchers,
+  type JobForecast,
+  type WatchedCommand,
+} from "#kernel/contributions/grade-changes.ts";
 import {
   type ActivityRow,
   activitiesIn,
@@ -14,12 +19,27 @@ import {
 } from "#slices/activities/api.ts";
 import { rolesIn, studentIdsOf } from "#slices/courses/api.ts";
 import type { GradesTables } from "../tables.ts";
+import { followNewMaximums } from "./new-maximum.ts";
 import { reportOf } from "./report.ts";
 import { changedGrades, changedTotals, loadSeen } from "./seen-grades.ts";
 
 export const gradeWatcher = gradeWatchers(async (command, scope) => {
+  const work = await affectedWork(command, scope);
+  const compare = await startComparison(command, scope, work);
+  return async () => {
+    // What only concerns some students can't change a maximum.
+    if (scope.studentIds === undefined) await followNewMaximums(command, work.named);
+    return compare();
+  };
+});
+
+/** Calculates what students see now. What it returns calculates that again, and announces and reports the difference. */
+async function startComparison(
+  command: WatchedCommand,
+  scope: GradeScope,
+  { named, all }: Awaited<ReturnType<typeof affectedWork>>,
+) {
   const { courseId } = scope;
-  const { named, all } = await affectedWork(command, scope);
   const { columnIds, withTotals, anonymousWork } = await whatToCompare(command, scope, all);
   if (columnIds.size === 0 && !withTotals) return async () => null;
   const studentIds = await studentsIn(command, scope, named);
@@ -28,13 +48,14 @@ export const gradeWatcher = gradeWatchers(async (command, scope) => {
   const before = await loadSeen(command, question);
 
   return async () => {
-    const after = await loadSeen(command, question);
+    const forecast = await scope.forecast?.();
+    const after = await loadSeen(command, { ...question, forecast });
     const grades = changedGrades(before.byStaff, after.byStaff).filter(({ hidesNames }) => !hidesNames);
     const known = new Set(grades.map(({ activityId, studentId }) => gradeKey(activityId, studentId)));
     await announceGradeChanges(
       command,
       changedGrades(before.byStudents, after.byStudents).flatMap(({ activityId, studentId, pointsAfter }) =>
-        pointsAfter === null
+        pointsAfter === null || (forecast && isLeftToJob(forecast, activityId, studentId))
           ? []
           : { activityId, studentId, isConcealed: !known.has(gradeKey(activityId, studentId)) },
       ),
@@ -42,7 +63,14 @@ export const gradeWatcher = gradeWatchers(async (command, scope) => {
     const totals = changedTotals(before.byStaff, after.byStaff);
     return command.isReported ? reportOf(command, scope, { grades, totals, anonymousWork }) : null;
   };
-});
+}
+
+/** Whether the job, and not the command, tells the student of this changed grade. */
+function isLeftToJob(forecast: JobForecast, activityId: string, studentId: string): boolean {
+  if ("cells" in forecast) return true;
+  if ("isReleased" in forecast) return forecast.studentIds.has(studentId);
+  return forecast.activityId === activityId && forecast.points.has(studentId);
+}
 
 /** Only work in which students can have seen a grade is calculated, so before a release, nothing is. */
 async function whatToCompare(command: WatchedCommand, scope: GradeScope, work: readonly ActivityRow[]) {

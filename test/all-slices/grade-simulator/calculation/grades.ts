@@ -86,7 +86,7 @@ const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
 /**
- * "Submissions stay with the people who were in the group at the latest attempt", and with anyone who had a grade by then. A new
+ * "They keep the attempts that they took part in", unless they left without a grade while the work was withdrawn. A new
  * group's work counts instead, unless they had a released grade.
  */
 export function submissionOf(work: Work, student: Student): Submission | null {
@@ -95,9 +95,10 @@ export function submissionOf(work: Work, student: Student): Submission | null {
   );
   let counting: Submission | null = null;
   for (const { submission, attempt } of all.sort((a, b) => a.attempt.number - b.attempt.number)) {
+    const previous = submission.attempts[submission.attempts.indexOf(attempt) - 1];
     const grade = attempt.gradesBefore.get(student);
     if (attempt.students.includes(student) && grade !== "released") counting = submission;
-    else if (counting === submission && !grade) counting = null;
+    else if (counting === submission && !grade && previous?.isWithdrawn) counting = null;
   }
   const isInLatest = ({ attempts }: Submission) => attempts.at(-1)?.students.includes(student);
   return counting ?? work.submissions.find(isInLatest) ?? null;
@@ -132,7 +133,7 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
     : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestAmountOff: 0 };
   const entered = work.entered.get(student);
   const isExcused = entered === "excused";
-  const points = isExcused ? null : (entered ?? own.ownPoints);
+  const points = isExcused ? null : entered === undefined ? own.ownPoints : rounded(entered);
   const isMissing = work.canBeMissing && isOverdue && !submission && !isExcused && points === null;
   return {
     ...own,
@@ -154,7 +155,11 @@ function isReleased({ student, now }: View, work: Work, submission: Submission):
 function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvailable: number): OwnGrade {
   const { term, student, reader } = view;
   const isSeen = reader === "staff" || isReleased(view, work, submission);
-  const attempts = attemptsOf(submission, student);
+  // "While work is withdrawn, only its attempts that have points take any."
+  const attempts = attemptsOf(submission, student).filter(
+    (attempt) =>
+      !submission.attempts.at(-1)?.isWithdrawn || pointsOf(work, submission, attempt, student) !== null,
+  );
   const chosen = attempts.find(
     (attempt) =>
       isSeen && attempt === submission.chosen && pointsOf(work, submission, attempt, student) !== null,

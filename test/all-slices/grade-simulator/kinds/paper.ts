@@ -5,7 +5,7 @@ import { sum } from "../calculation/points.ts";
 import type { Question, Submission } from "../calculation/record.ts";
 import { changePolicy, dateActions } from "../dates.ts";
 import { deductionsOf } from "../deductions.ts";
-import { followMaximum } from "../gradebook.ts";
+import { recordMaximum } from "../gradebook.ts";
 import type { Piece, Play, Player, Shown } from "../play.ts";
 import { handGrade, recordAttempt, recordWork } from "../recording.ts";
 
@@ -91,13 +91,13 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     const points = chance.pick([3, 5, 10, 20].filter((each) => each !== first.points));
     play.tell(`${title}: question 1 now has ${points} points`);
     await saveQuestions(pointsEach().with(0, points));
-    // "On paper, the grader's points and each deduction in the grade are scaled and rounded separately."
+    // "The grader's points and each deduction in the grade are scaled and rounded separately."
     for (const [answer] of work.submissions.map(answersOf))
       if (answer?.byHand) answer.byHand.points *= points / first.points;
     deductions.scale(points / first.points);
     first.points = points;
     await play.finishWork();
-    await followMaximum(play, work, sum(pointsEach()), true);
+    recordMaximum(work, sum(pointsEach()), true);
   }
 
   async function pagesOf(student: Player): Promise<Shown[]> {
