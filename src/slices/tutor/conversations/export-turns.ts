@@ -33,7 +33,7 @@ export const exportedTurns = personSectionFor<TutorTables>()({
         question: turn.question,
         selection: turn.selection,
         file: turn.attachment?.file.fileName ?? null,
-        answer: turn.answer.text,
+        answer: `${turn.answer.explanation}\n\n${turn.answer.text}`.trim(),
         sources: turn.answer.citations.map(({ number, title }) => `[${number}] ${title}`),
         rating: turn.rating,
         comment: turn.ratingComment,

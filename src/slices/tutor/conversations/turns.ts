@@ -84,7 +84,7 @@ function without(goneIds: ReadonlySet<string>, answer: Turn["answer"]): Pick<Tur
   const rest = { ...answer, explanation: "", flags: [], outside: [], choices: [], trace };
   const cited = answer.citations.filter(({ role }) => role === "source");
   // Without all its citations, we can't tell which sources a text rests on.
-  if (answer.verdict !== null && cited.length > 0 && cited.every(isKept))
+  if (answer.verdict !== null && answer.text !== "" && cited.length > 0 && cited.every(isKept))
     return { answer: { ...rest, citations: answer.citations.filter(isKept) }, isWithdrawn: false };
   return {
     answer: { ...rest, text: "", citations: [], links: [] },

@@ -175,7 +175,8 @@ function Lookups({ trace }: Pick<Answer, "trace">) {
 }
 
 /** The innermost heading names a passage best. The material and the page say where it is. */
-function namesOf({ title, heading, place, origin }: Answer["citations"][number]) {
+function namesOf({ kind, title, heading, place, origin }: Answer["citations"][number]) {
+  if (kind === "problem") return { name: text("chat.problem", { label: heading }), place: title };
   const name = heading.split(" › ").at(-1) || title;
   const where =
     origin === undefined
