@@ -1,5 +1,6 @@
 /** What other slices may use from grading. Everything else in this folder is private. */
 
+export { fromHundredths, hasTwoDecimals, toHundredths } from "#shared/grade-totals/points.ts";
 export {
   type AnswerChange,
   type AnswerPlace,
@@ -14,6 +15,7 @@ export {
   shownScore,
 } from "./answer-scores.ts";
 export { ChosenLevel, chosenLevels, gradeByRubric, shownCriteria, startOfAnswer } from "./chosen-levels.ts";
+export { claimWork, GraderClaim } from "./claims.ts";
 export { compareGraders } from "./deductions/compare-graders.ts";
 export {
   type Applied,
@@ -62,8 +64,15 @@ export {
   type ReadSnapshot,
 } from "./deductions/papers.ts";
 export { addToHistory, dropChanges, moveChanges, selectChanges } from "./history.ts";
+export {
+  hiddenNames,
+  type NameView,
+  namesForGraders,
+  newPseudonymKey,
+  openNames,
+  pseudonymOf,
+} from "./names.ts";
 export { requireNotOwn } from "./own-work.ts";
-export { fromHundredths, hasTwoDecimals, toHundredths } from "./points.ts";
 export { acceptRequest, answerRequest, reopenRequest, requestRowsOf } from "./regrade-requests/answers.ts";
 export { announceRegradeRequest } from "./regrade-requests/notification.ts";
 export {
@@ -91,6 +100,7 @@ export {
   regradeRequestDaysUsual,
   seenRequestFields,
 } from "./regrade-requests/schema.ts";
+export { announceRelease, launchableWork, releasesGrades } from "./release.ts";
 export {
   bestOf,
   Choice,

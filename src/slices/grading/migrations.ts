@@ -147,4 +147,17 @@ export const migrations = [
     },
     { createIndex: "rubric_versions_by_course", on: "rubric_versions", columns: ["course_id"] },
   ]),
+  migration("grading/0006-add-claims", [
+    {
+      createTable: "grader_claims",
+      columns: {
+        claimed_id: "text not null",
+        course_id: "text not null",
+        grader_id: "text not null",
+        ends_at: "integer not null",
+      },
+      key: ["claimed_id"],
+    },
+    { createIndex: "grader_claims_by_course", on: "grader_claims", columns: ["course_id"] },
+  ]),
 ];

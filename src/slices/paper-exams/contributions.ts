@@ -9,6 +9,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
+import { launchableWork } from "#slices/grading/api.ts";
 import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
 import { questionsOf } from "./exam/exams.ts";
 import { deductionsFor } from "./grading/deductions.ts";
@@ -146,6 +147,7 @@ export const paperExamsContributions = [
   ...[examSubject, homeworkSubject].flatMap((about) => [
     deductionsFor(about),
     evidenceFor(about),
+    launchableWork(about, [paperChanged]),
     ...notificationsFor(about),
   ]),
 ];

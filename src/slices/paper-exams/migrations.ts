@@ -250,4 +250,9 @@ export const migrations = [
     { dropIndex: "paper_regrade_requests_by_course" },
     { dropTable: "paper_regrade_requests" },
   ]),
+  // Claims last five minutes, so none is worth moving.
+  migration("paper-exams/0006-drop-claims", [
+    { dropIndex: "paper_answers_by_claim" },
+    ...dropColumns("paper_answers", ["claimed_by", "claim_ends_at"]),
+  ]),
 ];

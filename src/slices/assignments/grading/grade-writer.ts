@@ -8,6 +8,7 @@ import {
   applyDeductions,
   bestOf,
   deduct,
+  type NameView,
   pointsOfChoices,
   refuseWhileApplying,
   rubricsInForce,
@@ -26,7 +27,6 @@ import { requireWithin } from "../submissions/submission.ts";
 import { countedFor, countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { addChange, type Change, type GradeContext } from "./change-scores.ts";
-import type { NameView } from "./pseudonyms.ts";
 import { loadNewTestParts } from "./test-scores.ts";
 
 type Db = Kysely<AssignmentsTables>;

@@ -4,11 +4,10 @@ import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { reset } from "#kernel/schema/row-schema.ts";
 import { copiedIds, withActivities } from "#slices/activities/api.ts";
-import { regradeRequestDaysMax } from "#slices/grading/api.ts";
+import { newPseudonymKey, regradeRequestDaysMax } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { GradingWorkflow } from "./grading-schema.ts";
 import { putGradingRow } from "./grading-settings.ts";
-import { newPseudonymKey } from "./pseudonyms.ts";
 
 /** How assignments are graded. Graders and pseudonyms belong to the old course and aren't copied. */
 export const gradingRows = coursePartFor<AssignmentsTables>()({

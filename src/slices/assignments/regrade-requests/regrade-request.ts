@@ -4,6 +4,8 @@ import type { Kysely } from "kysely";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
 import {
+  type NameView,
+  openNames,
   queuedRequest,
   type RegradeRequestRow,
   selectChanges,
@@ -12,7 +14,7 @@ import {
 } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { RegradeRequest } from "../grading/grading-schema.ts";
-import { type NameView, nameView, openNames } from "../grading/pseudonyms.ts";
+import { nameView } from "../grading/pseudonyms.ts";
 import { submissionSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
 

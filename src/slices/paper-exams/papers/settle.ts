@@ -3,7 +3,7 @@
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
 import { recordFacts } from "#slices/activities/api.ts";
-import { dropAnswerScores, dropRequests, loadAnswerScores } from "#slices/grading/api.ts";
+import { announceRelease, dropAnswerScores, dropRequests, loadAnswerScores } from "#slices/grading/api.ts";
 import { paperChanged } from "../events.ts";
 import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
@@ -27,6 +27,7 @@ const ungraded = { hundredths: null, notes: [] } satisfies Partial<AnswerRow>;
 async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
   if (paper.returned_at === null) return;
   await setPaper(tx, paper, { returned_at: null });
+  announceRelease(emit, "hide", { courseId: paper.course_id, activityId: paper.exam_id });
   if (paper.student_id !== null)
     emit(paperChanged, { courseId: paper.course_id, examId: paper.exam_id, studentId: paper.student_id });
 }
@@ -89,15 +90,7 @@ async function settleAnswers(
     const score = answer && scoreOf(placeOf(answer));
     if (answer === undefined) {
       const ids = { id: newId(), course_id, exam_id, question_id, paper_id: paper.id };
-      answer = {
-        ...ids,
-        ...ungraded,
-        hundredths,
-        hundredths_max,
-        claimed_by: null,
-        claim_ends_at: 0,
-        version: 1,
-      };
+      answer = { ...ids, ...ungraded, hundredths, hundredths_max, version: 1 };
       await tx.insertInto("paper_answers").values(answer).execute();
     } else if (score) {
       if (score.hundredths_max !== hundredths_max)

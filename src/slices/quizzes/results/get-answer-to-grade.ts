@@ -1,9 +1,8 @@
 import { z } from "zod";
-import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { changedBy, idField, isAmong, sectionFilterField, visibleStudents } from "#slices/courses/api.ts";
+import { changedBy, idField, sectionFilterField } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
   deductionFields,
@@ -33,10 +32,11 @@ import { correctionsOf } from "../quiz/quizzes.ts";
 import { openRegradeRequests } from "../regrade-requests/requests.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { loadContents, requireAsked, submittedAnswers } from "./answers.ts";
+import { loadContents, requireAsked } from "./answers.ts";
+import { answersToGrade } from "./answers-to-grade.ts";
 import { pointsOf } from "./grade.ts";
 import { equalAnswerIds } from "./grade-equal-answers.ts";
-import { accessToQuestion } from "./question-graders.ts";
+import { hidesNamesField, namesInAttempt, shownFile } from "./hidden-names.ts";
 import { responseText } from "./response-text.ts";
 
 const AnswerGrade = z
@@ -54,7 +54,7 @@ const AnswerGrade = z
 const AnswerToGrade = z
   .object({
     answerId: z.string(),
-    attemptId: z.string(),
+    attemptId: z.string().meta({ description: "Empty with `hidesNames`." }),
     studentName: z.string(),
     title: z.string(),
     item: ShownItem,
@@ -94,27 +94,26 @@ export const getAnswerToGrade = operation({
     sectionId: sectionFilterField,
     itemId: itemIdField,
     answerId: idField("the answer, by default the first that needs a grade").optional(),
+    hidesNames: hidesNamesField,
   }),
   output: AnswerToGrade,
   policy: isStaffOfQuiz,
-  async handle({ input: { quizId, itemId, answerId, sectionId }, found, actor, db, slices, now }) {
+  async handle({
+    input: { quizId, itemId, answerId, sectionId, hidesNames },
+    found,
+    actor,
+    db,
+    slices,
+    now,
+  }) {
     const { row: quiz } = found;
-    const inCourse = await accessToQuestion(db, found, { quiz_id: quizId, item_id: itemId });
     const newest = await requireAsked(db, quiz, itemId);
-    const visible = await submittedAnswers(db, quizId)
-      .where(isAmong("student_id", await visibleStudents(db, inCourse)))
-      .select(["id", "student_id", "points_hundredths"])
-      .where("item_id", "=", itemId)
-      .orderBy("id")
-      .execute();
-    // An assistant who was given this question grades it for everyone.
-    const chosen = await visibleStudents(
-      db,
-      inCourse,
-      inCourse.access === found.access ? sectionId : undefined,
-    );
-    // A link to an answer works whichever section is chosen.
-    const all = visible.filter((row) => row.id === answerId || (chosen?.has(row.student_id) ?? true));
+    const { inCourse, chosen, all } = await answersToGrade(db, found, {
+      quizId,
+      itemId,
+      answerId,
+      sectionId,
+    });
     const ids = all.map(({ id }) => id);
     const ungraded = all.filter((row) => row.points_hundredths === null).map(({ id }) => id);
     const id = answerId ?? ungraded[0] ?? ids[0] ?? "";
@@ -132,10 +131,11 @@ export const getAnswerToGrade = operation({
       .where("attempt_id", "=", answer.attempt_id)
       .orderBy("id")
       .execute();
-    const nameOf = await namesForStaff(db, [
-      answer.student_id,
-      ...grades.flatMap((row) => row.changed_by ?? []),
-    ]);
+    const names = await namesInAttempt(db, answer, hidesNames);
+    const nameOf = await namesForStaff(
+      db,
+      grades.flatMap((row) => row.changed_by ?? []),
+    );
     const { modelAnswer, graderNotes } = newest.content;
     const contentOf = await loadContents(db, [answer]);
     const variant = variantOf({ ...contentOf(answer), modelAnswer, graderNotes }, answer.seed);
@@ -157,13 +157,13 @@ export const getAnswerToGrade = operation({
     return {
       ...question,
       answerId: id,
-      attemptId: answer.attempt_id,
-      studentName: nameOf(answer.student_id),
+      attemptId: hidesNames ? "" : answer.attempt_id,
+      studentName: names.nameOf(answer.student_id),
       title: newest.title,
       response,
       files: files
         .filter((row) => response?.fileIds.includes(row.id))
-        .map((row) => ({ fileId: row.id, file: fileOf(row) })),
+        .map((row) => ({ fileId: row.id, file: shownFile(names, row) })),
       criteria: criteriaOf(newest.content),
       images: await imagesFor(db, quiz.course_id, question),
       points: pointsOf(answer.points_hundredths),
