@@ -35,7 +35,7 @@ export async function evaluateChat(
   for (const [stage, trial] of Object.entries(stageTrials)) {
     if (options.stage?.includes(stage) === false) continue;
     const results = [];
-    for (const question of questionsFor(trial, questions).slice(0, count)) {
+    for (const [at, question] of questionsFor(trial, questions).slice(0, count).entries()) {
       const given = await caseOf(question, course, set.title);
       const without = Number(await trial.without(given));
       const began = performance.now();
