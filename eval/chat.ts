@@ -36,7 +36,7 @@ export async function evaluateChat(
     if (options.stage?.includes(stage) === false) continue;
     const results = [];
     for (const [at, question] of questionsFor(trial, questions).slice(0, count).entries()) {
-      const given = await caseOf(question, at, course, set.title);
+      const given = await caseOf(question, course, set.title);
       const without = Number(await trial.without(given));
       const began = performance.now();
       const score = await trial.with(given, model).then(Number, unusable);
