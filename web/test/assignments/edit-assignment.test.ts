@@ -68,4 +68,12 @@ test("an assignment is published with a file and a 3 × 4 rubric in one step, an
     pointsMax: 110,
     attemptsMax: 2,
   });
+
+  // Tests that come after the rubric add their points to it.
+  const program = { language: "python", tests: [{ name: "Sky", input: "", expected: "blue", points: 80 }] };
+  await demo.call("ines", "autograders.setTests", { assignmentId, version: 0, program });
+  await page.goto(`${page.url()}/tests`);
+  await page.getByRole("button", { name: say("tests.matchPoints", { points: 190 }) }).click();
+  await page.getByText(say("tests.withRubric")).waitFor({ state: "detached" });
+  assert.equal((await saved()).pointsMax, 190);
 });

@@ -13,10 +13,12 @@ interface ScaleChoiceProps {
   readonly before: number;
   readonly typed: string;
   readonly scales: boolean;
+  /** Replaces the example, where that isn't true of every grade. */
+  readonly hint?: string | undefined;
   readonly onChange: (scales: boolean) => void;
 }
 
-export function ScaleChoice({ before, typed, scales, onChange }: ScaleChoiceProps) {
+export function ScaleChoice({ before, typed, scales, hint, onChange }: ScaleChoiceProps) {
   const now = numberIn(typed);
   const example = {
     points: pointsText(0.8 * before),
@@ -32,7 +34,7 @@ export function ScaleChoice({ before, typed, scales, onChange }: ScaleChoiceProp
         value={scales ? "yes" : "no"}
         onChange={(value) => onChange(value === "yes")}
       />
-      <p className="field-hint">{text("grading.scale.example", example)}</p>
+      <p className="field-hint">{hint ?? text("grading.scale.example", example)}</p>
     </div>
   );
 }

@@ -32,7 +32,12 @@ import { toast } from "../../../ui/toast.tsx";
 import { Attachments } from "../attachments/attachments.tsx";
 import { NewAttachments, useNewAttachments } from "../attachments/new-attachments.tsx";
 import { form, SettingsFields, settingLabels, settingsSaid } from "./settings-fields.tsx";
-import { type FoundRubric, startingCriteria, useSaveAssignment } from "./use-save-assignment.ts";
+import {
+  type FoundRubric,
+  startingCriteria,
+  testPointsOf,
+  useSaveAssignment,
+} from "./use-save-assignment.ts";
 import "../messages.ts";
 import "../assignments.css";
 
@@ -120,6 +125,7 @@ function AssignmentForm({
   const publishes = useRef(wasPublished);
   const gradedCount = (assignment?.counts?.submitted ?? 0) - (assignment?.counts?.toGrade ?? 0);
   const hasRubric = criteria.length > 0;
+  const testPoints = testPointsOf(rubric);
   const [scales, setScales] = useState(true);
   const mayScale = useRead("courses.getCourse", { courseId }).data?.mayManage === true;
   const scalesFrom =
@@ -192,6 +198,13 @@ function AssignmentForm({
     <Form form={form} draft={draft} version={assignment?.version} onSubmit={submit}>
       {({ isPending }) => (
         <>
+          {assignment && rubric?.proposal?.state === "proposed" && (
+            <Notice tone="warm" title={text("assignments.rubricPending")}>
+              <PlaceLink href={places.rubric(courseId, assignment.assignmentId)}>
+                {text("rubric.previewTitle")}
+              </PlaceLink>
+            </Notice>
+          )}
           <TextField
             {...form.field("title")}
             label={text("title")}
@@ -221,9 +234,14 @@ function AssignmentForm({
             />
             <NumberField
               label={text("assignments.points")}
-              {...(hasRubric && { hint: text("assignments.pointsFromRubric") })}
+              {...(hasRubric && {
+                hint:
+                  testPoints > 0
+                    ? text("assignments.pointsWithTests", { count: testPoints })
+                    : text("assignments.pointsFromRubric"),
+              })}
               {...form.field("pointsMax")}
-              value={hasRubric ? String(bestOf(criteria) + (rubric?.rubric?.testPoints ?? 0)) : points}
+              value={hasRubric ? String(bestOf(criteria) + testPoints) : points}
               onChange={setPoints}
               isReadOnly={hasRubric}
             />

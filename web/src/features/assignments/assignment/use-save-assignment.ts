@@ -37,6 +37,11 @@ export function startingCriteria(found: FoundRubric | undefined): CriterionDraft
   return draftsOf(found?.proposal ?? found?.rubric ?? { criteria: [] });
 }
 
+/** The points that this same rubric leaves to tests. */
+export function testPointsOf(found: FoundRubric | undefined): number {
+  return (found?.proposal ?? found?.rubric)?.testPoints ?? 0;
+}
+
 export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?: FoundRubric) {
   const create = useCommand("assignments.createAssignment");
   const update = useCommand("assignments.updateAssignment");
@@ -62,7 +67,7 @@ export function useSaveAssignment(courseId: string, opened?: Assignment, rubric?
       version,
       criteria,
       takesPoints: criteria.length > 0,
-      testPoints: rubric?.rubric?.testPoints ?? 0,
+      testPoints: testPointsOf(rubric),
     };
   }
 

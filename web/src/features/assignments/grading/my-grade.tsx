@@ -47,26 +47,35 @@ export interface MyGradeProps {
   /** The points from the gradebook, if they were changed there. */
   readonly override: number | undefined;
   readonly submission: NonNullable<MySubmission["submission"]>;
+  readonly lateDays: MySubmission["terms"]["lateDays"];
   readonly timeZone: string;
   /** True while someone views the page as this student. */
   readonly isReadOnly: boolean;
 }
 
-export function MyGrade({ override, submission, timeZone, isReadOnly }: MyGradeProps) {
+export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }: MyGradeProps) {
   const { grade, attempts, regradeRequests, regradeRequestUntil, submissionId } = submission;
   if (grade === null) return null;
+  const isDeducted = override === undefined && grade.latePercent > 0;
   return (
     <div className="card grade-card">
       <p className="grade-points">
         <Points points={override ?? grade.points} pointsMax={grade.pointsMax} />
         {override !== undefined && <span className="soft">{text("grade.changedInGradebook")}</span>}
-        {override === undefined && grade.latePercent > 0 && grade.attempt === grade.countedAttempt && (
+        {isDeducted && grade.attempt === grade.countedAttempt && (
           <span className="soft">
             {text("grade.late", {
               raw: pointsText(grade.rawPoints),
               amount: lateAmountText(grade),
               due: grade.lateDueAt === null ? "" : dateTimeIn(grade.lateDueAt, timeZone),
             })}
+          </span>
+        )}
+        {isDeducted && lateDays !== null && (
+          <span className="soft">
+            {lateDays.available === 0
+              ? text("grade.noLateDays")
+              : text("grade.fewLateDays", { count: lateDays.available })}
           </span>
         )}
       </p>

@@ -13,7 +13,7 @@ export function ProvisionalGrades({ found }: { readonly found: SubmissionToGrade
   const [one, other] = provisionalGrades;
   return (
     <Notice title={text("grading.twoGraders")}>
-      <p>{text("grading.twoGradersHint")}</p>
+      {gradesGiven < 2 && <p>{text("grading.twoGradersHint")}</p>}
       <p>{text("grading.gradesGiven", { count: gradesGiven })}</p>
       {provisionalGrades.map((provisional) => (
         <div key={provisional.place} className="grade-theirs stack-tight">

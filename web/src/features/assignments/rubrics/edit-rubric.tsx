@@ -118,9 +118,11 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   const best = bestOf(criteria);
   const isTested = useRead("autograders.getTestTerms", { assignmentId }).data?.isTested === true;
   const [leavesRest, setLeavesRest] = useState((shown?.testPoints ?? 0) > 0);
+  // A proposal can raise the maximum to make room for tests.
+  const withTests = shown?.testPoints ? shown.pointsMax : pointsMax;
   const rest =
     criteria.length > 0 && (isTested || leavesRest)
-      ? Math.max(0, Math.round(100 * (pointsMax - best)) / 100)
+      ? Math.max(0, Math.round(100 * (withTests - best)) / 100)
       : 0;
   const testPoints = leavesRest ? rest : 0;
   useEditing(found.proposal?.state !== "applying");
@@ -128,7 +130,13 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
 
   function submit() {
     void save
-      .run({ assignmentId, version, criteria: inputOf(criteria), takesPoints, testPoints })
+      .run({
+        assignmentId,
+        version,
+        criteria: inputOf(criteria),
+        takesPoints: takesPoints || testPoints > 0,
+        testPoints,
+      })
       .then(({ state }) => {
         forgetDraft(draft);
         toast(text(state === "current" ? "rubric.saved" : "rubric.proposed"));

@@ -38,8 +38,13 @@ function Applying({ assignmentId }: Pick<ProposalProps, "assignmentId">) {
   return <JobProgress job={data?.job ?? null} label={text("rubric.applying")} />;
 }
 
+const outOf = (points: number, max: number) =>
+  text("grading.pointsOf", { points: pointsText(points), max: pointsText(max) });
+
 function Preview({ assignmentId, proposal }: ProposalProps) {
-  const [scales, setScales] = useState(true);
+  const current = useRead("assignments.getRubric", { assignmentId }).data?.rubric;
+  // Making room for tests doesn't change what a grader's points are worth.
+  const [scales, setScales] = useState(proposal.testPoints === (current?.testPoints ?? 0));
   const scalesGrades =
     useRead("courses.getCourse", { courseId: useParams({ strict: false }).courseId ?? "" }).data
       ?.mayManage === true && scales;
@@ -60,19 +65,22 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
               before={head.pointsMaxBefore}
               typed={String(head.pointsMax)}
               scales={scalesGrades}
+              hint={current ? text("rubric.scaleHint") : undefined}
               onChange={setScales}
             />
           )}
           <p>
             {text("rubric.moves", { count: head.moves })} {text("rubric.regrades", { count: head.regrades })}{" "}
-            {text("rubric.stays", { count: head.stays })}
+            {head.pointsMax === head.pointsMaxBefore
+              ? text("rubric.stays", { count: head.stays })
+              : text("rubric.keepsPoints", { count: head.stays, max: pointsText(head.pointsMax) })}
           </p>
           {head.releasedMoves > 0 && (
             <Notice tone="warm" title={text("rubric.releasedMoves", { count: head.releasedMoves })} />
           )}
         </>
       )}
-      {moves.length > 0 && (
+      {head !== undefined && moves.length > 0 && (
         <Table
           caption={text("rubric.previewTitle")}
           rows={moves}
@@ -82,14 +90,16 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
             {
               title: text("rubric.before"),
               align: "end",
-              cell: ({ pointsBefore }) => <span className="number">{pointsText(pointsBefore)}</span>,
+              cell: ({ pointsBefore }) => (
+                <span className="number">{outOf(pointsBefore, head.pointsMaxBefore)}</span>
+              ),
             },
             {
               title: text("rubric.after"),
               align: "end",
               cell: ({ points }) => (
                 <span className="number">
-                  {points === null ? text("rubric.lookAgain") : pointsText(points)}
+                  {points === null ? text("rubric.lookAgain") : outOf(points, head.pointsMax)}
                 </span>
               ),
             },

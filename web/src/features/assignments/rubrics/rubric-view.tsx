@@ -11,7 +11,7 @@ export function RubricView({ assignmentId }: { readonly assignmentId: string }) 
   if (!rubric) return null;
   return (
     <div className="stack-tight">
-      <h3>{text("rubric.forStudents", { points: pointsText(rubric.pointsMax) })}</h3>
+      <h3>{text("rubric.forStudents", { points: pointsText(rubric.pointsMax - rubric.testPoints) })}</h3>
       <div className="rubric-grid">
         {rubric.criteria.map((criterion) => (
           <div key={criterion.criterionId} className="rubric-grid-row">

@@ -104,12 +104,17 @@ export function columnsOf({
     {
       title: text("grading.points"),
       align: "end",
-      cell: ({ points, pointsMax }) => (
-        <span className="number one-line">
-          {points === null
-            ? "–"
-            : text("grading.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) })}
-        </span>
+      cell: ({ points, pointsMax, members, studentName }) => (
+        <div>
+          <span className="number one-line">
+            {points === null
+              ? "–"
+              : text("grading.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) })}
+          </span>
+          {points !== null && members > 1 && (
+            <p className="faint">{text("grading.pointsFor", { name: studentName })}</p>
+          )}
+        </div>
       ),
     },
   ];

@@ -64,6 +64,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
               <MyGrade
                 override={override}
                 submission={found.submission}
+                lateDays={found.terms.lateDays}
                 timeZone={timeZone}
                 isReadOnly={isLooking}
               />

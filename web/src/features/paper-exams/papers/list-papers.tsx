@@ -27,6 +27,7 @@ export function ResultsPage() {
   const course = useRead("courses.getCourse", { courseId }).data;
   const hasWholeCourse = course !== undefined && !course.isLimited;
   const { hasPdfs = false, pdfJob = null, papers = 0 } = found.data?.progress ?? {};
+  const listed = useRead("paper-exams.listPapers", { examId });
   const download = async () =>
     location.assign(atNode((await read("paper-exams.downloadPaperPdfs", { examId })).url));
   return (
@@ -45,8 +46,14 @@ export function ResultsPage() {
       </StepHead>
       <div className="stack-wide">
         {pdfJob !== null && <JobProgress job={pdfJob} label={text("paper.makingPdfs")} />}
-        {hasWholeCourse && papers > 0 && <QuestionStatistics examId={examId} mayManage={course.mayManage} />}
-        <Loaded of={useRead("paper-exams.listPapers", { examId })}>
+        {hasWholeCourse && papers > 0 && (
+          <QuestionStatistics
+            examId={examId}
+            mayManage={course.mayManage}
+            hasLateWork={listed.data?.papers.some(({ isLate }) => isLate) === true}
+          />
+        )}
+        <Loaded of={listed}>
           {({ papers: rows }) =>
             rows.length === 0 ? (
               <EmptyState icon="file" title={text("paper.noPapers")} />
@@ -115,7 +122,15 @@ function Histogram({ counts }: { readonly counts: readonly number[] }) {
   );
 }
 
-function QuestionStatistics({ examId, mayManage }: { readonly examId: string; readonly mayManage: boolean }) {
+function QuestionStatistics({
+  examId,
+  mayManage,
+  hasLateWork,
+}: {
+  readonly examId: string;
+  readonly mayManage: boolean;
+  readonly hasLateWork: boolean;
+}) {
   const statistics = useRead("paper-exams.getPaperStatistics", { examId });
   const [partId, setPartId] = useState<string | null>(null);
   const rowsOf = ({ questions, total }: Statistics) => [
@@ -128,6 +143,7 @@ function QuestionStatistics({ examId, mayManage }: { readonly examId: string; re
         <h2>{text("paper.questions")}</h2>
         <RefreshButton of={statistics} />
       </div>
+      {hasLateWork && <p className="soft">{text("paper.beforeLate")}</p>}
       <Loaded of={statistics}>
         {(found) => (
           <Table

@@ -87,7 +87,9 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
         </Notice>
       )}
       {closedBecause !== null && <Notice>{closedBecause}</Notice>}
-      {isOpen && <LateCostNotice cost={homework.lateCost} work={activity} />}
+      {isOpen && (submittedAt === null || isChanged) && (
+        <LateCostNotice cost={homework.lateCost} work={activity} />
+      )}
       {isOpen && (
         <div className="stack-tight">
           <UploadField
