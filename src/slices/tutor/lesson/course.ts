@@ -11,11 +11,11 @@ import type { Quotation } from "../quotation/quote.ts";
 import { Desk, pageName } from "./desk.ts";
 import { labelAt } from "./labels.ts";
 
-/** The least fits a window of 4,096 tokens. The most limits what a step can cost. */
+/** How much course text a prompt can have. The lower limit fits a model with 4,096 tokens, and the upper one limits the cost of a call. */
 const characters = { least: 6_000, most: 64_000 };
-/** With formulas and in other languages, this fills about half of a window. The rest is for the conversation and the reply. */
+/** With formulas and in other languages, this much course text fills about half of the model's context window. The rest is for the conversation and the reply. */
 const charactersPerWindowToken = 1.5;
-/** Of that room. */
+/** How much of the space for course text may go to the whole text, and to the lists of materials and of problem sheets. */
 const shares = { wholeText: 0.625, materials: 0.15, sheets: 0.05 };
 /** Every question pays for measuring the materials, so a large course only has the lengths of its first ones. */
 const measuredMax = { materials: 40, passages: 200 };
