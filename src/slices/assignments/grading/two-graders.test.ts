@@ -8,7 +8,7 @@ import { placeFor, placesSeenBy, type TakenPlace } from "./two-graders.ts";
 
 const anyone = { first: [], second: [] };
 const named = { first: ["ann"], second: ["bob"] };
-const grade = (place: "first" | "second", graderId: string): TakenPlace => ({ place, graderId });
+const grade = (place: "first" | "second", graderId: string): TakenPlace => ({ place, graderId, attempt: 1 });
 
 test("graders find their place, or are told why there is none", () => {
   for (const [who, workflow, graders, given, place] of [
