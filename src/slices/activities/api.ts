@@ -51,8 +51,6 @@ export { activityPartFor, copiedIds } from "./copies/activity-part.ts";
 export {
   activityDeleted,
   activityGradeChanged,
-  activityGradesHidden,
-  activityGradesReleased,
   activityMaximumChanged,
   activityRemoved,
 } from "./events.ts";

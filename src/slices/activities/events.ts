@@ -19,7 +19,3 @@ export const activityMaximumChanged = eventType<ActivityFacts & { earlierHundred
 export const activityGradeChanged = eventType<ActivityFacts & { recipientId: string; studentId?: string }>(
   "activity.grade-changed",
 );
-
-/** Staff have released some or all of its grades, or hidden them again. These name no student, so they're safe for anonymous work. */
-export const activityGradesReleased = eventType<ActivityFacts>("activity.grades-released");
-export const activityGradesHidden = eventType<ActivityFacts>("activity.grades-hidden");

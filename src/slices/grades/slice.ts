@@ -45,7 +45,7 @@ import { gradebookWeights } from "./work-weights.ts";
 export const gradesSlice = {
   name: "grades",
   grpcService: "GradesService",
-  uses: ["identity", "courses", "activities", "observers"],
+  uses: ["identity", "courses", "activities", "grading", "observers"],
   summary: "The gradebook of a course: grades, categories, weights and totals.",
   operations: [
     getGradebook,

@@ -1,10 +1,8 @@
 /** What webhooks can be told. */
+
 import { offerToWebhooks } from "#kernel/contributions/webhook-events.ts";
-import {
-  activityGradeChanged,
-  activityGradesHidden,
-  activityGradesReleased,
-} from "#slices/activities/api.ts";
+import { activityGradeChanged } from "#slices/activities/api.ts";
+import { activityGradesHidden, activityGradesReleased } from "#slices/grading/api.ts";
 import { cellChanged } from "./events.ts";
 import { getGradebook } from "./get-gradebook.ts";
 import { getStudentGrades } from "./get-student-grades.ts";

@@ -101,7 +101,13 @@ export {
   regradeRequestDaysUsual,
   seenRequestFields,
 } from "./regrade-requests/schema.ts";
-export { announceRelease, launchableWork, releasesGrades } from "./release.ts";
+export {
+  activityGradesHidden,
+  activityGradesReleased,
+  announceRelease,
+  launchableWork,
+  releasesGrades,
+} from "./release.ts";
 export {
   bestOf,
   Choice,

@@ -3,11 +3,17 @@
 import { launchable } from "#contributions/launchable.ts";
 import type { Subject } from "#contributions/subject.ts";
 import type { Contribution } from "#kernel/contributions/point.ts";
-import type { EventType } from "#kernel/declare/event.ts";
+import { type EventType, eventType } from "#kernel/declare/event.ts";
 import { both, type Policy } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { activitiesIn, activityGradesHidden, activityGradesReleased } from "#slices/activities/api.ts";
+import { activitiesIn } from "#slices/activities/api.ts";
 import { type InCourse, manages, only } from "#slices/courses/api.ts";
+
+type ReleaseFacts = { courseId: string; activityId: string };
+
+/** Staff have released some or all of an activity's grades, or hidden them again. These name no student, so they're safe for anonymous work. */
+export const activityGradesReleased = eventType<ReleaseFacts>("activity.grades-released");
+export const activityGradesHidden = eventType<ReleaseFacts>("activity.grades-hidden");
 
 const mayRelease = only(manages, "Only instructors of the course can release grades.");
 
@@ -28,9 +34,10 @@ export function releasesGrades<Input, Found extends InCourse>(
 export function announceRelease(
   emit: Step<never>["emit"],
   change: "release" | "hide",
-  work: { readonly courseId: string; readonly activityId: string },
+  work: ReleaseFacts,
 ): void {
-  emit(change === "release" ? activityGradesReleased : activityGradesHidden, work);
+  if (change === "release") emit(activityGradesReleased, work);
+  else emit(activityGradesHidden, work);
 }
 
 /** Lets other LMSs open a kind of work and get its released grades. `gradeEvents` are the kind's own events that can change those. */
