@@ -61,7 +61,8 @@ export function standingOf(view: View): Standing {
     grades.push({ ...grade, isMissing: grade.isMissing && place !== undefined && !originalOf(work) });
   }
   const placed = grades.flatMap(({ work, curvedPoints, isMissing }) => {
-    const place = places.get(work);
+    const original = places.get(work);
+    const place = original && !isVisible(original) ? { ...work, category: original.category } : original;
     const earned = curvedPoints ?? (isMissing && term.scheme.countsMissingAsZero ? 0 : null);
     if (!place || !isVisible(work) || earned === null) return [];
     return [{ ...inPlaceOf(place, work, earned), category: categoryOf(term, place), place, isMissing }];
@@ -95,10 +96,23 @@ export function submissionOf(work: Work, student: Student): Submission | null {
   );
   let counting: Submission | null = null;
   for (const { submission, attempt } of all.sort((a, b) => a.attempt.number - b.attempt.number)) {
+    const before: Submission | null = counting;
     const previous = submission.attempts[submission.attempts.indexOf(attempt) - 1];
     const grade = attempt.gradesBefore.get(student);
     if (attempt.students.includes(student) && grade !== "released") counting = submission;
     else if (counting === submission && !grade && previous?.isWithdrawn) counting = null;
+    // "If that is withdrawn before it has a grade, their earlier work counts again."
+    if (counting === submission && attempt.isWithdrawn && !(grade && before === submission)) {
+      const earlier = work.submissions.find((other) => {
+        const soFar = other.attempts.filter(({ number }) => number < attempt.number);
+        return (
+          other !== submission &&
+          !soFar.at(-1)?.isWithdrawn &&
+          attemptsOf(other, student).some((own) => soFar.includes(own))
+        );
+      });
+      counting = earlier ?? submission;
+    }
   }
   const isInLatest = ({ attempts }: Submission) => attempts.at(-1)?.students.includes(student);
   return counting ?? work.submissions.find(isInLatest) ?? null;
