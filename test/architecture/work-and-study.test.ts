@@ -16,7 +16,8 @@ import { webhookOffers } from "#kernel/contributions/webhook-events.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { type Coverage, leftOutOfExport, workAndStudy } from "#shared/work-and-study.ts";
-import { activityGradesReleased, kindsOf } from "#slices/activities/api.ts";
+import { kindsOf } from "#slices/activities/api.ts";
+import { activityGradesReleased } from "#slices/grading/api.ts";
 import { root } from "./imports.ts";
 
 const slices: readonly Slice[] = product;

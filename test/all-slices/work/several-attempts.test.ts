@@ -160,5 +160,10 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
       [5],
     );
     await assert.rejects(grade(submissionId, { attempt: 1, points: 4 }), /later attempt/);
+    const { version } = await buildGrade(built(), submission, { points: 8 });
+    await assert.rejects(
+      call("assignments.agreeGrade", { submissionId, version, attempt: 1, points: 1 }),
+      /hasn't graded this attempt/,
+    );
   });
 });

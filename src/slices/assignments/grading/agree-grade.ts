@@ -9,6 +9,7 @@ import {
   gradeRefusals,
   gradesGiven,
   gradeWork,
+  hasFinalGrade,
   workAfterGrading,
   workToGrade,
 } from "./grade-work.ts";
@@ -40,7 +41,8 @@ export const agreeGrade = operation({
       throw new Refusal("not_grader", "Only the two graders or an instructor can set the agreed grade.", {
         kind: "forbidden",
       });
-    requireBothGrades(given, toGrade.attempt);
+    // A final grade can still be corrected once the graders have moved on to another attempt.
+    if (!(await hasFinalGrade(tx, toGrade))) requireBothGrades(given, toGrade.attempt);
     const grade = await givenGrade(tx, toGrade, input);
     await gradeWork(context, toGrade, { ...input, grade, kind: "agreed" });
     return workAfterGrading(context, toGrade);

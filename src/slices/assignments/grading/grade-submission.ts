@@ -1,7 +1,6 @@
 import type { Kysely } from "kysely";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { scoresOfWork } from "#slices/grading/api.ts";
 import { submissionProvisionallyGraded } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
 import { gradesMovedByWaiver } from "../release/changed-grades.ts";
@@ -13,6 +12,7 @@ import {
   gradeRefusals,
   gradesGiven,
   gradeWork,
+  hasFinalGrade,
   workAfterGrading,
   workToGrade,
 } from "./grade-work.ts";
@@ -49,12 +49,12 @@ export const gradeSubmission = operation({
     if (workflow === "single") await gradeWork(context, toGrade, { ...input, grade, kind: "graded" });
     else {
       const given = await gradesGiven(tx, work.id);
-      if (await hasGrade(tx, toGrade)) throw alreadyAgreed();
+      if (await hasFinalGrade(tx, toGrade)) throw alreadyAgreed();
       if (input.accepts !== undefined)
         throw invalidField("accepts", "Only the final grade of both graders can accept a regrade request.");
       // A grader has one grade for a submission. Only a newer attempt may replace one that isn't agreed yet.
       const later = given.find(({ graderId, attempt }) => graderId === by && attempt > toGrade.attempt);
-      if (later !== undefined && !(await hasGrade(tx, { ...toGrade, attempt: later.attempt })))
+      if (later !== undefined && !(await hasFinalGrade(tx, { ...toGrade, attempt: later.attempt })))
         throw invalidField(
           "attempt",
           "You've graded a later attempt. Agree on its grade before you grade this one.",
@@ -75,13 +75,6 @@ export const gradeSubmission = operation({
     return workAfterGrading(context, toGrade);
   },
 });
-
-/** Whether the attempt has a final grade. */
-async function hasGrade(tx: Kysely<AssignmentsTables>, { work, attempt }: AttemptOfWork): Promise<boolean> {
-  return (await scoresOfWork(tx, [work.id])).some(
-    (each) => each.attempt === attempt && each.source === "grader",
-  );
-}
 
 async function putProvisionalGrade(
   tx: Kysely<AssignmentsTables>,

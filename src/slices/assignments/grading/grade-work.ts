@@ -13,6 +13,7 @@ import {
   deductionIdsField,
   type NameView,
   reasonField,
+  scoresOfWork,
 } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { acceptForSubmission } from "../regrade-requests/answer-regrade-request.ts";
@@ -152,4 +153,14 @@ export async function gradesGiven(tx: Kysely<AssignmentsTables>, submissionId: s
     .where("submission_id", "=", submissionId)
     .orderBy("place")
     .execute();
+}
+
+/** Whether the attempt has a final grade. */
+export async function hasFinalGrade(
+  tx: Kysely<AssignmentsTables>,
+  { work, attempt }: AttemptOfWork,
+): Promise<boolean> {
+  return (await scoresOfWork(tx, [work.id])).some(
+    (each) => each.attempt === attempt && each.source === "grader",
+  );
 }

@@ -9,6 +9,7 @@ import {
   applyDeductions,
   currentRubric,
   deduct,
+  dropScores,
   type NameView,
   pointsOfChoices,
   refuseWhileApplying,
@@ -196,9 +197,13 @@ export async function putGrades(
   const members = authors.union(new Set(await countedFor(tx, work)));
   if (decision !== null && authors.size === 0)
     throw invalidField("attempt", "This attempt no longer counts for anyone.");
-  const announce = await watchReleasedGrades(context, [...(await gradesOf(tx, submissionId)).values()]);
+  const grades = await gradesOf(tx, submissionId);
+  const announce = await watchReleasedGrades(context, [...grades.values()]);
   const gradedIds = new Set<string>();
   const scores = Map.groupBy(await scoresOfWork(tx, [submissionId]), (each) => each.student_id);
+  // Scores that were kept for someone with another group's work would now be out of date. If they come back, they wait for a grader.
+  for (const id of scores.keys())
+    if (!members.has(id) && !grades.has(id)) await dropScores(tx, submissionId, id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
   const needsGrader = addsToTests(await currentRubric(tx, assignmentId));
   const graded = { graded_by: by, graded_at: now };

@@ -53,14 +53,14 @@ export function placesSeenBy(
     .map(({ place }) => place);
 }
 
-/** Refuses to agree before both have graded the latest attempt. */
+/** Refuses to agree before both have graded this very attempt. */
 export function requireBothGrades(given: readonly TakenPlace[], attempt: number): void {
   for (const place of ["first", "second"] as const) {
     const grade = given.find((each) => each.place === place);
-    if (grade === undefined || grade.attempt < attempt)
+    if (grade === undefined || grade.attempt !== attempt)
       throw new Refusal(
         "grades_missing",
-        `The ${place === "first" ? "first" : "second"} grader hasn't graded ${grade === undefined ? "this submission" : "the latest attempt"} yet, so there is nothing to agree on with the ${place === "first" ? "second" : "first"}.`,
+        `The ${place === "first" ? "first" : "second"} grader hasn't graded ${grade === undefined ? "this submission" : "this attempt"} yet, so there is nothing to agree on with the ${place === "first" ? "second" : "first"}.`,
         { kind: "failed_precondition" },
       );
   }

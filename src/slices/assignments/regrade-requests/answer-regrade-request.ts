@@ -46,7 +46,10 @@ export const answerRegradeRequest = operation({
     const updated = await answerRequest({ tx, now, by: changedBy(actor) }, row, input);
     await announceAnswer({ tx, emit }, row);
     if (input.outcome === "changed") await requireChanged({ tx, slices, now }, row);
-    return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
+    return present(
+      (await regradeRequestsForGraders({ database: tx, slices }, [updated]))[0],
+      "one row makes one regrade request",
+    );
   },
 });
 
@@ -82,7 +85,11 @@ async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestRo
 async function requireChanged(context: Looker, regradeRequest: RegradeRequestRow): Promise<void> {
   const { tx } = context;
   const { hundredths } = await countedNow(context, regradeRequest);
-  if (!(await hidesLateness(tx, regradeRequest)) && hundredths !== regradeRequest.points_hundredths) return;
+  if (
+    !(await hidesLateness({ database: tx, slices: context.slices }, regradeRequest)) &&
+    hundredths !== regradeRequest.points_hundredths
+  )
+    return;
   const change = await selectChanges(tx)
     .select("id")
     .where("work_id", "=", regradeRequest.work_id)

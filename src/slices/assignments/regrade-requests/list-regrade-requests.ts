@@ -20,7 +20,7 @@ export const listRegradeRequests = operation({
   }),
   output: pageOf(RegradeRequest),
   policy: isStaffOfAssignment,
-  async handle({ input, found, db }) {
+  async handle({ input, found, db, slices }) {
     let select = selectRequests(db).selectAll().where("activity_id", "=", input.assignmentId);
     if (input.state !== undefined) select = select.where("state", "=", input.state);
     const among = await visibleStudents(db, found);
@@ -35,6 +35,9 @@ export const listRegradeRequests = operation({
           .where(isAmong("student_id", among)),
       );
     const page = await pageById(select, input, "oldest first");
-    return { items: await regradeRequestsForGraders(db, page.items), nextCursor: page.nextCursor };
+    return {
+      items: await regradeRequestsForGraders({ database: db, slices }, page.items),
+      nextCursor: page.nextCursor,
+    };
   },
 });

@@ -1,9 +1,10 @@
 /** Reads the regrade requests of submissions. */
 
 import type { Kysely } from "kysely";
+import type { School } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
-import { activitiesIn } from "#slices/activities/api.ts";
+import { activitiesIn, hasLateDays } from "#slices/activities/api.ts";
 import {
   type NameView,
   openNames,
@@ -38,9 +39,10 @@ export async function regradeRequestsForStudent(
 
 /** Regrade requests of one assignment, as graders may see them. */
 export async function regradeRequestsForGraders(
-  db: Kysely<AssignmentsTables>,
+  school: School,
   rows: readonly RegradeRequestRow[],
 ): Promise<RegradeRequest[]> {
+  const db = tablesOf<AssignmentsTables>(school.database);
   const [first] = rows;
   if (first === undefined) return [];
   const names = await nameView(
@@ -48,20 +50,19 @@ export async function regradeRequestsForGraders(
     first.activity_id,
     rows.map((row) => row.student_id),
   );
-  if (!(await hidesLateness(db, first))) return regradeRequestsOf(db, rows, names);
+  if (!(await hidesLateness(school, first))) return regradeRequestsOf(db, rows, names);
   const seen: RegradeRequestRow[] = [];
   for (const row of rows) seen.push({ ...row, points_hundredths: await pointsBeforeLateness(db, row) });
   return regradeRequestsOf(db, seen, names);
 }
 
 /** Whether the points that the student sees could reveal who was late with anonymous work: this, or other work that takes late days. */
-export async function hidesLateness(
-  db: Kysely<AssignmentsTables>,
-  request: RegradeRequestRow,
-): Promise<boolean> {
-  return (await activitiesIn(db, [request.course_id])).some(
-    (row) => row.hides_names && (row.id === request.activity_id || row.late_policy !== "none"),
+export async function hidesLateness(school: School, request: RegradeRequestRow): Promise<boolean> {
+  const anonymous = (await activitiesIn(school.database, [request.course_id])).filter(
+    (row) => row.hides_names,
   );
+  if (anonymous.some(({ id }) => id === request.activity_id)) return true;
+  return anonymous.some((row) => row.late_policy !== "none") && hasLateDays(school, request.course_id);
 }
 
 /** The points last given for the grade that a request is about, without the late deduction: before it was opened, or by now. */

@@ -16,8 +16,11 @@ export const reopenRegradeRequest = operation({
   output: RegradeRequest,
   policy: gradesRegradeRequest,
   refusals: { stale_version: "conflict", regrade_request_open: "failed_precondition" },
-  async handle({ input, found: { row }, actor, tx, now }) {
+  async handle({ input, found: { row }, actor, tx, now, slices }) {
     const updated = await reopenRequest({ tx, now, by: changedBy(actor) }, row, input.version);
-    return present((await regradeRequestsForGraders(tx, [updated]))[0], "one row makes one regrade request");
+    return present(
+      (await regradeRequestsForGraders({ database: tx, slices }, [updated]))[0],
+      "one row makes one regrade request",
+    );
   },
 });

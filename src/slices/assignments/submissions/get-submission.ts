@@ -204,7 +204,7 @@ export const getSubmission = operation({
         })),
       gradesGiven: provisionalGrades.filter((provisional) => provisional.attempt === attempt).length,
       feedbackFiles: (await feedbackFiles.list(db, { submission_id: row.id })).map(feedbackFileOf),
-      regradeRequests: await regradeRequestsForGraders(db, regradeRequests),
+      regradeRequests: await regradeRequestsForGraders(school, regradeRequests),
       ...(await neighboursOf(school, assignment, row.id, options)),
       queue,
       nextInQueueId: queue && (await nextMatching(school, assignment, row.id, { ...options, filter: queue })),

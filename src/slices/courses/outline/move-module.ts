@@ -2,7 +2,7 @@ import { z } from "zod";
 import { CourseOutline, idField, moduleIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { outlineOf, shownModuleIds } from "./outline.ts";
-import { emitOutlineChange } from "./outline-events.ts";
+import { emitOutlineChange, gradesOfOutline } from "./outline-events.ts";
 import { placeModule, requireHeading, requirePresent } from "./outline-order.ts";
 import { changesModule } from "./outline-policy.ts";
 
@@ -19,6 +19,7 @@ export const moveModule = operation({
   output: CourseOutline,
   policy: changesModule,
   refusals: { module_removed: "failed_precondition" },
+  changesGrades: gradesOfOutline,
   async handle({ input, found: { row, courseId }, tx, emit }) {
     const { moduleId, headingId, afterModuleId } = input;
     requirePresent(row);

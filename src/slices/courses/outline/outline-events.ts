@@ -1,3 +1,4 @@
+import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { modulesShown, outlineChanged } from "../events.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -13,3 +14,10 @@ export async function emitOutlineChange(
   const moduleIds = (await shownModuleIds(tx, courseId)).filter((id) => !shownBefore.includes(id));
   if (moduleIds.length > 0) emit(modulesShown, { courseId, moduleIds });
 }
+
+/** The `changesGrades` of a command that can show or hide modules. A make-up only replaces its original while students can see it. */
+export const gradesOfOutline = ({
+  found,
+}: {
+  readonly found: { readonly courseId: string };
+}): GradeScope => ({ courseId: found.courseId, onlyMakeUps: true, withTotals: true });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { CourseOutline, headingIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { outlineOf, shownModuleIds } from "./outline.ts";
-import { emitOutlineChange } from "./outline-events.ts";
+import { emitOutlineChange, gradesOfOutline } from "./outline-events.ts";
 import { liftModules } from "./outline-order.ts";
 import { changesHeading } from "./outline-policy.ts";
 
@@ -17,6 +17,7 @@ export const removeHeading = operation({
   input: z.strictObject({ headingId: headingIdField }),
   output: CourseOutline,
   policy: changesHeading,
+  changesGrades: gradesOfOutline,
   async handle({ found: { row, courseId }, tx, emit }) {
     const before = await tx
       .selectFrom("course_headings")

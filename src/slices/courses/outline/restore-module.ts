@@ -2,7 +2,7 @@ import { z } from "zod";
 import { CourseModule, moduleIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { moduleOfRow, shownModuleIds } from "./outline.ts";
-import { emitOutlineChange } from "./outline-events.ts";
+import { emitOutlineChange, gradesOfOutline } from "./outline-events.ts";
 import { lastModulePosition } from "./outline-order.ts";
 import { changesModule, moduleRows } from "./outline-policy.ts";
 
@@ -14,6 +14,7 @@ export const restoreModule = operation({
   input: z.strictObject({ moduleId: moduleIdField }),
   output: CourseModule,
   policy: changesModule,
+  changesGrades: gradesOfOutline,
   async handle({ found: { row }, actor, tx, now, emit }) {
     if (row.removed_at === null) return moduleOfRow(row);
     const shown = await shownModuleIds(tx, row.course_id);

@@ -10,7 +10,7 @@ import {
 } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { moduleOfRow, shownModuleIds } from "./outline.ts";
-import { emitOutlineChange } from "./outline-events.ts";
+import { emitOutlineChange, gradesOfOutline } from "./outline-events.ts";
 import { requirePresent } from "./outline-order.ts";
 import { changesModule, moduleRows } from "./outline-policy.ts";
 
@@ -29,8 +29,7 @@ export const updateModule = operation({
   output: CourseModule,
   policy: changesModule,
   refusals: { stale_version: "conflict", module_removed: "failed_precondition" },
-  changesGrades: ({ input, found: { row, courseId } }) =>
-    (input.published ?? row.published) === row.published ? null : { courseId, onlyMakeUps: true },
+  changesGrades: gradesOfOutline,
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     requirePresent(row);
     await moduleRows.requireVersion(tx, row, input.version);

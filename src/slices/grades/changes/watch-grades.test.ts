@@ -233,7 +233,7 @@ eachCourse("changes of released grades", slices, (built) => {
     assert.deepEqual(await notifications("feedback_changed"), ["Revised"]);
   });
 
-  test("publishing a make-up asks, because its original gives up its late days", async (t) => {
+  test("showing or hiding a make-up asks, because that moves the late days of its original", async (t) => {
     const [first, second] = await overdue(t);
     for (const each of [first, second]) await release(each);
     const { assignmentId: activityId } = await setting(built(), { published: false });
@@ -244,6 +244,17 @@ eachCourse("changes of released grades", slices, (built) => {
     });
     const changes = await asked("activities.updateActivity", { activityId, published: true });
     assert.deepEqual(linesOf(changes), ["First: 10 → 9", "Second: 9 → 10"]);
+
+    const { moduleId } = await teach<{ moduleId: string }>(
+      "courses.createModule",
+      inCourse({ title: "Retakes", published: true }),
+    );
+    await teach("materials.placeAssignment", inCourse({ assignmentId: activityId, moduleId }));
+    await teach("activities.updateActivity", { activityId, published: true });
+    assert.deepEqual(linesOf(await asked("courses.removeModule", { moduleId })), [
+      "First: 9 → 10",
+      "Second: 10 → 9",
+    ]);
 
     for (const { assignmentId: columnId } of [first, second])
       await teach("grades.updateGradeColumn", inCourse({ columnId, posted: false }));

@@ -25,6 +25,9 @@ import { changedGrades, changedTotals, loadSeen } from "./seen-grades.ts";
 
 export const gradeWatcher = gradeWatchers(async (command, scope) => {
   const work = await affectedWork(command, scope);
+  // Comparing totals is costly, and a change to the outline can only show or hide a make-up that is in a module.
+  const canMatter = (row: ActivityRow) => row.module_id !== null || scope.activityIds !== undefined;
+  if (scope.onlyMakeUps && !work.named.some(canMatter)) return async () => null;
   const compare = await startComparison(command, scope, work);
   return async () => {
     // What only concerns some students can't change a maximum.

@@ -32,6 +32,12 @@ export const placeAssignment = operation({
   output: PlacedAssignment,
   policy: isCourseStaff,
   refusals: { module_full: "failed_precondition", would_show_to_students: "failed_precondition" },
+  changesGrades: ({ input: { courseId, assignmentId } }) => ({
+    courseId,
+    activityIds: [assignmentId],
+    onlyMakeUps: true,
+    withTotals: true,
+  }),
   async handle({ input, tx, slices }) {
     if (!input.showToStudents && (await wouldShow(tx, input)))
       throw new Refusal(

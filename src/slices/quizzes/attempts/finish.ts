@@ -1,9 +1,12 @@
 /** Ends attempts: when students submit them, at their deadline whether anyone is online or not, and when their course is archived. */
 
 import type { Kysely } from "kysely";
+import type { School } from "#contributions/subject.ts";
+import { watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { withActivities } from "#slices/activities/api.ts";
+import { type ActivityRow, gradesSharingLateDays, withActivities } from "#slices/activities/api.ts";
 import { archivedSince } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
@@ -40,11 +43,15 @@ export async function finishAttempt(
   return at;
 }
 
+/** The other work that changes when a student finishes a quiz. Only a make-up has any: it frees the late days of its original. */
+export const gradesOfFinishing = (school: School, quiz: ActivityRow, studentId: string) =>
+  quiz.replaces === null ? null : gradesSharingLateDays(school, quiz, studentId);
+
 /** Submits attempts whose time is up. Late answers are refused by the clock, so it doesn't matter when this runs. */
 export const submitOverdue = scheduleFor<QuizzesTables>()({
   name: "quizzes.submitOverdue",
   everyMs: 2_000,
-  async run({ read, write, now }) {
+  async run({ read, write, now, services: { slices } }) {
     const overdue = await read(async (db) => {
       const courseIds = (await openAttempts(db).select("course_id").distinct().execute()).map(
         (row) => row.course_id,
@@ -57,7 +64,7 @@ export const submitOverdue = scheduleFor<QuizzesTables>()({
       ];
     });
     await Promise.all(
-      overdue.slice(0, submittedTogether).map((id) => write((step) => finishIfOverdue(step, id))),
+      overdue.slice(0, submittedTogether).map((id) => write((step) => finishIfOverdue(step, slices, id))),
     );
     return overdue.length > submittedTogether;
   },
@@ -106,7 +113,11 @@ async function idsInArchivedCourses(
 }
 
 /** Looks again, because the student may just have been given more time. */
-async function finishIfOverdue(step: Step<QuizzesTables>, id: string): Promise<void> {
+async function finishIfOverdue(
+  step: Step<QuizzesTables>,
+  slices: readonly Slice[],
+  id: string,
+): Promise<void> {
   const { tx, now } = step;
   const attempt = await tx.selectFrom("quiz_attempts").selectAll().where("id", "=", id).executeTakeFirst();
   const quiz = attempt && (await quizzesWithTrash(tx, [attempt.quiz_id])).get(attempt.quiz_id);
@@ -115,5 +126,12 @@ async function finishIfOverdue(step: Step<QuizzesTables>, id: string): Promise<v
   const archivedAt = (await archivedSince(tx, [quiz.course_id])).get(quiz.course_id);
   const rules =
     archivedAt === undefined ? own : { ...own, closesAt: Math.min(archivedAt, own.closesAt ?? Infinity) };
-  if (!isRunning(attempt, rules, now)) await finishAttempt(step, attempt, rules);
+  if (isRunning(attempt, rules, now)) return;
+  const announce = await watchGradesInStep(
+    step,
+    slices,
+    await gradesOfFinishing({ database: tx, slices }, quiz, attempt.student_id),
+  );
+  await finishAttempt(step, attempt, rules);
+  await announce();
 }

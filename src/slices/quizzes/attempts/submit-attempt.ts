@@ -1,7 +1,6 @@
 import { z } from "zod";
-import { gradesSharingLateDays } from "#slices/activities/api.ts";
 import { operation } from "../tables.ts";
-import { finishAttempt } from "./finish.ts";
+import { finishAttempt, gradesOfFinishing } from "./finish.ts";
 import { heldRefusals, loadAttemptState, refusalIn } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { heldFields } from "./schema.ts";
@@ -17,9 +16,8 @@ export const submitAttempt = operation({
   output: z.object({ submittedAt: z.int().meta({ description: "Milliseconds UTC." }) }),
   policy: ownsAttempt,
   refusals: { attempt_elsewhere: heldRefusals.attempt_elsewhere },
-  // Taking a make-up gives the late days of its original to other work.
-  announcesGrades: ({ found: { row, parent: quiz }, ...school }) =>
-    quiz.replaces === null ? null : gradesSharingLateDays(school, quiz, row.student_id),
+  announcesGrades: ({ found: { row, parent }, ...school }) =>
+    gradesOfFinishing(school, parent, row.student_id),
   async handle(context) {
     const { state, rules } = await loadAttemptState(context.tx, context);
     if (state === "elsewhere") throw refusalIn(state);
