@@ -210,7 +210,6 @@ export const paperExamsTables = declareTables({
       paper_answers_by_course: ["course_id"],
     },
     personal: ["hundredths", "notes"],
-    person: { inView: true },
   }),
 });
 

@@ -49,11 +49,15 @@ eachCourse("materials after assignments", [materialsSlice, assignmentsSlice], (b
     assert.deepEqual(await locksOf("student", material), []);
     assert.deepEqual(await locksOf("classmate", material), [], "whoever pressed the button");
 
-    // One of them has changed groups since, but the withdrawn submission was theirs too.
-    await must("instructor", "courses.setGroupOfPerson", {
-      ...{ groupSetId, groupId: second, personId: people.classmate.id },
-    });
-    await must("student", "assignments.withdrawSubmission", { assignmentId, attempt: 1 });
+    const moveClassmate = (groupId: string | undefined) =>
+      must("instructor", "courses.setGroupOfPerson", { groupSetId, groupId, personId: people.classmate.id });
+    const withdraw = () => must("student", "assignments.withdrawSubmission", { assignmentId, attempt: 1 });
+    // Someone who changes groups keeps the submission, and so the material.
+    await moveClassmate(second);
+    await assert.rejects(withdraw(), { code: "withdrawal_closed" });
+    assert.deepEqual(await locksOf("classmate", material), []);
+    await moveClassmate(first);
+    await withdraw();
     await settle();
     assert.deepEqual(await locksOf("student", material), ["after_assignment"]);
     assert.deepEqual(await locksOf("classmate", material), ["after_assignment"]);
