@@ -59,7 +59,11 @@ import { gradeEqualAnswers } from "./results/grade-equal-answers.ts";
 import { listAskedItems } from "./results/list-asked-items.ts";
 import { listResults } from "./results/list-results.ts";
 import { previewRegrade } from "./results/preview-regrade.ts";
-import { isOfAssignedQuestion, setQuestionGraders } from "./results/question-graders.ts";
+import {
+  isOfAssignedQuestion,
+  isRequestOfAssignedQuestion,
+  setQuestionGraders,
+} from "./results/question-graders.ts";
 import { regradeItem, regradeJob } from "./results/regrade-item.ts";
 import { releaseResults } from "./results/release-results.ts";
 import { getQuizStatistics } from "./statistics/get-quiz-statistics.ts";
@@ -157,7 +161,13 @@ export const quizzesSlice = {
     {
       reason: "One student's answer.",
       isAssigned: isOfAssignedQuestion,
-      only: [getAnswerFile, gradeAnswer, gradeEqualAnswers, declineAnswerRegrade, reopenAnswerRegrade],
+      only: [getAnswerFile, gradeAnswer, gradeEqualAnswers],
+      students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
+    },
+    {
+      reason: "One student's regrade request.",
+      isAssigned: isRequestOfAssignedQuestion,
+      only: [declineAnswerRegrade, reopenAnswerRegrade],
       students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
     },
     {

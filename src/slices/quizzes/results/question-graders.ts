@@ -8,6 +8,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import type { Question } from "#kernel/declare/policy.ts";
 import type { FoundRow, InCourse } from "#slices/courses/api.ts";
 import { courseStaff, isLimited } from "#slices/courses/api.ts";
+import type { RegradeRequestRow } from "#slices/grading/api.ts";
 import { itemIdField } from "#slices/question-bank/api.ts";
 import { answersOf } from "../attempts/attempts.ts";
 import { managesQuiz } from "../policy.ts";
@@ -54,6 +55,15 @@ export async function isOfAssignedQuestion(
     (each) => each.id === answer_id,
   );
   return answer !== undefined && !isLimited((await accessToQuestion(database, found, answer)).access);
+}
+
+/** The same for a regrade request. */
+export async function isRequestOfAssignedQuestion(
+  found: FoundRow<RegradeRequestRow>,
+  { database }: Question<unknown>,
+): Promise<boolean> {
+  const { activity_id: quiz_id, part_id: item_id } = found.row;
+  return !isLimited((await accessToQuestion(database, found, { quiz_id, item_id })).access);
 }
 
 export const setQuestionGraders = operation({
