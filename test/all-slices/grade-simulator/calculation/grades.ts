@@ -103,7 +103,7 @@ export function submissionOf(work: Work, student: Student): Submission | null {
     else if (counting === submission && !grade && previous?.isWithdrawn) counting = null;
     // "If that is withdrawn before it has a grade, their earlier work counts again."
     if (counting === submission && attempt.isWithdrawn && !(grade && before === submission)) {
-      const earlier = work.submissions.find((other) => {
+      const earlier: Submission | undefined = work.submissions.find((other) => {
         const soFar = other.attempts.filter(({ number }) => number < attempt.number);
         return (
           other !== submission &&
