@@ -59,7 +59,7 @@ export async function gradesMovedByWaiver({
 
 /**
  * Call it before the scores of `grades` change. Once the new facts are recorded, call what it returns with the students whose scores did
- * change. Those who have seen their grade are then told, and whether they have other points now.
+ * change. Each released grade then gets an event, which says whether its points stayed the same.
  */
 export async function watchReleasedGrades(
   { tx, now, slices, emit }: Pick<Step<AssignmentsTables>, "tx" | "now" | "emit"> & Pick<School, "slices">,

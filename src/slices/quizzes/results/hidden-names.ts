@@ -10,7 +10,7 @@ export const hidesNamesField = z.boolean().default(false).meta({
   description: "Whether a pseudonym replaces the student's name and the names of their files.",
 });
 
-/** How a grader sees the student of an attempt. Its id serves as the key, because whoever has that id can look up the name anyway. */
+/** How a grader sees the student of an attempt. Its id serves as the key, because staff with that id can already look up the name. */
 export function namesInAttempt(
   database: Database,
   { attempt_id, student_id }: Pick<QuizAnswersTable, "attempt_id" | "student_id">,
