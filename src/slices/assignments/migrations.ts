@@ -667,4 +667,7 @@ export const migrations = [
     },
     { dropTable: "rubrics" },
   ]),
+  migration("assignments/0011-needs-regrading", [
+    { addColumn: "needs_regrading", to: "submissions", as: "flag not null default 0" },
+  ]),
 ];

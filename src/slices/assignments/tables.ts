@@ -130,6 +130,8 @@ export const assignmentsTables = declareTables({
       chosen_attempt: integer.orNull,
       /** The latest attempt when they chose, or null. Only attempts after it still wait for a grader. */
       latest_at_choice: integer.orNull,
+      /** Whether its grade doesn't cover the rubric, which changed afterwards. The grade stays, and the work waits for a grader. */
+      needs_regrading: flag.withDefault(false),
     },
     key: ["id"],
     parent: { table: "assignments", column: "assignment_id" },

@@ -342,15 +342,16 @@ test("a total that was typed on top of an old score is refused, and a zero in sp
   assert.partialDeepStrictEqual(await scores(), [{ grade: 0, newGrade: null, isGradedByHand: true }]);
 });
 
+const criteria = [
+  {
+    title: "Style",
+    description: "",
+    levels: [3, 0].map((points) => ({ title: `${points}`, description: "", points })),
+  },
+];
+
 test("a rubric that leaves points to the tests is added to their score", async () => {
   const { assignmentId, submit } = await tested();
-  const criteria = [
-    {
-      title: "Style",
-      description: "",
-      levels: [3, 0].map((points) => ({ title: `${points}`, description: "", points })),
-    },
-  ];
   const rubric = await inAssignments("instructor", "setRubric", {
     assignmentId,
     version: 0,
@@ -372,4 +373,25 @@ test("a rubric that leaves points to the tests is added to their score", async (
   const { version } = await opened({ submissionId });
   const { grade } = await inAssignments("instructor", "gradeSubmission", { submissionId, version, levels });
   assert.partialDeepStrictEqual(grade, { points: 10, testPoints: 7 });
+});
+
+test("a rubric that is added to applied scores sends their work back to the graders, until it's removed", async () => {
+  const assignment = await tested();
+  const { assignmentId } = assignment;
+  const { submissionId } = await assignment.submit("INPUT");
+  await settle();
+  await applyAll(assignment);
+  const queue = async () => (await inAssignments("instructor", "getSubmission", { submissionId })).queue;
+  const { version } = await inAssignments("instructor", "setRubric", {
+    assignmentId,
+    version: 0,
+    criteria,
+    testPoints: 7,
+  });
+  assert.equal((await inAssignments("instructor", "previewRubric", { assignmentId })).regrades, 1);
+  await inAssignments("instructor", "applyRubric", { assignmentId, version });
+  await settle();
+  assert.equal(await queue(), "to_grade");
+  await inAssignments("instructor", "setRubric", { assignmentId, version, criteria: [] });
+  assert.notEqual(await queue(), "to_grade");
 });

@@ -1,6 +1,6 @@
 /**
  * A group member's own points, as a difference from the group's. Only each member's score is stored, so the group's points
- * follow from the chosen levels, or else from what most members got.
+ * follow from the chosen levels, or else from the members whose score isn't adjusted. For scores from 0.4, that is what most members got.
  */
 
 import type { Database } from "#engines/store/port.ts";
@@ -8,8 +8,7 @@ import { toHundredths } from "#shared/grade-totals/points.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { chosenLevels } from "./chosen-levels.ts";
 import { startOf } from "./deductions/deducted.ts";
-import { bestOf } from "./rubric.ts";
-import { selectRubrics } from "./rubrics/versions.ts";
+import { addsToTests, selectRubrics } from "./rubrics/versions.ts";
 import type { RubricRow, Score } from "./tables.ts";
 
 interface Adjustment {
@@ -40,7 +39,10 @@ export async function loadAdjustments(database: Database, activity: ActivityRow,
     const totalOf = (each: Score) => startOf(each) + (each.replaces_tests ? 0 : testsOf(each));
     const total = totalOf(score);
     const totals = parts
-      .filter((each) => each.source === "grader" && each.rubric_version === score.rubric_version)
+      .filter(
+        (each) =>
+          each.source === "grader" && !each.is_adjusted && each.rubric_version === score.rubric_version,
+      )
       .map(totalOf);
     const rubric = rubrics.find(({ version }) => version === score.rubric_version);
     if (rubric !== undefined) {
@@ -55,13 +57,14 @@ export async function loadAdjustments(database: Database, activity: ActivityRow,
 }
 
 /** What the score's levels give at its present maximum, with the tests if the rubric leaves points to them. */
-function pointsByLevels(score: Score, { criteria, points_max_hundredths: max }: RubricRow, tests: number) {
+function pointsByLevels(score: Score, rubric: RubricRow, tests: number) {
+  const { criteria, points_max_hundredths: max } = rubric;
   const factor = max === 0 ? 1 : score.hundredths_max / max;
   const levels = chosenLevels(criteria, score.levels ?? []);
   // Points between levels were scaled with the score.
   const exact = levels.reduce(
     (sum, { points, isBetweenLevels }) => sum + toHundredths(points) * (isBetweenLevels ? 1 : factor),
-    bestOf(criteria) < max ? tests : 0,
+    addsToTests(rubric) ? tests : 0,
   );
   // The score and each of those can be off by half a hundredth, before scaling and after it.
   const roundings = factor === 1 ? 0 : 1 + levels.filter((level) => level.isBetweenLevels).length;

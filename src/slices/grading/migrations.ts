@@ -160,4 +160,7 @@ export const migrations = [
     },
     { createIndex: "grader_claims_by_course", on: "grader_claims", columns: ["course_id"] },
   ]),
+  migration("grading/0007-adjusted-scores", [
+    { addColumn: "is_adjusted", to: "scores", as: "flag not null default 0" },
+  ]),
 ];

@@ -29,6 +29,8 @@ export const gradingTables = declareTables({
       hundredths_max: integer,
       /** Whether a grader's points are the attempt's whole grade, and not on top of its tests. */
       replaces_tests: flag,
+      /** Whether the grader gave this member of a group other points than the group's. 0.4 didn't record it. */
+      is_adjusted: flag.withDefault(false),
       /** Whether the grader has waived the attempt's late deduction. */
       waives_lateness: flag,
       rubric_version: integer.orNull,

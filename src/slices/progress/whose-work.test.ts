@@ -147,6 +147,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
         await tx
           .insertInto("submissions")
           .values({
+            needs_regrading: false,
             ...{ ...place, id: submissionId, group_id: groupId, attempt: attempts.length, version: 1 },
             ...{ student_id: attempts[0]?.members[0] ?? "", withdrawn_at: isWithdrawn ? receivedAt : null },
             ...{ updated_by: people.instructor.id, updated_at: receivedAt },
@@ -209,6 +210,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
               hundredths: points * 100,
               hundredths_max: 10_000,
               replaces_tests: true,
+              is_adjusted: false,
               waives_lateness: false,
             },
             ...{

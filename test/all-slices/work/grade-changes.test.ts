@@ -280,6 +280,8 @@ test("members' own points and entered grades follow a changed rubric", async (t)
     { studentId: term.person("ada").id, points: 30 },
     { studentId: term.person("dev").id, points: 0 },
   ];
+  await staff.grade("Project", "ada", { points: 20, adjustments });
+  assert.deepEqual(await shown(), [20, 30, 0], "a member can have more than the group");
   for (const given of [
     { points: 100 },
     { levels: [{ criterionId: criterion.criterionId, levelId: best.levelId }] },
@@ -316,4 +318,34 @@ test("members' own points and entered grades follow a changed rubric", async (t)
   });
   const { cells } = await ask(course, "ada", "grades.getStudentGrades");
   assert.equal(cells.find(({ columnId }) => columnId === talkId)?.points, 18);
+});
+
+test("a student hears of the late days that a make-up quiz frees, however its attempt ends", async (t) => {
+  const term = await termFor(t);
+  const team = ["ada", "dev", "jo"] as const;
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [team] });
+  const [{ courseId, idOf }, add, work, { clock }] = [course, adding(course), doing(course), term.school()];
+  const { scheme } = await term.teach<{ scheme: JsonObject }>("grades.getGradebook", { courseId });
+  await term.teach("grades.updateGradingScheme", { ...scheme, courseId, lateDays: 1 });
+  for (const title of ["First", "Second"]) {
+    await add.assignment(title, { dueAt: clock.now() + minuteMs, latePolicy: "fixed", latePercent: 50 });
+    clock.advance(2 * minuteMs);
+    for (const who of team) await work.submit(who, title);
+    await work.grade(title, { ada: 10, dev: 10, jo: 10 });
+    await work.release(title);
+  }
+  await add.quiz("Retake", { attemptsMax: 2, timeLimitMinutes: 1 });
+  await term.teach("activities.updateActivity", {
+    activityId: idOf("Retake"),
+    replaces: { rule: "make_up", activityIds: [idOf("First")] },
+  });
+  await term.act("ada", "quizzes.submitAttempt", await work.start("ada", "Retake"));
+  for (const who of ["dev", "jo"] as const) await work.start(who, "Retake");
+  clock.advance(5 * minuteMs);
+  await work.start("dev", "Retake");
+  await term.school().finishWork();
+  for (const who of team)
+    assert.partialDeepStrictEqual(await term.act(who, "notifications.listNotifications", {}), {
+      items: [{ kind: "grade_changed", title: "Second" }],
+    });
 });

@@ -172,6 +172,7 @@ function graderPart(
   return {
     ...scorePoints(replaces_tests ? total : total - tests, applied),
     replaces_tests,
+    is_adjusted: total !== common,
     waives_lateness: waivesLateness,
     levels: grade.levels,
     chosen_levels: null,
@@ -205,7 +206,7 @@ export async function putGrades(
   for (const id of scores.keys())
     if (!members.has(id) && !grades.has(id)) await dropScores(tx, submissionId, id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
-  const needsGrader = addsToTests(await currentRubric(tx, assignmentId));
+  const rubric = await currentRubric(tx, assignmentId);
   const graded = { graded_by: by, graded_at: now };
   for (const studentId of members) {
     const before = scores.get(studentId) ?? [];
@@ -231,7 +232,7 @@ export async function putGrades(
     const latest = scored.at(-1);
     if (latest === undefined || parts.length === 0) continue;
     // The tests alone would make a rubric that no one has filled in count as 0.
-    if (needsGrader && before.length === 0 && latest.byGrader === null) continue;
+    if (addsToTests(rubric) && before.length === 0 && latest.byGrader === null) continue;
     for (const part of parts) await saveScore(tx, part);
     const place = {
       submission_id: submissionId,
@@ -254,6 +255,12 @@ export async function putGrades(
     emit(submissionGraded, { assignmentId, courseId, submissionId, studentId, attempt });
     gradedIds.add(studentId);
   }
+  if (work.needs_regrading && decision !== null)
+    await tx
+      .updateTable("submissions")
+      .set({ needs_regrading: false })
+      .where("id", "=", submissionId)
+      .execute();
   await recordWork(tx, assignmentId, members);
   await announce(gradedIds);
 }

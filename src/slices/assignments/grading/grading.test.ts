@@ -190,6 +190,10 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     });
     assert.equal(work.grade?.points, 7);
     assert.equal(work.grade?.levels[0]?.level, "some");
+    const listed = () => must("instructor", "listSubmissions", { assignmentId });
+    assert.partialDeepStrictEqual(await listed(), { counts: { toGrade: 1, partlyGraded: 1, graded: 0 } });
+    await grade(submission, { levels: choose(again, ["good", "good"]), version: work.version });
+    assert.partialDeepStrictEqual(await listed(), { counts: { toGrade: 0, partlyGraded: 0, graded: 1 } });
   });
 
   test("what lateness costs is shown with the reason, and can be waived", async () => {

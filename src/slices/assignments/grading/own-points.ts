@@ -22,6 +22,6 @@ export async function loadWhosePoints(
       .get(gradeKey(work.id, studentId))
       ?.findLast((each) => each.source === "grader" && each.attempt <= attempt);
     if (score === undefined) return null;
-    return adjustmentOf(score).difference === 0 ? "group" : "own";
+    return score.is_adjusted || adjustmentOf(score).difference !== 0 ? "own" : "group";
   };
 }

@@ -46,6 +46,7 @@ export async function loadNewTestParts(
         ...{ hundredths, hundredths_max: assignment.points_max_hundredths },
         ...{
           replaces_tests: false,
+          is_adjusted: false,
           waives_lateness: false,
           rubric_version: null,
           levels: null,

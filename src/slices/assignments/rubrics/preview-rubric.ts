@@ -15,6 +15,7 @@ import { nameView } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { needsRegrading } from "./regrading.ts";
 
 const RubricMove = z
   .object({
@@ -24,7 +25,7 @@ const RubricMove = z
     outcome: z.enum(["moves", "regrade"]).meta({
       id: "RubricMoveOutcome",
       description:
-        "`regrade`: a selected level was removed, or a criterion was added. The old grade stays until someone grades the submission again.",
+        "`regrade`: a selected level was removed, a criterion was added, or there are only tests so far. The old grade stays until someone grades the submission again.",
     }),
     pointsBefore: z.number(),
     points: z
@@ -76,17 +77,12 @@ export const previewRubric = operation({
     const move = await loadScoreMover(db, found.row, scores, next);
     const looked = rows.flatMap((row) => {
       const grade = gradeOf(row);
-      if (earlierMax === hundredthsMax && grade.scores.every((score) => score.rubric_version === null))
-        return [];
       const moved = grade.scores
         .map(scaled)
-        .map((score) => (score.rubric_version === null ? score : move(score)));
-      const after = moved.includes(null)
-        ? null
-        : grade.recount(
-            moved.filter((score) => score !== null),
-            hundredthsMax,
-          );
+        .map((score) => (score.rubric_version === null ? score : (move(score) ?? score)));
+      const after = needsRegrading(moved, next) ? null : grade.recount(moved, hundredthsMax);
+      if (after && earlierMax === hundredthsMax && moved.every((score) => score.rubric_version === null))
+        return [];
       const isSame = after?.scored.every(({ hundredths }, at) => hundredths === grade.scored[at]?.hundredths);
       const outcome =
         after === null ? ("regrade" as const) : isSame ? ("stays" as const) : ("moves" as const);

@@ -4,7 +4,6 @@ import type { Kysely } from "kysely";
 import { recordAllFacts, setActivity } from "#slices/activities/api.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import {
-  adoptRubric,
   bestOf,
   type Criterion,
   proposeRubric,
@@ -17,6 +16,7 @@ import {
 } from "#slices/grading/api.ts";
 import { assignmentIdField } from "../schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+import { makeCurrent, submissionsToRegrade } from "./regrading.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -59,9 +59,9 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<RubricRow
     made_by: by,
     made_at: now,
   });
-  if (isProposal) return proposal;
+  if (isProposal || (await submissionsToRegrade(tx, proposal)).size > 0) return proposal;
   await takePoints(tx, assignment, { best, by, now });
-  return adoptRubric(tx, proposal, now);
+  return makeCurrent(tx, proposal, now);
 }
 
 /** Sets the assignment's points to the rubric's. */

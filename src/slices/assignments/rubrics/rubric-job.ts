@@ -6,7 +6,6 @@ import type { School } from "#contributions/subject.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import {
-  adoptRubric,
   type Criterion,
   loadScoreMover,
   moveGrade,
@@ -20,6 +19,7 @@ import { assignmentRow } from "../assignment/assignments.ts";
 import { rubricChanged } from "../events.ts";
 import { changeScores } from "../grading/change-scores.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { makeCurrent } from "./regrading.ts";
 import { takePoints } from "./rubric-change.ts";
 import { choicesOf } from "./rubrics.ts";
 
@@ -161,7 +161,7 @@ async function flip(
 ): Promise<void> {
   const row = await rubricRow(tx, { assignmentId, version });
   if (row.state !== "applying") return;
-  await adoptRubric(tx, row, now);
+  await makeCurrent(tx, row, now);
   const assignment = await assignmentRow(tx, assignmentId);
   // `applyRubric` has set the points already, unless this job was waiting in a school of 0.4.
   await takePoints(tx, assignment, { best: row.points_max_hundredths, by, now });

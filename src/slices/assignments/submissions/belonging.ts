@@ -21,7 +21,7 @@ export interface CountedWork {
   readonly receivedAt: number;
   /** It was withdrawn and nothing has replaced it. */
   readonly isWithdrawn: boolean;
-  /** Whether their last attempt has no grade, and staff haven't chosen another instead. */
+  /** Whether their last attempt has no grade, and staff haven't chosen another instead, or a changed rubric needs a grader. */
   readonly isToGrade: boolean;
   /** The number of the submission's latest attempt, and of the one that staff have chosen. */
   readonly attempt: number;
@@ -135,7 +135,7 @@ export async function partsOf(
     .innerJoin("grades", (join) =>
       join.onRef("grades.submission_id", "=", "submissions.id").onRef("grades.attempt", "=", "made.attempt"),
     )
-    .select(["grades.student_id as studentId", ...gradeColumns]);
+    .select(["grades.student_id as studentId", "needs_regrading", ...gradeColumns]);
   const parts = [
     ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
     ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
@@ -151,13 +151,14 @@ export async function partsOf(
       .sort((one, other) => one.ownAttempt - other.ownAttempt)
       .map((part) => [gradeKey(part.submissionId, part.studentId), ungradedPart(part)]),
   );
-  for (const { graded_at, graded_by, released_at, ...row } of grades) {
+  for (const { graded_at, graded_by, released_at, needs_regrading, ...row } of grades) {
     const key = gradeKey(row.submissionId, row.studentId);
     const known = work.get(key);
     work.set(key, {
       ...(known ?? ungradedPart(row)),
       isToGrade:
-        known?.isToGrade === true && known.ownAttempt > Math.max(row.ownAttempt, row.latestAtChoice ?? 0),
+        known?.isToGrade === true &&
+        (needs_regrading || known.ownAttempt > Math.max(row.ownAttempt, row.latestAtChoice ?? 0)),
       grade: { graded_at, graded_by, released_at },
     });
   }

@@ -86,6 +86,9 @@ export const getSubmission = operation({
           description:
             "For group work: each member's points before late deductions. Empty while names are hidden.",
         }),
+      needsRegrading: z
+        .boolean()
+        .meta({ description: "Whether the rubric has changed, and the grade doesn't cover all of it." }),
       membersToGrade: z.array(z.object({ name: z.string(), attempt: z.int() })).meta({
         description:
           "Students who joined or left the group between attempts, and whose own last attempt has no grade. Empty while names are hidden.",
@@ -157,7 +160,9 @@ export const getSubmission = operation({
       waiting.map(({ studentId }) => studentId),
     );
     const needsGrade =
-      settings.workflow === "single" && row.withdrawn_at === null && (!isGraded || waiting.length > 0);
+      settings.workflow === "single" &&
+      row.withdrawn_at === null &&
+      (!isGraded || row.needs_regrading || waiting.length > 0);
     const queue = queueOf({ needsGrade, hasRequest: regradeRequests.some(({ state }) => state === "open") });
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
@@ -183,6 +188,7 @@ export const getSubmission = operation({
                 isOwn: whosePoints(row, studentId, attempt) === "own",
               };
             }),
+      needsRegrading: row.needs_regrading,
       membersToGrade: waiting.map((each) => ({
         name: waitingNames.nameOf(each.studentId),
         attempt: each.ownAttempt,

@@ -60,6 +60,11 @@ export async function submissionListLines(
   const entered = isOneOf(cells.filter((cell) => cell.hundredths !== null));
   const excused = isOneOf(cells.filter((cell) => cell.excused));
   const waiting = await membersToGrade(db, assignment);
+  const toRegrade = db
+    .selectFrom("submissions")
+    .select("id")
+    .where("assignment_id", "=", assignment.id)
+    .where("needs_regrading", "=", true);
   return db
     .selectFrom(
       workLines(db, assignment, hidesNames, deadlineOf)
@@ -82,6 +87,7 @@ export async function submissionListLines(
           each.or([
             each("gradeAttempt", "is", null),
             each("gradeAttempt", "<", each.ref("attempt") as never),
+            each("submissionId", "in", toRegrade),
           ]),
         )
         .then(
@@ -90,15 +96,7 @@ export async function submissionListLines(
         .when(isAmong("submissionId", new Set(waiting.map(({ submissionId }) => submissionId))))
         .then(sql<SubmissionListState>`'submitted'`)
         // A member who got their grade after the rest of the group needs a release too.
-        .when(
-          "submissionId",
-          "in",
-          db
-            .selectFrom("grades")
-            .select("submission_id")
-            .where("assignment_id", "=", assignment.id)
-            .where("released_at", "is", null),
-        )
+        .when("submissionId", "in", withUnreleasedGrades(db, assignment.id))
         .then(sql<SubmissionListState>`'graded'`)
         .else(sql<SubmissionListState>`'released'`)
         .end()
@@ -106,6 +104,14 @@ export async function submissionListLines(
     )
     .$castTo<StatedRow>();
 }
+
+/** A query for the ids of submissions with a grade that a release would show. */
+export const withUnreleasedGrades = (db: Db, assignmentId: string) =>
+  db
+    .selectFrom("grades")
+    .select("submission_id")
+    .where("assignment_id", "=", assignmentId)
+    .where("released_at", "is", null);
 
 /** Submitted or withdrawn work. */
 function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, deadlineOf: Deadlines) {

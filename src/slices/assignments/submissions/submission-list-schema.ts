@@ -74,6 +74,9 @@ export const SubmissionListCounts = z
     work: z.int(),
     toGrade: z.int(),
     graded: z.int(),
+    partlyGraded: z
+      .int()
+      .meta({ description: "How many of `toGrade` already have points that a release would show." }),
     released: z.int(),
     missing: z.int(),
     late: z.int(),

@@ -3,6 +3,7 @@
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { foldText } from "#base/folding.ts";
 import type { Looking } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
 import { fromHundredths, type NameView, pseudonymOf } from "#slices/grading/api.ts";
@@ -10,7 +11,7 @@ import { namesQuery } from "#slices/identity/api.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { nameView, pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
-import { type StatedRow, submissionListLines } from "./submission-list-query.ts";
+import { type StatedRow, submissionListLines, withUnreleasedGrades } from "./submission-list-query.ts";
 import type {
   SubmissionListCounts,
   SubmissionListFilter,
@@ -93,6 +94,7 @@ export async function submissionListCounts(
   assignment: AssignmentsTable,
   among: ReadonlySet<string> | undefined,
 ): Promise<SubmissionListCounts & { readonly of: (filter: SubmissionListFilter) => number }> {
+  const unreleased = withUnreleasedGrades(tablesOf(school.database), assignment.id);
   const rows = await evenInView(school.database)
     .selectFrom(
       (await submissionListLines(school, assignment, { hidesNames: assignment.hides_names })).as("lines"),
@@ -102,12 +104,15 @@ export async function submissionListCounts(
       fn.countAll<number>().as("count"),
       fn.sum<number>("isLate").as("late"),
       fn.sum<number>("hasRegradeRequest").as("regrade_requests"),
+      sql<number>`sum(case when "submissionId" in ${unreleased} then 1 else 0 end)`.as("unreleased"),
     ])
     .where(isAmong("studentId", among))
     .groupBy("state")
     .execute();
-  const sum = (of: "count" | "late" | "regrade_requests", among: readonly SubmissionListState[] = states) =>
-    rows.filter(({ state }) => among.includes(state)).reduce((total, row) => total + Number(row[of]), 0);
+  const sum = (
+    of: "count" | "late" | "regrade_requests" | "unreleased",
+    among: readonly SubmissionListState[] = states,
+  ) => rows.filter(({ state }) => among.includes(state)).reduce((total, row) => total + Number(row[of]), 0);
   const of = (filter: SubmissionListFilter): number => {
     if (filter === "all") return sum("count");
     if (filter === "late") return sum("late");
@@ -119,6 +124,7 @@ export async function submissionListCounts(
     work: of("work"),
     toGrade: of("to_grade"),
     graded: of("graded"),
+    partlyGraded: sum("unreleased", toGrade),
     released: of("released"),
     missing: of("missing"),
     late: of("late"),

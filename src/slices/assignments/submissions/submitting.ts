@@ -142,6 +142,7 @@ export async function takeAttempt(
     await tx
       .insertInto("submissions")
       .values({
+        needs_regrading: false,
         id: submissionId,
         course_id: assignment.course_id,
         assignment_id: assignment.id,

@@ -117,4 +117,4 @@ export async function requireProposal(
 
 /** Whether a rubric leaves some of the points to tests. A grade then has both parts. */
 export const addsToTests = (rubric: RubricRow | null) =>
-  rubric !== null && bestOf(rubric.criteria) < rubric.points_max_hundredths;
+  rubric !== null && rubric.criteria.length > 0 && bestOf(rubric.criteria) < rubric.points_max_hundredths;

@@ -12,7 +12,7 @@ import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
 import { drawItems, drawRefusals } from "./draw.ts";
 import { recordAttempts } from "./facts.ts";
-import { finishAttempt } from "./finish.ts";
+import { finishAttempt, gradesOfFinishing } from "./finish.ts";
 import { holderOf, isRunning } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
 import { startsAttempt } from "./policy.ts";
@@ -53,6 +53,9 @@ export const startAttempt = operation({
     await read((db) => requireStartable(db, found.row, { studentId: personOf(actor).personId, now }));
     limitGuesses(context, found.row);
   },
+  // Starting an attempt ends an earlier one whose time is up.
+  announcesGrades: ({ found, actor, ...school }) =>
+    gradesOfFinishing(school, found.row, personOf(actor).personId),
   async handle(context) {
     const {
       input,

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { Paged } from "../../app/frame/loaded.tsx";
 import type { Deduction, ReadInput } from "../../client/contract.ts";
-import { refresh, runCommand, usePages } from "../../client/data.ts";
+import { queryClient, readQuery, refresh, runCommand, usePages } from "../../client/data.ts";
 import { forgetDraft } from "../../client/drafts.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
@@ -100,6 +100,13 @@ export function ChangeDeduction({ deduction, onClose }: ChangeDeductionProps) {
       version={version}
       onSubmit={async (values, key) => {
         if (!isUsed) return save(values, 0, key);
+        const preview = await queryClient.fetchQuery({
+          ...readQuery("assignments.previewDeduction", { deductionId, points: values.points }),
+          staleTime: 0,
+        });
+        // Saving shows the released grades and asks, so a preview of the same grades would ask twice.
+        if (preview.moves > 0 && preview.releasedMoves === preview.moves)
+          return save(values, preview.uses, key);
         setChange(values);
         return notSent;
       }}

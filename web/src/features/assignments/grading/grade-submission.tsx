@@ -182,6 +182,7 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
             <ClaimNotice claim={claim} id={work.submissionId} />
           )}
           <ChooseAttempt work={work} onOpen={onOpen} />
+          {found.needsRegrading && <Notice tone="warm" title={text("grading.needsRegrading")} />}
           {found.membersToGrade.map(({ name, attempt }) => (
             <Notice
               key={`${attempt} ${name}`}

@@ -1,7 +1,9 @@
 /** The dialog that releases grades. It says how many students will see theirs, and how to undo it. */
+
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
@@ -14,6 +16,7 @@ export interface ReleaseGradesDialogProps {
 
 export function ReleaseGradesDialog({ assignmentId, counts, onClose }: ReleaseGradesDialogProps) {
   const release = useCommand("assignments.releaseGrades");
+  const ungraded = counts.toGrade - counts.partlyGraded;
   return (
     <ConfirmDialog
       title={text("grading.releaseTitle")}
@@ -27,10 +30,11 @@ export function ReleaseGradesDialog({ assignmentId, counts, onClose }: ReleaseGr
         toast(text("grading.releaseDone", { count: released }));
       }}
     >
-      <p>{text("grading.releaseText", { count: counts.graded })}</p>
-      {counts.toGrade > 0 && (
-        <p className="soft">{text("grading.releaseUngraded", { count: counts.toGrade })}</p>
+      <p>{text("grading.releaseText", { count: counts.graded + counts.partlyGraded })}</p>
+      {counts.partlyGraded > 0 && (
+        <Notice tone="warm" title={text("grading.releasePartly", { count: counts.partlyGraded })} />
       )}
+      {ungraded > 0 && <p className="soft">{text("grading.releaseUngraded", { count: ungraded })}</p>}
     </ConfirmDialog>
   );
 }
