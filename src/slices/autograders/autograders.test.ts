@@ -373,6 +373,21 @@ test("a rubric that leaves points to the tests is added to their score", async (
   const { version } = await opened({ submissionId });
   const { grade } = await inAssignments("instructor", "gradeSubmission", { submissionId, version, levels });
   assert.partialDeepStrictEqual(grade, { points: 10, testPoints: 7 });
+
+  const heavier = rubric.criteria.map((criterion) => ({
+    ...criterion,
+    levels: criterion.levels.map((level) => ({ ...level, points: 2 * level.points })),
+  }));
+  await inAssignments("instructor", "setRubric", {
+    assignmentId,
+    version: 1,
+    criteria: heavier,
+    testPoints: 7,
+    takesPoints: true,
+  });
+  await inAssignments("instructor", "applyRubric", { assignmentId, version: 2 });
+  await settle();
+  assert.partialDeepStrictEqual((await opened({ submissionId })).grade, { points: 13, testPoints: 7 });
 });
 
 test("a rubric that is added to applied scores sends their work back to the graders, until it's removed", async () => {

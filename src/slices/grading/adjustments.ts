@@ -49,7 +49,7 @@ export async function loadAdjustments(database: Database, activity: ActivityRow,
       const { hundredths, matches } = pointsByLevels(score, rubric, testsOf(score));
       // A score that stayed with an earlier rubric doesn't say which later maximums it was scaled to.
       const isScaleKnown = rubric.state !== "past" && !isMaximumBehind;
-      if (isScaleKnown || totals.some(matches))
+      if (isScaleKnown || totals.length === 0 || totals.some(matches))
         return { total, difference: matches(total) ? 0 : total - hundredths };
     }
     return { total, difference: total - (mostCommon(totals) ?? total) };

@@ -3,8 +3,9 @@
 import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import { type Maxima, scaleExactly } from "#shared/grade-totals/scaling.ts";
 import { type DeductedPoints, startOf } from "./deductions/deducted.ts";
+import { addsToTests } from "./rubrics/versions.ts";
 import { scorePoints } from "./scores.ts";
-import type { Score } from "./tables.ts";
+import type { RubricRow, Score } from "./tables.ts";
 
 /** The grader's points, each deduction and any points between levels, each scaled by itself, with the shares to store. */
 export function scaledParts(
@@ -31,8 +32,10 @@ export function scaledParts(
   return { start: scaled("start", start), applied, levels: levels ?? null, exact_shares };
 }
 
-/** A submission's score for the new maximum. */
-export function scaledScore(score: Score, maxima: Maxima): Score {
+/** A submission's score for the new maximum. If that comes from a `rubric` on top of tests, the tests are still worth what they were. */
+export function scaledScore(score: Score, maxima: Maxima, rubric: RubricRow | null): Score {
+  if (score.source === "tests" && addsToTests(rubric))
+    return { ...score, hundredths_max: maxima[1], exact_shares: null };
   const { start, applied, ...columns } = scaledParts(score, maxima);
   return { ...score, ...columns, ...scorePoints(start, applied), hundredths_max: maxima[1] };
 }

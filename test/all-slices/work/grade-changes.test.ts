@@ -306,6 +306,24 @@ test("members' own points and entered grades follow a changed rubric", async (t)
   await assert.rejects(apply(worth(20), false), isTooHigh);
   assert.deepEqual(await apply(worth(20), true), [20, 0, 0]);
 
+  const [kept] =
+    (await term.teach<OutputOf<"assignments.getRubric">>("assignments.getRubric", { assignmentId })).rubric
+      ?.criteria ?? [];
+  assert(kept?.levels[0]);
+  await staff.grade("Project", "ada", {
+    levels: [{ criterionId: kept.criterionId, levelId: kept.levels[0].levelId }],
+    adjustments: team.map((who, at) => ({ studentId: term.person(who).id, points: 5 + at })),
+  });
+  await term.teach("assignments.setRubric", {
+    assignmentId,
+    version: version++,
+    criteria: [kept, worth(5)],
+    takesPoints: true,
+  });
+  await term.teach("assignments.applyRubric", { assignmentId, version, scalesGrades: false });
+  await term.school().finishWork();
+  assert.deepEqual((await apply(kept, false)).slice(1), [5, 6, 7], "all members can have their own points");
+
   await add.assignment("Talk", { pointsMax: 100 });
   await staff.enter("Talk", "ada", 90);
   await assert.rejects(staff.change("Talk", { pointsMax: 50, scalesGrades: false }), isTooHigh);

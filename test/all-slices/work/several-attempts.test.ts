@@ -166,4 +166,65 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
       /hasn't graded this attempt/,
     );
   });
+
+  const criterionOf = (best: number) => ({
+    title: `Out of ${best}`,
+    levels: [best, 0].map((points) => ({ title: `${points}`, points })),
+  });
+  /** Makes these the criteria, and returns them with the choice of their best levels. */
+  async function useRubric(
+    { assignmentId }: Assignment,
+    criteria: InputOf<"assignments.setRubric">["criteria"],
+  ) {
+    const { version } = await call("assignments.getRubric", { assignmentId });
+    const rubric = await call("assignments.setRubric", {
+      assignmentId,
+      version,
+      criteria,
+      takesPoints: true,
+    });
+    if (rubric.state === "proposed")
+      await call("assignments.applyRubric", { assignmentId, version: rubric.version });
+    await built().test.kernel.settle();
+    const levels = rubric.criteria.flatMap(({ criterionId, levels: [best] }) =>
+      best ? { criterionId, levelId: best.levelId } : [],
+    );
+    return { criteria: rubric.criteria, levels };
+  }
+
+  test("after a rubric is replaced, work waits until each attempt is graded again, whatever the student does", async () => {
+    const essay = await setting(built(), { resubmission: "after_release", withdrawal: "until_graded" });
+    const { levels } = await useRubric(essay, [criterionOf(10)]);
+    await submitAndRelease(essay, { levels });
+    const submissionId = await submitAndRelease(essay, { levels });
+    const next = await useRubric(essay, [criterionOf(10)]);
+    await buildSubmission(built(), essay);
+    await deskOf(built(), essay).withdraw(3);
+    for (const attempt of [2, 1]) {
+      assert.partialDeepStrictEqual(await open(submissionId), { queue: "to_grade", work: { attempt } });
+      await grade(submissionId, { levels: next.levels.map((level) => ({ ...level, points: 5 })) });
+    }
+    assert.deepEqual([await pointsIn(essay), (await open(submissionId)).queue], [5, null]);
+  });
+
+  test("names stay hidden while released work waits to be graded with a new rubric", async () => {
+    const essay = await setting(built(), { isAnonymous: true });
+    const { submissionId } = await buildSubmission(built(), essay);
+    await grade(submissionId, { levels: (await useRubric(essay, [criterionOf(10)])).levels });
+    await useRubric(essay, [criterionOf(10)]);
+    await call("assignments.releaseGrades", { assignmentId: essay.assignmentId });
+    assert.equal((await open(submissionId)).grading.hidesNames, true);
+  });
+
+  test("points between levels are scaled with their own criterion", async () => {
+    const essay = await setting(built(), {});
+    const { criteria, levels } = await useRubric(essay, [criterionOf(4), criterionOf(6)]);
+    await submitAndRelease(essay, { levels: levels.map((level) => ({ ...level, points: 3 })) });
+    const withSecondDoubled = criteria.map((criterion, at) => ({
+      ...criterion,
+      levels: criterion.levels.map((level) => ({ ...level, points: level.points * (at + 1) })),
+    }));
+    await useRubric(essay, withSecondDoubled);
+    assert.equal(await pointsIn(essay), 9);
+  });
 });

@@ -11,6 +11,7 @@ import { changedBy, manages } from "#slices/courses/api.ts";
 import {
   deduct,
   fromHundredths,
+  type RubricRow,
   type ScoredAttempt,
   scaleDeductions,
   scaledParts,
@@ -26,11 +27,12 @@ export const scalesGradesField = z.boolean().default(true).meta({
     "If the maximum changes: whether grades keep their percentage. With false, they keep their points.",
 });
 
-/** Each grade gets an entry in its history. */
+/** Each grade gets an entry in its history. `rubric` is the one that brings the new maximum, if any. */
 export async function scaleGrades(
   command: ActivityCommand,
   assignment: AssignmentsTable,
   hundredthsMax: number,
+  rubric: RubricRow | null = null,
 ): Promise<void> {
   const { actor, now, newId, emit, slices } = command;
   const { id, points_max_hundredths: earlierMax } = assignment;
@@ -43,7 +45,7 @@ export async function scaleGrades(
   const by = changedBy(actor);
 
   const reason = `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`;
-  const changed = scores.map((score) => scaledScore(score, maxima));
+  const changed = scores.map((score) => scaledScore(score, maxima, rubric));
   await changeScores({ tx, now, by, newId, emit, slices }, changed, { kind: "scaled", reason, maxima });
   const provisional = await tx
     .selectFrom("provisional_grades")

@@ -13,6 +13,7 @@ import type { ActivityRow, Reader, Standing } from "#slices/activities/api.ts";
 import { anyActivitiesById, loadStandings } from "#slices/activities/api.ts";
 import type { Score, ScoredAttempt } from "#slices/grading/api.ts";
 import { scoredAttempts, scoresOfWork, withScores } from "#slices/grading/api.ts";
+import { attemptToRegrade } from "../rubrics/regrading.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import type { GradesTable, SubmissionsTable } from "../tables.ts";
 import { loadNewTestParts } from "./test-scores.ts";
@@ -165,5 +166,9 @@ export async function attemptForGraders(
   asked: number | undefined,
 ): Promise<number> {
   if (asked !== undefined && !assignment.hides_names) return asked;
-  return work.attempt === 1 ? 1 : (await loadWorkToCount(looking, assignment, [work]))(work).attempt;
+  if (work.attempt === 1) return 1;
+  return (
+    (await attemptToRegrade(tablesOf(looking.database), work)) ??
+    (await loadWorkToCount(looking, assignment, [work]))(work).attempt
+  );
 }

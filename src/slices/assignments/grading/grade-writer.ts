@@ -24,6 +24,7 @@ import {
 } from "#slices/grading/api.ts";
 import { submissionGraded } from "../events.ts";
 import { watchReleasedGrades } from "../release/changed-grades.ts";
+import { noteRegrading } from "../rubrics/regrading.ts";
 import { recordWork } from "../submissions/facts.ts";
 import { requireWithin } from "../submissions/submission.ts";
 import { countedFor, countedMembers } from "../submissions/take-part.ts";
@@ -255,12 +256,7 @@ export async function putGrades(
     emit(submissionGraded, { assignmentId, courseId, submissionId, studentId, attempt });
     gradedIds.add(studentId);
   }
-  if (work.needs_regrading && decision !== null)
-    await tx
-      .updateTable("submissions")
-      .set({ needs_regrading: false })
-      .where("id", "=", submissionId)
-      .execute();
+  await noteRegrading(tx, work, rubric);
   await recordWork(tx, assignmentId, members);
   await announce(gradedIds);
 }

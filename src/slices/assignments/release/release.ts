@@ -181,7 +181,7 @@ async function countDone(
     .execute();
 }
 
-/** Ends anonymous grading once all current submissions have a released grade. */
+/** Ends anonymous grading once all current submissions have a released grade that covers the rubric. */
 async function showNamesWhenAllSee(
   { tx, now, emit }: GradeContext,
   { assignment_id: assignmentId, course_id: courseId, made_by: by }: GradeReleasesTable,
@@ -191,8 +191,11 @@ async function showNamesWhenAllSee(
     .leftJoin("grades", "grades.submission_id", "submissions.id")
     .select("submissions.id")
     .where("submissions.assignment_id", "=", assignmentId)
-    .where("submissions.withdrawn_at", "is", null)
-    .where("grades.released_at", "is", null)
+    .where((each) =>
+      each("submissions.needs_regrading", "=", true).or(
+        each("submissions.withdrawn_at", "is", null).and("grades.released_at", "is", null),
+      ),
+    )
     .where(countsForAnyone(tx, assignmentId, "submissions"))
     .limit(1)
     .executeTakeFirst();

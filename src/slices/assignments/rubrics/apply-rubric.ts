@@ -46,7 +46,7 @@ export const applyRubric = operation({
     const proposal = await requireProposal(tx, assignmentId, version);
     const by = changedBy(actor);
     const best = proposal.points_max_hundredths;
-    if (input.scalesGrades && best > 0) await scaleGrades(context, found.row, best);
+    if (input.scalesGrades && best > 0) await scaleGrades(context, found.row, best, proposal);
     else if (best < found.row.points_max_hundredths) {
       const move = await moverTo(tx, proposal);
       await requireNoGradeAbove(

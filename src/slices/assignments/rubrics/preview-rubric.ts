@@ -72,7 +72,8 @@ export const previewRubric = operation({
       .orderBy("student_id")
       .execute();
     const gradeOf = await loadCountedGrades({ database: db, slices, now }, rows, "staff");
-    const scaled = (score: Score) => (isScaled ? scaledScore(score, [earlierMax, hundredthsMax]) : score);
+    const scaled = (score: Score) =>
+      isScaled ? scaledScore(score, [earlierMax, hundredthsMax], next) : score;
     const scores = rows.flatMap((row) => gradeOf(row).scores).map(scaled);
     const move = await loadScoreMover(db, found.row, scores, next);
     const looked = rows.flatMap((row) => {

@@ -16,7 +16,7 @@ import {
 } from "#slices/grading/api.ts";
 import { assignmentIdField } from "../schema.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
-import { makeCurrent, submissionsToRegrade } from "./regrading.ts";
+import { makeCurrent, scoresToRegrade } from "./regrading.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -59,7 +59,7 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<RubricRow
     made_by: by,
     made_at: now,
   });
-  if (isProposal || (await submissionsToRegrade(tx, proposal)).size > 0) return proposal;
+  if (isProposal || (await scoresToRegrade(tx, proposal)).length > 0) return proposal;
   await takePoints(tx, assignment, { best, by, now });
   return makeCurrent(tx, proposal, now);
 }

@@ -157,8 +157,8 @@ export async function partsOf(
     work.set(key, {
       ...(known ?? ungradedPart(row)),
       isToGrade:
-        known?.isToGrade === true &&
-        (needs_regrading || known.ownAttempt > Math.max(row.ownAttempt, row.latestAtChoice ?? 0)),
+        needs_regrading ||
+        (known?.isToGrade === true && known.ownAttempt > Math.max(row.ownAttempt, row.latestAtChoice ?? 0)),
       grade: { graded_at, graded_by, released_at },
     });
   }

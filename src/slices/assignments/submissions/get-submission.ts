@@ -161,8 +161,7 @@ export const getSubmission = operation({
     );
     const needsGrade =
       settings.workflow === "single" &&
-      row.withdrawn_at === null &&
-      (!isGraded || row.needs_regrading || waiting.length > 0);
+      (row.needs_regrading || (row.withdrawn_at === null && (!isGraded || waiting.length > 0)));
     const queue = queueOf({ needsGrade, hasRequest: regradeRequests.some(({ state }) => state === "open") });
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),

@@ -79,7 +79,7 @@ export async function submissionListLines(
         .then(
           sql<SubmissionListState>`case when ${entered} then 'entered' when ${excused} then 'excused' when "hasDraft" = 1 then 'draft' else 'missing' end`,
         )
-        .when("isWithdrawn", "=", 1)
+        .when(each("isWithdrawn", "=", 1).and("submissionId", "not in", toRegrade))
         .then(sql<SubmissionListState>`case when "hasDraft" = 1 then 'draft' else 'withdrawn' end`)
         .when(each.and([each("isCounted", "=", 0), each("gradeAttempt", "is", null)]))
         .then(sql<SubmissionListState>`'replaced'`)

@@ -3,14 +3,15 @@
 import { cleanLine } from "#base/folding.ts";
 import type { Database } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { toHundredths } from "#shared/grade-totals/points.ts";
+import { fromHundredths, toHundredths } from "#shared/grade-totals/points.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { loadAdjustments } from "../adjustments.ts";
 import { startOf, sumOf } from "../deductions/deducted.ts";
-import { bestOf, type Criterion, moveGrade } from "../rubric.ts";
+import { bestOf, type Choice, type Criterion, moveGrade } from "../rubric.ts";
 import { scorePoints } from "../scores.ts";
 import type { RubricRow, Score } from "../tables.ts";
 import type { CriterionInput } from "./schema.ts";
+import { currentRubric } from "./versions.ts";
 
 /** The given criteria, with ids for new ones. Refuses ids that aren't in `present`, which can have several versions of a criterion. */
 export function criteriaOf(
@@ -65,11 +66,13 @@ export async function loadScoreMover(
   { criteria, version, points_max_hundredths: max }: RubricRow,
 ) {
   const adjustmentOf = await loadAdjustments(database, activity, scores);
+  const current = await currentRubric(database, activity.id);
   const isWholeGrade = bestOf(criteria) === max;
   return (score: Score): Score | null => {
-    const move = moveGrade(criteria, { choices: score.levels ?? [], ...score });
+    const choices = scaledByCriterion(score, current, criteria);
+    const move = moveGrade(criteria, { choices, ...score });
     if (move.hundredths === null) return null;
-    const moved = { ...score, hundredths_max: max, rubric_version: version };
+    const moved = { ...score, levels: choices, hundredths_max: max, rubric_version: version };
     const applied = score.deductions?.applied ?? [];
     const deducted = sumOf(applied);
     const { difference, total } = adjustmentOf(score);
@@ -86,4 +89,27 @@ export async function loadScoreMover(
     if (score.replaces_tests && difference > 0 && total > score.hundredths_max) return whole(total);
     return { ...moved, ...scorePoints(start, applied), replaces_tests: false };
   };
+}
+
+/**
+ * Points between levels were scaled with the whole grade, which is right while it stays with the `earlier` rubric. Under the new
+ * criteria, they keep their share of their own criterion instead.
+ */
+function scaledByCriterion(
+  score: Score,
+  earlier: RubricRow | null,
+  criteria: readonly Criterion[],
+): readonly Choice[] {
+  const choices = score.levels ?? [];
+  if (earlier?.version !== score.rubric_version || earlier.points_max_hundredths === score.hundredths_max)
+    return choices;
+  return choices.map((choice) => {
+    const worthIn = (all: readonly Criterion[]) =>
+      bestOf(all.filter(({ criterionId }) => criterionId === choice.criterionId));
+    const shareOfGrade = score.exact_shares?.[choice.criterionId];
+    if (choice.points === undefined || shareOfGrade === undefined || worthIn(earlier.criteria) === 0)
+      return choice;
+    const share = (shareOfGrade * earlier.points_max_hundredths) / worthIn(earlier.criteria);
+    return { ...choice, points: fromHundredths(Math.round(share * worthIn(criteria))) };
+  });
 }
