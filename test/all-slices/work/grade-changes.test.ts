@@ -317,7 +317,7 @@ test("members' own points and entered grades follow a changed rubric", async (t)
   await term.teach("assignments.setRubric", {
     assignmentId,
     version: version++,
-    criteria: [kept, worth(5)],
+    criteria: [kept, { ...worth(5), title: "Style" }],
     takesPoints: true,
   });
   await term.teach("assignments.applyRubric", { assignmentId, version, scalesGrades: false });
