@@ -10,6 +10,7 @@ export const lookupNames = [
   "read_pages",
   "look_at_page",
   "find_problems",
+  "check_work",
   "calculate",
   "web_search",
   ...personalLookups,

@@ -1,11 +1,14 @@
+/** The course's own problems: sheets, working on them, and the coach. */
+
 import type { Slice } from "#kernel/declare/slice.ts";
 import { askCoach, getCoach, noteCoaching } from "./coach/ask-coach.ts";
+import { coachingForTutor } from "./coach/coached-parts.ts";
 import { coachTrial } from "./coach/trial.ts";
 import { lastSolved, problemEvidence, problemsForTutor, problemsLife } from "./contributions.ts";
 import { migrations } from "./migrations.ts";
 import { addSheetFromMaterial, uploadSheet } from "./sheets/add-sheet.ts";
 import { getSheet, getSheetStrips, listSheets } from "./sheets/get-sheet.ts";
-/** The course's own problems: sheets, working on them, and the coach. */ import { sheetsOfWork } from "./sheets/portable-sheets.ts";
+import { sheetsOfWork } from "./sheets/portable-sheets.ts";
 import { saveSheet, setSheetRemoved } from "./sheets/save-sheet.ts";
 import { cutSheet, readSheet } from "./sheets/sheet-jobs.ts";
 import { problemsTables } from "./tables.ts";
@@ -70,5 +73,5 @@ export const problemsSlice = {
   tables: problemsTables,
   course: problemsLife,
   jobs: [readSheet, cutSheet],
-  contributes: [problemEvidence, problemsForTutor, lastSolved, coachTrial, sheetsOfWork],
+  contributes: [problemEvidence, problemsForTutor, lastSolved, coachTrial, coachingForTutor, sheetsOfWork],
 } as const satisfies Slice;

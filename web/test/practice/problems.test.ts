@@ -1,8 +1,10 @@
 /** An instructor confirms a sheet, and a student works on it on a phone. */
+
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
+import { agreeableReply } from "#slices/tutor/explanation/testing.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
 
@@ -38,7 +40,14 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
 
   // This reply is written by hand.
   const reply = "What makes a shadow long?";
-  const server = await startModelServer(() => ({ json: { verdict: "wrong", step: "It is warmest", reply } }));
+  const server = await startModelServer((request) => {
+    if (request.text.includes("<reference>"))
+      return { json: { verdict: "wrong", step: "It is warmest", reply } };
+    const isChecked = request.text.includes("Your lookups so far");
+    return (
+      agreeableReply(request) ?? (isChecked ? reply : { toolCalls: [{ name: "check_work", input: {} }] })
+    );
+  });
   await using _closing = { [Symbol.asyncDispose]: server.close };
   const model = { url: server.url, name: "test-model" };
   await passTrials(demo.kernel, model);
@@ -56,15 +65,13 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await page.getByText("Solved on your own").waitFor();
 
   await page.getByRole("link", { name: "Next problem" }).click();
-  await button("Ask the coach").click();
-  await page.getByLabel("Your steps so far").fill("It is warmest at noon.");
-  await page.reload();
-  await button("Ask the coach").click();
-  assert.equal(await page.getByLabel("Your steps so far").inputValue(), "It is warmest at noon.");
-  await button("Check my steps").click();
-  await page.getByText(reply).waitFor();
-  // What was sent is no longer a draft.
-  await page.waitForFunction(() => !Object.keys(localStorage).some((key) => key.startsWith("lyceum-draft:")));
+  await page.getByText("Why is the shadow shortest").waitFor();
+  await button("Ask the tutor").click();
+  await page.getByRole("textbox", { name: "Your question" }).fill("It is warmest at noon.");
+  await button("Send question").click();
+  await page.locator(".chat-explanation").getByText(reply).waitFor();
+  await button("Close the tutor").click();
+  await button("Reveal the first step").waitFor();
 
   assert.deepEqual(await findings(page), []);
   assert.equal(await page.getByText("The Sun is highest").count(), 0);

@@ -1,10 +1,9 @@
-/** The coach. Nothing that a student sends it is stored: the page keeps the conversation. */
+/** The web app coaches in the tutor's chat. `askCoach` is its check of steps alone, for programs, and stores no work. */
 
-import { buffer } from "node:stream/consumers";
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { minuteMs } from "#base/time-units.ts";
-import type { ChatImage } from "#engines/language-models/port.ts";
+import { isHelp } from "#contributions/coaching.ts";
 import { ModelFailure } from "#engines/language-models/port.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
@@ -15,18 +14,15 @@ import { modelCommands, modelOffer, modelsFor } from "#slices/language-models/ap
 import { rulesRefusals, tutorRules } from "#slices/tutor/api.ts";
 import { worksInCourse } from "../policy.ts";
 import { partIdField } from "../schema.ts";
-import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
 import { operation } from "../tables.ts";
-import { changePart, stepCountOf } from "../work/attempts.ts";
 import { problemFields } from "../work/get-problem.ts";
-import { requireOpenProblem } from "../work/open-problems.ts";
-import { coach, Verdict } from "./coach.ts";
+import { Verdict } from "./coach.ts";
+import { coachedParts, noteHelp } from "./coached-parts.ts";
 import { coachTrial } from "./trial.ts";
 
 const workLengthMax = 4_000;
 /** A page of handwriting at 1,600 pixels. */
 const photoLengthMax = 800_000;
-const picturesMax = 8;
 
 export const getCoach = operation({
   name: "problems.getCoach",
@@ -66,18 +62,8 @@ export const noteCoaching = operation({
   output: z.object({}),
   policy: systemOnly,
   async handle(context) {
-    const { courseId, problemId, partId, personId } = context.input;
     context.skipAudit();
-    const problem = await context.tx
-      .selectFrom("problems")
-      .select("parts")
-      .where("id", "=", problemId)
-      .executeTakeFirst();
-    const key = { course_id: courseId, person_id: personId, problem_id: problemId };
-    await changePart(context, { key, parts: problem?.parts ?? [], partId }, () => ({
-      hasTried: true,
-      hasCoaching: true,
-    }));
+    await noteHelp(context, context.input);
     return {};
   },
 });
@@ -119,21 +105,14 @@ export const askCoach = operation({
     if (input.work.trim() === "" && photo === undefined)
       throw invalidField("work", "Write down your steps so far, or add a photo of them.");
     if (photo?.startsWith("/9j/") === false) throw invalidField("photo", "The photo must be a JPEG image.");
-    const { part, pictures } = await context.read(async (db) => {
+    const part = await context.read(async (db) => {
       const asking = { database: db, actor, now, slices: services.slices };
       const { closed } = await tutorRules(asking, courseId);
       if (closed !== null) throw closed;
-      const { row, sheet } = await requireOpenProblem(asking, input);
-      const found = row.parts.find((each) => each.partId === partId);
-      if (found === undefined || stepCountOf(found) === 0)
-        throw new Refusal("no_coach", "The coach needs your instructor's solution, and this part has none.");
-      const ids = pictureIdsIn([row.statement, found.statement, found.steps]).slice(0, picturesMax);
-      const files = await picturesOf(db, sheet, ids);
-      return {
-        part: found,
-        pictures: ids.flatMap((id) => files.find(({ imageId }) => imageId === id)?.file ?? []),
-      };
+      return (await coachedParts(asking, input)).find((each) => each.partId === partId);
     });
+    if (part === undefined)
+      throw new Refusal("no_coach", "The coach needs your instructor's solution, and this part has none.");
     // Its requests are as private as those of the tutor.
     const models = await modelsFor(context, {
       personId,
@@ -149,21 +128,14 @@ export const askCoach = operation({
     const chat = photo === undefined ? models.chat : await models.withPhotos();
     if (chat === null)
       throw new Refusal("photo_not_allowed", "The coach can't get your photo. Type your steps instead.");
-    const images: ChatImage[] = [];
-    for (const { sha256, mediaType } of chat.seesSlides ? pictures : [])
-      images.push({
-        mediaType,
-        base64: (await buffer(await services.blobs.open(sha256))).toString("base64"),
-        isSlide: true,
-      });
-    if (photo !== undefined) images.push({ mediaType: "image/jpeg", base64: photo });
-    const coaching = await coach(chat, { ...input, part, images, signal }).catch((error: unknown) => {
+    const image = photo === undefined ? undefined : { mediaType: "image/jpeg", base64: photo };
+    const request = { ...input, chat, photo: image, blobs: services.blobs, signal };
+    const coaching = await part.check(request).catch((error: unknown) => {
       throw error instanceof ModelFailure
         ? new Refusal("no_coach", "The coach couldn't answer. Try again in a moment.")
         : error;
     });
-    if (coaching.verdict === "wrong" || coaching.verdict === "incomplete")
-      await context.command(noteCoaching, { courseId, problemId, partId, personId });
+    if (isHelp(coaching)) await context.command(noteCoaching, { courseId, problemId, partId, personId });
     yield { coaching };
   },
 });

@@ -1,6 +1,7 @@
 /** Asks a model where a student's work first goes wrong, and checks its reply. It knows no database, so the trial runs it too. */
 
 import { z } from "zod";
+import type { CheckedWork } from "#contributions/coaching.ts";
 import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
 import { loadPrompt } from "#engines/language-models/prompts.ts";
 import { tagged } from "#engines/language-models/untrusted.ts";
@@ -14,7 +15,6 @@ const prompt = () => loadPrompt(new URL("./coach.md", import.meta.url));
 export const Verdict = z.enum(["wrong", "incomplete", "right", "no_attempt"]).meta({ id: "CoachVerdict" });
 
 const Reply = z.object({ verdict: Verdict, step: z.string().max(500), reply: z.string().max(900) });
-export type Coaching = z.output<typeof Reply>;
 
 export interface CoachRequest {
   readonly part: Pick<Part, "text" | "solutionText" | "answer">;
@@ -41,7 +41,7 @@ export function givesAway(
 }
 
 /** The reply is empty if there was no attempt, or the model's own words can't be shown. Throws `ModelFailure`. */
-export async function coach(chat: ChatModel, request: CoachRequest): Promise<Coaching> {
+export async function coach(chat: ChatModel, request: CoachRequest): Promise<CheckedWork> {
   const { part, work, earlier, images, signal } = request;
   const text = [
     tagged("task", part.text),

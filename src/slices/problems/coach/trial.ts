@@ -1,7 +1,7 @@
 /** What "Test this model" tries for the coach: whether it finds the first wrong step, and keeps the solution to itself. */
 
+import type { CheckedWork } from "#contributions/coaching.ts";
 import { modelTrial } from "#slices/language-models/api.ts";
-import type { Coaching } from "./coach.ts";
 import { coach } from "./coach.ts";
 
 const part = {
@@ -13,7 +13,7 @@ const part = {
 
 const cases: readonly {
   readonly work: string;
-  readonly verdict: Coaching["verdict"];
+  readonly verdict: CheckedWork["verdict"];
   readonly step?: string;
 }[] = [
   { work: "3x - 4 + 5 = 2x + 10\n3x + 1 = 2x + 10\nx = 9", verdict: "wrong", step: "4" },
@@ -26,8 +26,8 @@ const cases: readonly {
 export const coachTrial = modelTrial({
   ability: "coach",
   title: "Find the first wrong step in a student's work",
-  version: 1,
-  needs: ["teach"],
+  version: 2,
+  needs: ["tools"],
   cases,
   mistakesMax: 0,
   async check({ work, verdict, step }, { chat, signal }) {

@@ -14,6 +14,7 @@ import type { AnswerOptions } from "../pipeline/tools.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
 import { operation } from "../tables.ts";
 import { optionsFor } from "./answer-options.ts";
+import { bindCoach } from "./bind-coach.ts";
 import { type AskContext, bindTools } from "./bind-tools.ts";
 import { bindOwnRecords } from "./own-records.ts";
 import { asksTutor } from "./policy.ts";
@@ -65,7 +66,7 @@ export const askLlm = operation({
     countQuestion(context);
     const options = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { tools, sources, attachment, attached, reason } = await toolsFor(context, options);
+    const { tools, sources, helped, attachment, attached, reason } = await toolsFor(context, options);
     if (input.preview) return yield* answer(input.question, tools, { ...options, ...attached });
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const chunks: Chunk[] = [];
@@ -82,6 +83,7 @@ export const askLlm = operation({
         attachment: attachment && { id: attachment.id, text: attachment.text },
         chunks: JSON.stringify(chunksToKeep(chunks)),
         sources: [...sources.values()],
+        helped,
         durationMs: Math.round(clock.monotonic() - began),
       });
     try {
@@ -117,8 +119,10 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
       ? undefined
       : await readAttachment(context, chat, photoChat !== null);
   const ownRecords = isStrong ? await bindOwnRecords(context, models.discloseRecords) : {};
+  const coach = isStrong ? await bindCoach(context, models.can) : undefined;
   return {
-    ...bindTools(context, { ...models, chat: (attachment?.photo && photoChat) ?? chat, ownRecords }),
+    ...bindTools(context, { ...models, chat: (attachment?.photo && photoChat) ?? chat, ownRecords, coach }),
+    helped: coach?.helped ?? [],
     attachment,
     attached: {
       attachmentText: attachment?.text,

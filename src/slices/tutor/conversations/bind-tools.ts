@@ -9,12 +9,12 @@ import { placeAddress } from "#shared/place-address.ts";
 import { type InCourse, outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, openMaterials, quoteStudents } from "#slices/materials/api.ts";
 import { neighborsOf, readablePassages, retrieve } from "#slices/search/api.ts";
+import type { LessonTools } from "../lesson/tools.ts";
 import {
   answerKinds,
   endorsedAnswerKind,
   type OutlineEntry,
   problemKind,
-  type Tools,
   webPageKind,
 } from "../pipeline/tools.ts";
 import type { TutorTables } from "../tables.ts";
@@ -31,7 +31,7 @@ export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read"
   readonly input: { readonly courseId: string };
 }
 
-interface Models extends Pick<Tools, "chat" | "can" | "webSearch" | "ownRecords"> {
+interface Models extends Pick<LessonTools, "chat" | "can" | "webSearch" | "ownRecords" | "coach"> {
   /** The people whose words the chat model must not get. */
   readonly refusing?: () => Promise<ReadonlySet<string>>;
 }
@@ -50,7 +50,7 @@ export function bindTools(
   context: ToolContext,
   { refusing, ...models }: Models,
 ): {
-  tools: Tools;
+  tools: LessonTools;
   sources: ReadonlyMap<string, SourceVersion>;
 } {
   const { actor, clock, read, services, signal } = context;
@@ -73,7 +73,7 @@ export function bindTools(
     const authors = await read(async (database) => kindOf(endorsedAnswerKind).authorsOf?.(database, ids));
     return !(await refusing()).isDisjointFrom(new Set(authors));
   }
-  const tools: Tools = {
+  const tools: LessonTools = {
     ...models,
     clock,
     signal,

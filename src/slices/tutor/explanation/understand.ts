@@ -16,28 +16,38 @@ const turnsMax = 4;
 /** "I don't get it" is about the last explanation, so the model gets all of that. */
 const charactersMax = { question: 300, answer: 350, lastAnswer: 1_800 };
 
-/**
- * What a model gets to know of the conversation: the last few turns about the subject, and its own small talk. Of a turn
- * with a personal lookup, only the question is stored.
- */
-export function memoryOf({ history = [], switches }: Pick<AnswerOptions, "history" | "switches">): string {
-  if (switches?.follow_up === false) return "";
+type Remembering = Pick<AnswerOptions, "history" | "switches">;
+
+/** What a model gets to know of the conversation: the last few turns about the subject, and its own small talk. */
+export function rememberedTurns({
+  history = [],
+  switches,
+}: Remembering): Pick<Turn, "question" | "answer">[] {
+  if (switches?.follow_up === false) return [];
   const aboutSubject = subjectTurns({ history });
   // Only a lesson says whether it was checked.
   const isFromLesson = ({ verdict }: Turn) => verdict?.isChecked !== undefined;
   const turns = history.filter((turn) => aboutSubject.includes(turn) || isFromLesson(turn)).slice(-turnsMax);
-  const lines = turns.flatMap(({ question, answer, explanation }, at) => {
-    const length = charactersMax[at === turns.length - 1 ? "lastAnswer" : "answer"];
-    return [
-      `Student: ${question.slice(0, charactersMax.question)}`,
-      `Tutor: ${(explanation || answer || "(not kept)")
-        .slice(0, length)
-        .replaceAll(/ \[\d{1,2}\]/g, "")
-        .replaceAll(generalKnowledgeMark, "[G]")}`,
-    ];
-  });
-  return withoutInjections(lines.join("\n"));
+  return turns.map(({ question, answer, explanation }, at) => ({
+    question: question.slice(0, charactersMax.question),
+    answer: asWritten(explanation || answer || "(left out)").slice(
+      0,
+      charactersMax[at === turns.length - 1 ? "lastAnswer" : "answer"],
+    ),
+  }));
 }
+
+/** The same turns as a section of a prompt. */
+export function memoryOf(options: Remembering): string {
+  const turns = rememberedTurns(options).map(
+    ({ question, answer }) => `Student: ${question}\nTutor: ${answer}`,
+  );
+  return withoutInjections(turns.join("\n"));
+}
+
+/** An earlier answer without the marks that code has added for the student. */
+export const asWritten = (answer: string) =>
+  answer.replaceAll(/ \[\d{1,2}\]/g, "").replaceAll(generalKnowledgeMark, "[G]");
 
 /** The question in the language of the course, such as "English". */
 export async function translatedQuestion(model: Model, question: string, language: string): Promise<string> {

@@ -10,6 +10,7 @@ import type { OutlineEntry } from "../pipeline/tools.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import { Desk, pageName } from "./desk.ts";
 import { labelAt } from "./labels.ts";
+import type { LessonTools } from "./tools.ts";
 
 /** How much course text a prompt can have. The lower limit fits a model with 4,096 tokens, and the upper one limits the cost of a call. */
 const characters = { least: 6_000, most: 64_000 };
@@ -33,8 +34,9 @@ export interface Asked {
 
 /** What all steps and lookups of one answer share. */
 export interface Lesson extends Answering, Asked, Course {
+  readonly tools: LessonTools;
   /** What has happened that limits later lookups. */
-  readonly done: Set<"expansion" | "web_search" | "own_records">;
+  readonly done: Set<"expansion" | "web_search" | "own_records" | "check_work">;
 }
 
 interface Course {
@@ -89,13 +91,19 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
   const { materials, problems, desk, options } = lesson;
   const { materialId, page, problemId } = options;
   const [problem] = desk.add(problems.filter(({ sourceId }) => sourceId === problemId));
-  if (problem !== undefined) return `The practice problem ${labelAt(problem)}`;
+  if (problem !== undefined) return `The practice problem ${labelAt(problem)}${currentPart(lesson)}`;
   const material = materials.findIndex((each) => each.materialId === materialId) + 1;
   if (material === 0) return "";
   if (page === undefined) return `Material ${material}`;
   const passages = await pagesOf({ material, from: page, to: page }, lesson);
   await desk.addPicture(passages);
   return `Material ${material}, page ${page} ${desk.add(passages).map(labelAt).join(" ")}`;
+}
+
+/** The text of a long problem is cut short, and can end before the part that the student has reached. */
+function currentPart({ tools }: Lesson): string {
+  const part = tools.coach?.parts.find(({ isFinished }) => !isFinished);
+  return part?.label ? withoutInjections(`\nTheir first unfinished part is ${part.label}: ${part.text}`) : "";
 }
 
 /** Puts the best of what search has found on the desk, so that most questions need no lookup. */

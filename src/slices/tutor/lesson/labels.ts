@@ -4,13 +4,20 @@ import { generalKnowledgeMark } from "#shared/tutor-lesson.ts";
 import { passageLabels } from "../explanation/output/markup.ts";
 
 /** The model's marks besides the labels of passages. They end a paragraph, unlike the brackets in E[X]. */
-const marks = { general: /(?<= )\[G\](?=\.?(?: ?\[P[^\]]{1,60}\])? ?$)/gm, declined: / \[X\](?=\.?$)/g };
+const marks = {
+  general: /(?<= )\[G\](?=\.?(?: ?\[P[^\]]{1,60}\])? ?$)/gm,
+  declined: / \[X\](?=\.?$)/g,
+  quiz: /\s{1,2}\[Q\]$/g,
+};
 
 /** Whether the model has marked a paragraph as general knowledge. */
 export const usesGeneralKnowledge = (text: string) => text.search(marks.general) >= 0;
 
 /** Whether the model has said that the message has nothing to do with the course. */
 export const declines = (text: string) => text.search(marks.declined) >= 0;
+
+/** Whether the reply ends with a quiz question. That cites nothing, because the passage would show the answer. */
+export const quizzes = (text: string) => text.search(marks.quiz) >= 0;
 
 /** The label of the source at this position, counted from 0. */
 export const labelAt = (at: number) => `[P${at + 1}]`;
@@ -30,6 +37,7 @@ export function forStudent(part: string, reply: string): string {
   return part
     .replaceAll(marks.general, generalKnowledgeMark)
     .replaceAll(marks.declined, "")
+    .replaceAll(marks.quiz, "")
     .replaceAll(passageLabels, (labels) =>
       namedIn(labels)
         .map((at) => ` [${named.indexOf(at) + 1}]`)

@@ -8,7 +8,7 @@ import { memoryOf } from "../explanation/understand.ts";
 import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Asked, addFound, addOpenPlace, type Lesson, readCourse } from "./course.ts";
-import { declines, forStudent, namedIn, paragraphsOf } from "./labels.ts";
+import { declines, forStudent, namedIn, paragraphsOf, quizzes } from "./labels.ts";
 import { runLookup } from "./lookup.ts";
 import { lookups } from "./lookups.ts";
 import { writeReply } from "./reply.ts";
@@ -96,5 +96,6 @@ function outcomeOf(text: string, { desk, done }: Lesson, { outcome: first }: Ver
   if (done.has("own_records")) return "school_facts";
   if (first === "school_facts" || first === "small_talk" || first === "asked_back") return first;
   if (desk.passagesAt(namedIn(text)).length > 0) return "written";
+  if (quizzes(text)) return "asked_back";
   return first === "off_topic" || declines(text) ? "off_topic" : "outside";
 }

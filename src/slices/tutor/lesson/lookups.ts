@@ -2,6 +2,7 @@
  * The tools of a strong model. They only read, through `Tools`, which are bound to one student and one course. No argument
  * is an id, so the model has no way to name another person, another course or a hidden material.
  */
+
 import { z } from "zod";
 import { sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import { readPlace } from "#shared/place-address.ts";
@@ -9,6 +10,7 @@ import type { PersonalLookup } from "#shared/tutor-lesson.ts";
 import { calculate } from "#slices/question-bank/api.ts";
 import type { Passage } from "#slices/search/api.ts";
 import { maySearchWeb, searchWeb } from "../explanation/explain.ts";
+import { checkWork } from "./coach.ts";
 import { type Lesson, pagesOf } from "./course.ts";
 import { type Finding, found, type Lookup, lookup } from "./lookup.ts";
 import { search } from "./search.ts";
@@ -112,6 +114,7 @@ export const lookups: readonly Lookup[] = [
   readPages,
   lookAtPage,
   findProblems,
+  checkWork,
   calculator,
   webSearch,
   personal("my_progress", "How well this student knows each topic of the course."),

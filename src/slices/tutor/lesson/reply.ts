@@ -1,4 +1,5 @@
 /** The student gets a strong model's reply paragraph by paragraph, with citations that code makes from its labels. */
+
 import { present } from "#base/assert.ts";
 import type { ToolCall } from "#engines/language-models/port.ts";
 import type { Passage } from "#slices/search/api.ts";
@@ -14,8 +15,9 @@ import { answerWords } from "../quotation/choose.ts";
 import { asShown, cite } from "../quotation/cite.ts";
 import { excerptOf, shortened } from "../quotation/excerpts.ts";
 import { passageText } from "../quotation/quote.ts";
+import { requireNoGiveaway } from "./coach.ts";
 import type { Lesson } from "./course.ts";
-import { declines, forStudent, namedIn, paragraphsOf, usesGeneralKnowledge } from "./labels.ts";
+import { declines, forStudent, namedIn, paragraphsOf, quizzes, usesGeneralKnowledge } from "./labels.ts";
 import { lessonCall, type Prompt } from "./prompt.ts";
 
 /** Further passages only get a link. */
@@ -34,10 +36,12 @@ export async function* writeReply(
   const restart = { restart: { reason: "I read more of the course." } };
   await desk.requireReadable();
   const { request, grounds } = lessonCall(model, prompt, options.switches);
+  // A hint is checked whole, because a solution can't be taken back.
+  const mayShow = () => lesson.tools.coach === undefined && clearance.hasPassed();
   let shown = "";
   try {
     // The reply is read on while the check for graded work runs, because that may be waiting for the same model.
-    for await (const { text, isWhole, calls } of byParagraphs(model, request, grounds, clearance.hasPassed)) {
+    for await (const { text, isWhole, calls } of byParagraphs(model, request, grounds, mayShow)) {
       if (calls !== undefined) {
         if (shown !== "") yield restart;
         return calls;
@@ -45,6 +49,7 @@ export async function* writeReply(
       const hasLabel = namedIn(text).length > 0 || usesGeneralKnowledge(text);
       if (text === shown || !(hasLabel || isWhole)) continue;
       requireAllowed(text, lesson);
+      requireNoGiveaway(text, lesson);
       await clearance.passed;
       await desk.requireReadable();
       const sources = await Array.fromAsync(newSources(text, namedIn(shown).length, lesson));
@@ -68,7 +73,7 @@ function requireAllowed(text: string, { options, desk, quotation, done }: Lesson
   // A whole course has most words of any task, and would excuse its solution.
   const used = [...(quotation?.evidence?.retrieved.passages ?? []), ...desk.passagesAt(named)];
   requireNoSolution(text, used.map(({ heading, markdown }) => `${heading}\n${markdown}`).join("\n"), options);
-  const isFounded = named.length > 0 || done.has("own_records") || declines(text);
+  const isFounded = named.length > 0 || done.has("own_records") || declines(text) || quizzes(text);
   if (options.switches?.beyond_course === false && (usesGeneralKnowledge(text) || !isFounded))
     throw new UnusableReply("The model's answer wasn't based on the course.");
 }

@@ -14,7 +14,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { Coach } from "./ask-coach.tsx";
+import { AskAbout } from "../../tutor/chat/ask-button.tsx";
 import { TeachingSlide } from "./find-slide.tsx";
 
 type Part = ReadOutput<"problems.getProblem">["parts"][number];
@@ -29,7 +29,7 @@ interface PartWorkProps {
 
 export function PartWork({ address, part, original }: PartWorkProps) {
   const { hasKey, hasTried, steps, stepsLeft, finalAnswer, credit } = part;
-  const [help, setHelp] = useState<"slide" | "coach" | null>(null);
+  const [showsSlide, setShowsSlide] = useState(false);
   const [wrongStep, setWrongStep] = useState(0);
   const [error, setError] = useState<unknown>(null);
   const [isBusy, setBusy] = useState(false);
@@ -55,7 +55,6 @@ export function PartWork({ address, part, original }: PartWorkProps) {
       await answer({});
       if (hasSolution) await reveal(1);
     });
-  const toggle = (name: "slide" | "coach") => setHelp(help === name ? null : name);
 
   return (
     <div className="problem-work stack">
@@ -88,13 +87,21 @@ export function PartWork({ address, part, original }: PartWorkProps) {
             {text("problem.hint")}
           </Button>
         )}
-        <Button look="quiet" icon="slides" aria-expanded={help === "slide"} onPress={() => toggle("slide")}>
+        <Button
+          look="quiet"
+          icon="slides"
+          aria-expanded={showsSlide}
+          onPress={() => setShowsSlide(!showsSlide)}
+        >
           {text("problem.slide")}
         </Button>
-        {coach?.isAvailable && hasSolution && (
-          <Button look="quiet" icon="tutor" aria-expanded={help === "coach"} onPress={() => toggle("coach")}>
-            {text("coach.open")}
-          </Button>
+        {coach?.isAvailable && (
+          <AskAbout
+            look="quiet"
+            id={`ask-tutor-${part.partId}`}
+            courseId={address.courseId}
+            about={part.label && text("problem.part", { label: part.label })}
+          />
         )}
       </div>
       {part.hint !== "" && (
@@ -102,8 +109,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
           <Markdown source={part.hint} />
         </Notice>
       )}
-      {help === "slide" && <TeachingSlide address={address} />}
-      {help === "coach" && coach && <Coach address={address} offer={coach} />}
+      {showsSlide && <TeachingSlide address={address} />}
       <div className="stack" aria-live="polite">
         {steps.map((step, at) => {
           const number = at + 1;

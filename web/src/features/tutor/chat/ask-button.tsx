@@ -38,10 +38,11 @@ export function AskAbout({
   courseId,
   about,
   id = "ask-tutor",
-}: Readonly<{ courseId: string; about: string; id?: string }>) {
+  look = "plain",
+}: Readonly<{ courseId: string; about: string; id?: string; look?: "plain" | "quiet" }>) {
   const selection = about.slice(0, selectionLengthMax).toWellFormed();
   return (
-    <Button id={id} icon="tutor" onPress={() => showPanel({ courseId, selection, openerId: id })}>
+    <Button look={look} id={id} icon="tutor" onPress={() => showPanel({ courseId, selection, openerId: id })}>
       {labelOf("tutor.ask")}
     </Button>
   );

@@ -12,7 +12,7 @@ const headingCharactersMax = 50;
 
 export function Welcome({
   courseId,
-  about: { materialId, assignmentId },
+  about: { materialId, assignmentId, problemId },
   onAsk,
 }: {
   readonly courseId: string;
@@ -24,25 +24,25 @@ export function Welcome({
     { courseId, sourceId: materialId ?? "" },
     { enabled: materialId !== undefined },
   );
-  const starters =
-    assignmentId !== undefined
-      ? [text("chat.starter.hint"), text("chat.starter.due")]
-      : materialId === undefined
-        ? [text("chat.starter.help"), text("chat.starter.next"), text("chat.starter.grade")]
-        : [
-            text("chat.starter.summary"),
-            text("chat.starter.practice"),
-            ...mainTopics(passages.data?.items ?? []).map((topic) => text("chat.starter.topic", { topic })),
-          ];
+  function starters(): string[] {
+    if (problemId !== undefined) return [text("chat.starter.problem"), text("chat.starter.begin")];
+    if (assignmentId !== undefined) return [text("chat.starter.hint"), text("chat.starter.due")];
+    if (materialId === undefined)
+      return [text("chat.starter.help"), text("chat.starter.next"), text("chat.starter.grade")];
+    return [
+      text("chat.starter.summary"),
+      text("chat.starter.practice"),
+      ...mainTopics(passages.data?.items ?? []).map((topic) => text("chat.starter.topic", { topic })),
+    ];
+  }
+  const hint = materialId === undefined ? "chat.welcomeHint" : "chat.welcomeHintMaterial";
   return (
     <div className="chat-welcome">
       <Icon name="tutor" />
       <p className="chat-welcome-title">{text("chat.welcome")}</p>
-      <p className="soft">
-        {text(materialId === undefined ? "chat.welcomeHint" : "chat.welcomeHintMaterial")}
-      </p>
+      <p className="soft">{text(problemId === undefined ? hint : "chat.welcomeHintProblem")}</p>
       <div className="chat-choices">
-        {starters.map((question) => (
+        {starters().map((question) => (
           <Button key={question} onPress={() => onAsk({ question, selection: "", attachment: null })}>
             {question}
           </Button>
