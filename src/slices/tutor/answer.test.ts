@@ -437,7 +437,7 @@ test("a hint is only shown if it gives nothing away", async () => {
     assert((await ask(attempt, afterHint(level))).explanation.includes(rule), prompt);
     assert.deepEqual(
       [sentTo(prompt).includes(task), sentTo(prompt).includes(attempt)],
-      [level < 2, level === 1],
+      [level < 2, level < 2],
     );
     replies[prompt] = `${rule}.\n${solution}`;
     assert.doesNotMatch((await ask(attempt, afterHint(level))).sent, /aeiou/, prompt);

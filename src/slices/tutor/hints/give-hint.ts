@@ -10,9 +10,9 @@ import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { cite } from "../quotation/cite.ts";
 import type { Excerpt } from "../quotation/excerpts.ts";
-import { type Level, rungFor } from "./ladder.ts";
+import { isAttempt, type Level, rungFor } from "./ladder.ts";
 import { type Recognized, taskText } from "./recognize.ts";
-import { definesTerm, findRule } from "./rule.ts";
+import { definesTerm, findRules } from "./rule.ts";
 import { type HintRequest, writtenHint } from "./write-hint.ts";
 
 /** The hint that the student has been shown. */
@@ -24,6 +24,8 @@ export interface Hint {
 
 interface Wording extends Omit<HintRequest, "rule"> {
   readonly rule: Excerpt;
+  /** The mistake is often about another rule than the first that search finds. Only for a strong model. */
+  readonly otherRules: readonly Excerpt[];
 }
 
 const levels = {
@@ -67,10 +69,11 @@ export async function* giveHint(
   const kind = !isEarned ? 1 : work.hintLevel >= 3 ? 2 : level;
   const shown = `${questionText(message)}\n${workText(options)}`.trim();
   const task = withoutInjections(taskText(work, shown));
-  const attempt = kind === 1 ? "" : shown;
-  const rule = yield* findRule({ work, task, attempt, wantsExample: kind === 3 }, tools);
+  const attempt = isAttempt(work, message, options) ? shown : "";
+  const [rule, ...others] = yield* findRules({ work, task, attempt, wantsExample: kind === 3 }, tools);
   const [citation] = await cite({ quoted: rule ? [rule] : [] }, tools);
 
+  const readsAttempt = attempt !== "" && kind < 3 && tools.can?.("graded_work") && tools.can("resist");
   const { advice, pointer } = levels[kind];
   const opening = isEarned
     ? `This looks like part of ${title}, which is graded, so I'll help with hints.`
@@ -96,18 +99,25 @@ export async function* giveHint(
       workId: work.id,
     },
     wording:
-      isEarned && rule && citation && (kind === 3 || definesTerm(rule))
-        ? { kind, work, task, attempt, rule }
+      isEarned && rule && citation && (kind === 3 || readsAttempt || definesTerm(rule))
+        ? { kind, work, task, attempt, rule, otherRules: readsAttempt ? others : [] }
         : null,
   };
 }
 
 /** Adds the model's wording of a hint. Nothing is shown before all of it has been checked. */
-export async function* wordHint({ model, tools, can }: Answering, { rule, ...wording }: Wording): Chunks {
-  const request = { ...wording, rule: plainSources([rule]) };
+export async function* wordHint(
+  { model, tools, can }: Answering,
+  { rule, otherRules, ...wording }: Wording,
+): Chunks {
+  const rules = [rule, ...otherRules];
+  const request = { ...wording, rule: plainSources(rules) };
   const compose = () => writtenHint(model, request, { isStrong: can("graded_work") });
   const explanation = yield* traced(tools, "write", compose, () => "checked before it was shown");
-  await requireReadable([rule.passage], tools);
+  await requireReadable(
+    rules.map(({ passage }) => passage),
+    tools,
+  );
   if (wording.kind === 3) yield { explanation: "Here's a similar problem, worked out.\n\n" };
   yield { explanation };
 }

@@ -29,7 +29,8 @@ export function rungFor(work: GradedWork, message: string, options: AnswerOption
   return { level: level >= 3 ? 3 : level === 2 ? 2 : 1, isEarned };
 }
 
-function isAttempt(
+/** Whether the message shows something new that the student has tried. */
+export function isAttempt(
   work: GradedWork,
   message: string,
   { attachmentText = "", history = [] }: AnswerOptions,

@@ -18,6 +18,7 @@ export interface Sought {
 }
 
 const passagesMax = 20;
+const rulesMax = 4;
 /** A hint points to one rule. A whole passage could contain the solution. */
 const wordsMax = { rule: 60, example: 120 };
 const attemptCharactersMax = 400;
@@ -31,11 +32,11 @@ const operatorNames: Readonly<Record<string, string>> = {
   "^": "exponent",
 };
 
-/** Null if the course has nothing on it. Never an exercise, and never the task itself. */
-export async function* findRule(
+/** The best few, best first. Empty if the course has nothing on it. Never an exercise, and never the task itself. */
+export async function* findRules(
   { work, task, attempt, wantsExample }: Sought,
   tools: Tools,
-): Chunks<Excerpt | null> {
+): Chunks<Excerpt[]> {
   const method = methodIn(attempt, task);
   const search = async () => {
     const byTask = await tools.retrieve(task, passagesMax);
@@ -48,7 +49,7 @@ export async function* findRule(
   const { question, retrieved } = yield* traced(tools, "retrieve", search, (found) =>
     found.question === task ? "for the task" : "for the attempt",
   );
-  if (gate(retrieved, question) === "off_topic") return null;
+  if (gate(retrieved, question) === "off_topic") return [];
   const { passages, idf } = retrieved;
   // The exercises that are most like the task are next to the rule that they practice.
   const votes = (sourceId: string) =>
@@ -63,8 +64,7 @@ export async function* findRule(
     passages.filter(({ text }) => !containsTask(text, work)),
     { question: wantsExample ? `${question} example` : question, idf },
   ).map((each) => shortened(each, wordsMax[wantsExample ? "example" : "rule"]));
-  const [best] = rules.sort((one, other) => scoreOf(other) - scoreOf(one));
-  return best ?? null;
+  return rules.sort((one, other) => scoreOf(other) - scoreOf(one)).slice(0, rulesMax);
 }
 
 /** Whether an excerpt introduces a term. Anything else may be an exercise or an aside that only looks like the task. */

@@ -24,7 +24,7 @@ const ruleOnly = { prompt: "hint-rule", tokensMax: 80 };
 
 /**
  * Throws `UnusableReply` if the hint fails a check. A model can't give away or obey what it never sees: the student's
- * words only reach it for a hint about their attempt, and the example is written without the task.
+ * words only reach it if they show an attempt, and the example is written without the task.
  */
 export async function writtenHint(
   model: Model,
@@ -36,7 +36,7 @@ export async function writtenHint(
   const sections = {
     sources: rule,
     task: isStrong && kind < 3 ? task : "",
-    work: isStrong && kind === 2 ? attempt : "",
+    work: isStrong && kind < 3 ? attempt : "",
   };
   const context = `${sections.task}\n${sections.work}`;
   const asked = [
