@@ -44,6 +44,12 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Chunks extends Ch
   ): AsyncGenerator<NoInfer<z.input<ChunkSchema<Chunks>>>, void, undefined>;
 }
 
+/** Answers a read as if the caller had sent it: with its policy, the guards and the limits of their token. Throws its refusal. */
+export type CallRead = <Input extends z.ZodObject, Output extends z.ZodType>(
+  read: TypedOperation<string, "read", Input, Output>,
+  input: z.input<Input>,
+) => Promise<z.output<Output>>;
+
 export interface StreamContext<Tables, Input, Found = unknown> extends CommonContext<Input, Found> {
   /** Aborted when the client leaves or stops it, at the deadline, and when the node stops. Pass it to everything slow. */
   readonly signal: AbortSignal;
@@ -52,6 +58,7 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
   readonly newId: () => string;
   /** Checks the policy again and reads, on one new snapshot. Do slow work outside of it. */
   readonly read: <Result>(work: (db: Kysely<Tables>, actor: Actor) => Promise<Result>) => Promise<Result>;
+  readonly callRead: CallRead;
   /**
    * Checks the policy again, then runs one of `commands` on the leader, as Lyceum itself. It also works after `signal`,
    * to store half an answer. If the client retries the stream with the same key, the command isn't done twice,

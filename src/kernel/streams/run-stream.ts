@@ -15,6 +15,7 @@ import { toFailure } from "../declare/errors.ts";
 import type { StreamContext } from "../declare/stream.ts";
 import type { Kernel } from "../kernel.ts";
 import { admitted, type CallDependencies, type CallRequest, callAs, operationOf } from "../run/call.ts";
+import { answerRead } from "../run/read.ts";
 import { screen } from "../run/screening.ts";
 import { endWith, type Outcome } from "../run/traced.ts";
 import type { OpenStreams } from "./open-streams.ts";
@@ -78,6 +79,15 @@ export async function runStream(
   };
   const decideAgain = () => read(async () => null);
 
+  const callRead: Context["callRead"] = async ({ name, input: schema }, given) => {
+    await decideAgain();
+    const input = schema.parse(given) as JsonObject;
+    const planned = { ...asked, operation: name, input, now: clock.now(), atLeast: position };
+    const answer = await answerRead(dependencies, operationOf(kernel, planned), planned);
+    position = Math.max(position, answer.position);
+    return answer.output as never;
+  };
+
   const command: Context["command"] = async ({ name }, input, options) => {
     assert(commands.includes(name), `${operation.name} must list ${name} in its commands`);
     const isOnce = request.idempotencyKey !== null && options?.repeatsOnRetry !== true;
@@ -130,6 +140,7 @@ export async function runStream(
     clock,
     newId: () => kernel.newId(clock.now()),
     read,
+    callRead,
     command,
     stopStream: (key) => streams.stop(caller, key),
     services: kernel.services,
