@@ -92,6 +92,7 @@ import { listObservedWork } from "./submissions/list-observed-work.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";
 import { submitAssignment } from "./submissions/submit-assignment.ts";
 import { submitForStudent } from "./submissions/submit-for-student.ts";
+import { assignmentFeedback } from "./submissions/tutor-feedback.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
 import { type AssignmentsTable, assignmentsTables, type SubmissionsTable } from "./tables.ts";
 import { assignmentsActs, assignmentsThings } from "./things.ts";
@@ -276,6 +277,7 @@ export const assignmentsSlice = {
   person: assignmentsPerson,
   contributes: [
     assignmentFiles,
+    assignmentFeedback,
     ...assignmentsWebhooks,
 
     ...assignmentsActs,

@@ -1,4 +1,5 @@
 /** Programming assignments that are tested when students submit. See the README. */
+
 import { notification } from "#contributions/notifications.ts";
 import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -28,6 +29,7 @@ import { checkJob, runJob, trialJob } from "./runs/queue.ts";
 import { applyScores, listScores, scoresOfRuns } from "./scores.ts";
 import type { AutogradersTables } from "./tables.ts";
 import { autogradersTables } from "./tables.ts";
+import { testFeedback } from "./tutor-feedback.ts";
 
 /** Once for each edition of the tests, however many submissions it fails on. */
 const testsFailedNotification = notification({
@@ -100,5 +102,5 @@ export const autogradersSlice = {
   jobs: [runJob, trialJob, checkJob, rerunJob, deleteRunsJob],
   course: autogradersLife,
   person: autogradersPerson,
-  contributes: [scoresOfRuns, testsFailedNotification, testsPart],
+  contributes: [scoresOfRuns, testsFailedNotification, testsPart, testFeedback],
 } as const satisfies Slice;

@@ -24,6 +24,7 @@ import { listToMatch, matchPapers, unmatchPaper } from "./papers/match-papers.ts
 import { downloadPdfs, makePdfs, pdfJob } from "./papers/paper-pdfs.ts";
 import { paperById } from "./papers/papers.ts";
 import { getStatistics, returnPapers } from "./papers/return-papers.ts";
+import { paperFeedback } from "./papers/tutor-feedback.ts";
 import { paperExamsPerson } from "./person-life.ts";
 import { examSubject, homeworkSubject } from "./policy.ts";
 import { cutPagesJob } from "./scans/cut-pages.ts";
@@ -103,5 +104,5 @@ export const paperExamsSlice = {
   person: paperExamsPerson,
   things: [activityThing(examSubject), activityThing(homeworkSubject)],
   jobs: [readBlank, printJob, readStackJob, sortStackJob, cutPagesJob, updatePapers, pdfJob],
-  contributes: paperExamsContributions,
+  contributes: [...paperExamsContributions, paperFeedback],
 } as const satisfies Slice;

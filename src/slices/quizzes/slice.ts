@@ -33,6 +33,7 @@ import { indexedQuizzes, launchableQuizzes } from "./contributions/places.ts";
 import { portableQuizzes } from "./contributions/portable.ts";
 import { quizzesToStudy } from "./contributions/study-items.ts";
 import { quizActs } from "./contributions/things.ts";
+import { quizFeedback } from "./contributions/tutor-feedback.ts";
 import { quizWebhooks } from "./contributions/webhooks.ts";
 import { quizzesLife } from "./course-life.ts";
 import { examEndpoints, getExamConfig } from "./exams/endpoints.ts";
@@ -210,6 +211,7 @@ export const quizzesSlice = {
   jobs: [regradeJob, reopenJob],
   contributes: [
     ...quizWebhooks,
+    quizFeedback,
 
     ...quizNotifications,
     quizActs,

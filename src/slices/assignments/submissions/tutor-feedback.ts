@@ -1,0 +1,26 @@
+import { labeledLine, lateLine, reasonLines, workFeedback } from "#contributions/feedback.ts";
+import { listAnnotations } from "../annotations/list-annotations.ts";
+import { assignmentSubject } from "../subjects.ts";
+import { getMySubmission } from "./get-my-submission.ts";
+
+/** The steps of a released grade, with the grader's notes and the start of the submitted text. Files aren't read. */
+export const assignmentFeedback = workFeedback({
+  kinds: [assignmentSubject.kind],
+  async lines(callRead, assignmentId) {
+    const { submission } = await callRead(getMySubmission, { assignmentId });
+    if (!submission?.grade) return [];
+    const { submissionId, grade, attempts } = submission;
+    const { annotations } = await callRead(listAnnotations, { submissionId });
+    return [
+      ...grade.attempts.map(({ attempt, points }) => `Attempt ${attempt}: ${points} points`),
+      `Attempt ${grade.countedAttempt} counts${grade.isChosen ? ", as staff chose" : ""}. The rest is about attempt ${grade.attempt}.`,
+      labeledLine("Points from tests", grade.testPoints),
+      ...reasonLines({ ...grade, comment: grade.feedback }),
+      grade.isLateWaived ? "The late deduction was waived." : lateLine(grade),
+      ...annotations.map(({ shape, comment }) =>
+        labeledLine(`Grader's note on ${shape.quote ? `“${shape.quote}”` : `page ${shape.page}`}`, comment),
+      ),
+      labeledLine("Submitted text", attempts.find(({ attempt }) => attempt === grade.attempt)?.text),
+    ];
+  },
+});
