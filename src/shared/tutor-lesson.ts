@@ -1,7 +1,7 @@
 /** What the server and the page must agree on about a strong model's answer. */
 
 /** The lookups that read the student's own records. */
-export const personalLookups = ["my_progress", "my_work", "my_dates"] as const;
+export const personalLookups = ["my_progress", "my_work", "my_dates", "my_last_answer"] as const;
 export type PersonalLookup = (typeof personalLookups)[number];
 
 /** The tools that a strong model can call. Each call is a stage with the same name. */
@@ -13,14 +13,18 @@ export const lookupNames = [
   "check_work",
   "calculate",
   "web_search",
+  "ask_consent",
   ...personalLookups,
 ] as const;
 export type LookupName = (typeof lookupNames)[number];
 
-/** Whether a stage has read the student's own records. */
+/** Whether a stage has read the student's own records, or asked to. */
 export function isPersonal({ name }: { readonly name: string }): boolean {
-  return personalLookups.some((each) => each === name);
+  return name === "ask_consent" || personalLookups.some((each) => each === name);
 }
 
 /** Ends a paragraph that isn't from the course. Pages show it as a badge in the reader's language. */
 export const generalKnowledgeMark = "[general knowledge]";
+
+/** Some providers refuse a request with a picture above 5 MB in base64. */
+export const hostedPhotoBytesMax = 3_750_000;

@@ -29,7 +29,15 @@ export function paragraphField(description: string) {
 }
 
 export const PurposeName = z
-  .enum(["language_models", "hosted_models", "hosted_photos", "personalization", "research", "directory"])
+  .enum([
+    "language_models",
+    "hosted_models",
+    "hosted_photos",
+    "tutor_records",
+    "personalization",
+    "research",
+    "directory",
+  ])
   .meta({
     id: "ConsentPurpose",
     description:

@@ -3,6 +3,7 @@
 import { copyChoice } from "#contributions/course-setup.ts";
 import { closedBooks } from "#contributions/work-limits.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { consentPurpose } from "#slices/consent/api.ts";
 import { answerSample } from "./answer-sample.ts";
 import { askLlm } from "./conversations/ask-llm.ts";
 import { attachFile } from "./conversations/attach-file.ts";
@@ -10,6 +11,7 @@ import { conversationRetention, forgetConversations } from "./conversations/conv
 import { deleteConversation } from "./conversations/delete-conversation.ts";
 import { getConversation } from "./conversations/get-conversation.ts";
 import { listConversations } from "./conversations/list-conversations.ts";
+import { tutorRecords } from "./conversations/own-records.ts";
 import { rateAnswer } from "./conversations/rate-answer.ts";
 import { renameConversation } from "./conversations/rename-conversation.ts";
 import { stopAnswer } from "./conversations/stop-answer.ts";
@@ -155,6 +157,7 @@ export const tutorSlice = {
     courseAnswerParts,
     launchableTutor,
     conversationRetention,
+    consentPurpose(tutorRecords),
     closedBooks(closedBooksAmong),
     copyChoice({ name: "tutor", isDefault: true }),
     ...writingTrials,

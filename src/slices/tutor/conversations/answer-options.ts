@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { isPersonal } from "#shared/tutor-lesson.ts";
 import { courseName } from "#slices/courses/api.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { withTaskFiles } from "../rules/task-files.ts";
@@ -51,7 +52,12 @@ async function historyOf(
   const rows = await turnRows(reading.database, conversationId);
   const turns = await turnsOf(reading, rows.slice(-rememberedTurns));
   return {
-    history: turns.map(({ question, answer }) => ({ question, ...answer, answer: answer.text })),
+    history: turns.map(({ question, answer }) => ({
+      question,
+      ...answer,
+      // Only the lookup `my_last_answer` gives this to a model.
+      ...(answer.trace.some(isPersonal) ? { answer: "", explanation: "" } : { answer: answer.text }),
+    })),
     // A turn that may show distress is stored as that, whatever it looked up.
     followsPersonalTurn: rows.some(({ verdict }) => verdict === "school_facts" || verdict === "distress"),
   };

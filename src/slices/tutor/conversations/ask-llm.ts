@@ -50,6 +50,11 @@ export const askLlm = operation({
       .object({ conversationId: z.string(), turnId: z.string() })
       .meta({ description: "Comes first. Use these ids to follow up, or to rate the answer." }),
     note: serverText.meta({ description: "Why the school's chat model wasn't used this time." }),
+    consent: z.enum(["tutor_records", "hosted_photos"]).meta({
+      id: "TutorConsent",
+      description:
+        "The tutor could answer better with your consent to this. Decide with `consent.setChoice`, and ask again.",
+    }),
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
   commands: [storeTurn, logDisclosures, ...modelCommands],
@@ -96,6 +101,10 @@ export const askLlm = operation({
         chunks.push(chunk);
         // From here on, the student can rate the answer or follow up without waiting for the model.
         if (chunk.provisional !== undefined) saved = await store(true).then(() => true, notSaved);
+        if (tools.mayAskConsent && chunk.verdict?.outcome === "school_facts")
+          yield { consent: "tutor_records" as const };
+        if (attached.scan?.needsConsent && chunk.verdict?.isChecked !== undefined)
+          yield { consent: "hosted_photos" as const };
         yield chunk;
       }
     } finally {
@@ -118,10 +127,21 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
     options.distress?.distress || options.closed
       ? undefined
       : await readAttachment(context, chat, photoChat !== null);
-  const ownRecords = isStrong ? await bindOwnRecords(context, models.discloseRecords) : {};
   const coach = isStrong ? await bindCoach(context, models.can) : undefined;
+  const { tools, sources } = bindTools(context, {
+    ...models,
+    chat: (attachment?.photo && photoChat) ?? chat,
+    coach,
+  });
+  const records = isStrong
+    ? await bindOwnRecords(context, options, (read) => {
+        tools.noteSources?.(read);
+        return models.discloseRecords();
+      })
+    : {};
   return {
-    ...bindTools(context, { ...models, chat: (attachment?.photo && photoChat) ?? chat, ownRecords, coach }),
+    tools: { ...tools, ...records },
+    sources,
     helped: coach?.helped ?? [],
     attachment,
     attached: {

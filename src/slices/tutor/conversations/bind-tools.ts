@@ -31,7 +31,7 @@ export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read"
   readonly input: { readonly courseId: string };
 }
 
-interface Models extends Pick<LessonTools, "chat" | "can" | "webSearch" | "ownRecords" | "coach"> {
+interface Models extends Pick<LessonTools, "chat" | "can" | "webSearch" | "coach"> {
   /** The people whose words the chat model must not get. */
   readonly refusing?: () => Promise<ReadonlySet<string>>;
 }

@@ -1,50 +1,100 @@
 /** A student's own records as text, for the personal lookups of a strong model. Each has only what their own pages show. */
+
 import { exactTime } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { dueText } from "#engines/translations/due-text.ts";
 import { worksInArea } from "#kernel/access/token-limits.ts";
+import type { Actor } from "#kernel/declare/actor.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { type PersonalLookup, personalLookups } from "#shared/tutor-lesson.ts";
 import { gatherItems } from "#slices/calendar/api.ts";
+import { loadConsent, type Purpose } from "#slices/consent/api.ts";
 import { studies } from "#slices/courses/api.ts";
 import { isPersonalized, masteryOfStudent } from "#slices/skills/api.ts";
-import type { OwnRecords } from "../pipeline/tools.ts";
+import { asWritten } from "../explanation/understand.ts";
+import type { LessonTools } from "../lesson/tools.ts";
+import type { AnswerOptions } from "../pipeline/tools.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
+import { type Found, isRecord, recordSource, worksInAllAreas } from "./record-sources.ts";
+import { returnedWork } from "./returned-work.ts";
+import type { SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
-import type { Reading } from "./turns.ts";
+import { type Reading, turnRows, turnsOf } from "./turns.ts";
+
+/** Whether a chat model may read these records. Personalization alone won't do, because it's on until it's refused. */
+export const tutorRecords: Purpose = { name: "tutor_records", mode: "opt_in" };
 
 interface Records {
-  /** An access token must work in all of these. */
-  readonly areas: readonly string[];
-  lines(reading: Reading, courseId: string): Promise<string[]>;
+  isOffered(actor: Actor, options: AnswerOptions): boolean;
+  read(context: AskContext, title: string): Promise<Found>;
 }
 
+const inAreas =
+  (...areas: string[]) =>
+  (actor: Actor) =>
+    areas.every((area) => worksInArea(actor, area));
+const linesOf = (lines: typeof progress) => async (context: AskContext) => ({
+  lines: await readAs(context, (reading) => lines(reading, context.input.courseId)),
+});
+
 const records: Readonly<Record<PersonalLookup, Records>> = {
-  my_progress: { areas: ["skills"], lines: progress },
-  my_work: { areas: ["grades"], lines: returnedWork },
-  my_dates: { areas: ["assignments", "calendar", "courses"], lines: dates },
+  my_progress: { isOffered: inAreas("skills"), read: linesOf(progress) },
+  my_work: { isOffered: inAreas("grades"), read: returnedWork },
+  my_dates: { isOffered: inAreas("assignments", "calendar", "courses"), read: linesOf(dates) },
+  my_last_answer: {
+    isOffered: (actor, { followsPersonalTurn = false, switches }) =>
+      followsPersonalTurn && switches?.follow_up !== false && worksInAllAreas(actor),
+    read: lastPersonalAnswer,
+  },
 };
 const calendarMax = { ms: 100 * dayMs, items: 60 };
 
 /** The records that the asker allows a model to read. `disclose` is called before any of them is handed out. */
 export async function bindOwnRecords(
   context: AskContext,
-  disclose: () => Promise<void>,
-): Promise<OwnRecords> {
-  const { actor, found, input } = context;
-  const hasConsent = () => context.read((database) => isPersonalized(database, personOf(actor).personId));
-  if (!studies(found.access) || !(await hasConsent())) return {};
-  async function read({ lines }: Records): Promise<string> {
+  options: AnswerOptions,
+  disclose: (sources: readonly SourceVersion[]) => Promise<void>,
+): Promise<Pick<LessonTools, "ownRecords" | "mayAskConsent">> {
+  const { actor, found } = context;
+  if (!studies(found.access)) return {};
+  const consent = await consentTo(context);
+  // An access token can't give consent.
+  if (consent !== "given") return { mayAskConsent: consent === "undecided" && !personOf(actor).limits };
+  async function read(name: PersonalLookup, title = ""): Promise<string> {
     // Consent can be withdrawn while the model works.
-    if (!(await hasConsent())) return "";
-    await disclose();
-    return (await readAs(context, (reading) => lines(reading, input.courseId))).join("\n");
+    if ((await consentTo(context)) !== "given") return "";
+    const { lines, sources = [] } = await records[name].read(context, title);
+    await disclose([recordSource("any"), ...sources]);
+    return lines.filter((line) => line !== "").join("\n");
   }
-  const allowed = personalLookups.filter((name) =>
-    records[name].areas.every((area) => worksInArea(actor, area)),
-  );
-  return Object.fromEntries(allowed.map((name) => [name, () => read(records[name])]));
+  const offered = personalLookups.filter((name) => records[name].isOffered(actor, options));
+  return {
+    ownRecords: Object.fromEntries(offered.map((name) => [name, (title?: string) => read(name, title)])),
+  };
+}
+
+/** A minor isn't asked, because only a guardian can agree. */
+function consentTo({ read, actor }: AskContext): Promise<"given" | "refused" | "undecided"> {
+  const { personId } = personOf(actor);
+  return read(async (database) => {
+    if (!(await isPersonalized(database, personId))) return "refused";
+    const { isGiven, basis } = (await loadConsent(database, tutorRecords, [personId])).of(personId);
+    if (isGiven) return "given";
+    return basis === "default" ? "undecided" : "refused";
+  });
+}
+
+/** Such an answer repeats the records, so a model only gets it back under the same rules. */
+function lastPersonalAnswer(context: AskContext): Promise<Found> {
+  return readAs(context, async (reading) => {
+    const rows = await turnRows(reading.database, context.input.conversationId ?? "");
+    const last = rows.filter(({ sources }) => sources.some(isRecord)).slice(-1);
+    const explanation = (await turnsOf(reading, last))[0]?.answer.explanation;
+    return explanation
+      ? { lines: [asWritten(explanation)], sources: last.flatMap(({ sources }) => sources) }
+      : { lines: [] };
+  });
 }
 
 async function progress({ database, actor, now, slices }: Reading, courseId: string): Promise<string[]> {
@@ -60,12 +110,6 @@ async function progress({ database, actor, now, slices }: Reading, courseId: str
     const results = answers === 0 ? "" : `, ${right} of ${answers} answers right`;
     return `${title}: ${level.replace("_", " ")}${results}`;
   });
-}
-
-async function returnedWork(reading: Reading, courseId: string): Promise<string[]> {
-  const { work, total } = await schoolFacts(reading, courseId);
-  const graded = work.flatMap(({ title, grade }) => (grade === null ? [] : `${title}: ${grade}`));
-  return total === null ? graded : [`Grade so far: ${total}`, ...graded];
 }
 
 async function dates(reading: Reading, courseId: string): Promise<string[]> {

@@ -8,6 +8,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { hostedPhotoBytesMax } from "#shared/tutor-lesson.ts";
 import { courseLanguage } from "#slices/courses/api.ts";
 import { refersBack } from "../quotation/question.ts";
 import { attachmentTexts, type TutorAttachmentsTable } from "../tables.ts";
@@ -15,8 +16,6 @@ import { tutorFiles, unusableFile } from "./attachments.ts";
 import type { AskContext } from "./bind-tools.ts";
 
 const charactersMax = 12_000;
-/** Some providers refuse a request with a picture above 5 MB in base64. */
-const hostedPhotoBytesMax = 3_750_000;
 /** For how many turns "it" or "my code" can mean a file that was attached. */
 const rememberedTurns = 4;
 const aboutOwnWork = /\b(?:my|mine|line|file|photo|picture|step)\b/i;

@@ -1,9 +1,11 @@
-/** Which sources of an answer someone may read. Search decides, except for practice problems, which are in no index. */
+/** Which sources of an answer someone may read. Search decides, except for practice problems and own records, which are in no index. */
+
 import { hash } from "node:crypto";
 import { practiceProblems } from "#contributions/practice.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { type Passage, stillReadable } from "#slices/search/api.ts";
 import { problemKind } from "../pipeline/tools.ts";
+import { readableRecords } from "./record-sources.ts";
 import type { SourceVersion } from "./schema.ts";
 import type { Reading } from "./turns.ts";
 
@@ -36,10 +38,11 @@ export async function readableSources<Source extends SourceVersion>(
   sources: readonly Source[],
 ): Promise<Source[]> {
   const indexed = await stillReadable({ ...reading, read: (work) => work(reading.database) }, sources);
+  const readable = [...indexed, ...(await readableRecords(reading, courseId, sources))];
   const problems = sources.filter(({ kind }) => kind === problemKind);
-  if (problems.length === 0) return indexed;
+  if (problems.length === 0) return readable;
   const versions = new Map(
     (await problemPassages(reading, courseId)).map(({ id, version }) => [id, version]),
   );
-  return [...indexed, ...problems.filter(({ sourceId, version }) => versions.get(sourceId) === version)];
+  return [...readable, ...problems.filter(({ sourceId, version }) => versions.get(sourceId) === version)];
 }

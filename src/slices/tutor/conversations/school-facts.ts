@@ -61,13 +61,18 @@ export async function schoolFacts(
     after: "",
     limit: instructorsMax,
   });
-  const letter = total?.letter == null ? "" : ` (${total.letter})`;
   return {
     timeZone: (await timeZonesOf(database, [personId])).get(personId) ?? "UTC",
     language: await languageOf(database, personId),
     instructors: [...(await peopleByIds(database, personIds)).values()].map(({ name }) => name),
     work: [...due, ...onlyInGradebook],
-    total: total?.percent == null ? null : `${Number(total.percent.toFixed(2))}%${letter}`,
+    total: totalText(total),
     paths,
   };
+}
+
+/** Such as "87% (B+)". Null if there is no total, or it's hidden. */
+export function totalText(total: Awaited<ReturnType<typeof gradesOfStudent>>["total"]): string | null {
+  const letter = total?.letter == null ? "" : ` (${total.letter})`;
+  return total?.percent == null ? null : `${Number(total.percent.toFixed(2))}%${letter}`;
 }

@@ -135,13 +135,16 @@ export async function requireRoom(
 
 /** The chunks that are worth keeping, with the text and the explanation in one piece each. */
 export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
-  const { text, explanation, trace, verdict } = wholeAnswer(chunks);
+  const { text, explanation, trace, verdict: given } = wholeAnswer(chunks);
   const stages = trace.map((stage) => ({ stage }));
-  // Whatever became of the answer, a personal lookup makes it one about dates and grades.
-  if (chunks.some(({ stage }) => stage && isPersonal(stage)) && verdict?.outcome !== "distress")
-    return [{ verdict: { offersInstructor: false, ...verdict, outcome: "school_facts" } }];
-  // Dates and grades change and can be hidden again. An old copy would mislead.
+  // Whatever became of the answer, a personal lookup makes it one about dates and grades, which instructors never see.
+  const hasRecords = chunks.some(({ stage }) => stage && isPersonal(stage)) && given?.outcome !== "distress";
+  const verdict = hasRecords
+    ? { offersInstructor: false, ...given, outcome: "school_facts" as const }
+    : given;
+  // Code's own reply about dates and grades notes no sources, and takes no time to get again.
   if (
+    explanation === "" &&
     trace.some(({ name }) => name === "school_facts") &&
     (verdict === null || verdict.outcome === "school_facts")
   )

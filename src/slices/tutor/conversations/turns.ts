@@ -7,11 +7,12 @@ import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { damagedText } from "#kernel/encryption/encrypted-texts.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
+import { materialSubject } from "#slices/materials/api.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
 import { type TutorTables, type TutorTurnsTable, turnTexts } from "../tables.ts";
 import { tutorFiles } from "./attachments.ts";
 import { readableSources } from "./readable-sources.ts";
-import { Answer, type Turn } from "./schema.ts";
+import { Answer, type SourceVersion, type Turn } from "./schema.ts";
 
 /** Who reads, and on which snapshot. */
 export interface Reading {
@@ -41,10 +42,10 @@ export async function turnsOf(
   { database, ...reader }: Reading,
   rows: readonly TutorTurnsTable[],
 ): Promise<Turn[]> {
-  const turns = (await turnTexts.decrypt(database, rows)).map((row) => ({
-    row,
-    sources: row.sources,
-  }));
+  const turns = (await turnTexts.decrypt(database, rows)).map((row) => {
+    const answer = Answer.parse(wholeAnswer(parseChunks(row.chunks)));
+    return { row, answer, sources: row.sources.map((source) => neededFor(answer, source)) };
+  });
   const byCourse = [...Map.groupBy(turns, ({ row }) => row.course_id)];
   const readable = new Set(
     await gather(byCourse, ([courseId, some]) =>
@@ -58,7 +59,7 @@ export async function turnsOf(
   const files = await tutorFiles.list(database, {
     conversation_id: [...new Set(rows.map((row) => row.conversation_id))],
   });
-  return turns.map(({ row, sources }) => {
+  return turns.map(({ row, answer, sources }) => {
     const file = files.find((each) => each.turn_id === row.id);
     const goneIds = new Set(
       sources.filter((source) => !readable.has(source)).map(({ sourceId }) => sourceId),
@@ -68,12 +69,20 @@ export async function turnsOf(
       question: row.question,
       selection: row.selection,
       attachment: file === undefined ? null : { attachmentId: file.id, file: fileOf(file) },
-      ...without(goneIds, Answer.parse(wholeAnswer(parseChunks(row.chunks)))),
+      ...without(goneIds, answer),
       rating: row.rating,
       ratingComment: row.rating_comment,
       askedAt: row.asked_at,
     };
   });
+}
+
+/** A strong model reads all of a small course. A material that it didn't cite can be edited, as long as it stays readable. */
+function neededFor({ explanation, citations }: Turn["answer"], source: SourceVersion): SourceVersion {
+  const isCited = citations.some(({ sourceId }) => sourceId === source.sourceId);
+  return explanation !== "" && source.kind === materialSubject.kind && !isCited
+    ? { ...source, version: "" }
+    : source;
 }
 
 function without(goneIds: ReadonlySet<string>, answer: Turn["answer"]): Pick<Turn, "answer" | "isWithdrawn"> {

@@ -1,5 +1,3 @@
-/** A strong model looks things up until it can answer. A last call then compares its reply with what it cites. */
-import { translatable } from "#shared/languages.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { contradictedClaims } from "../explanation/assess.ts";
 import { orElse, UnusableReply } from "../explanation/request.ts";
@@ -26,8 +24,6 @@ export async function* giveLesson(answering: Answering, asked: Asked, first: Ver
   const lesson: Lesson = { ...answering, ...asked, ...(await readCourse(answering)), done: new Set() };
   const text = yield* lookUpAndWrite(lesson);
   yield* attachmentNote(lesson.options);
-  if (lesson.options.scan?.needsConsent)
-    yield { link: { label: translatable("Let the tutor see photos"), path: "/privacy" } };
   const contradicted = yield* lastCheck(text, lesson);
   for (const claim of contradicted ?? []) yield { flag: { claim: forStudent(claim, text) } };
   const outcome = outcomeOf(text, lesson, first);

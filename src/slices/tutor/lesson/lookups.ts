@@ -95,18 +95,37 @@ const webSearch = lookup({
   },
 });
 
-function personal(name: PersonalLookup, description: string): Lookup {
+function personal(
+  name: PersonalLookup,
+  description: string,
+  input: z.ZodType<{ title?: string | undefined }> = noInput,
+): Lookup {
   return lookup({
     name,
     description,
-    input: noInput,
+    input,
     isOffered: ({ tools }) => tools.ownRecords?.[name] !== undefined,
-    async run(_input, { tools, done }) {
+    async run({ title }, { tools, done }) {
       done.add("own_records");
-      return { result: (await tools.ownRecords?.[name]?.()) || "There is nothing to show." };
+      return { result: (await tools.ownRecords?.[name]?.(title)) || "There is nothing to show." };
     },
   });
 }
+
+/** Takes the place of the personal lookups until the student has decided. */
+const askConsent = lookup({
+  name: "ask_consent",
+  description:
+    "Asks this student to let you read their progress, grades, feedback and dates. Call it if you need those.",
+  input: noInput,
+  isOffered: ({ tools, done }) => tools.mayAskConsent === true && !done.has("own_records"),
+  async run(_input, { done }) {
+    done.add("own_records");
+    return {
+      result: "They can allow it below your answer. Say so, and briefly help as far as you can without it.",
+    };
+  },
+});
 
 /** All lookups, in the order in which the model gets them. */
 export const lookups: readonly Lookup[] = [
@@ -118,9 +137,18 @@ export const lookups: readonly Lookup[] = [
   calculator,
   webSearch,
   personal("my_progress", "How well this student knows each topic of the course."),
-  personal("my_work", "This student's returned work with its points, and their grade so far."),
+  personal(
+    "my_work",
+    "This student's returned work with its points, and their grade so far. With a title, why that work got its points: the rubric, deductions, comments and their answers.",
+    z.object({ title: z.string().max(200).optional() }),
+  ),
   personal(
     "my_dates",
     "Today's date, this student's due dates and submissions, coming events, and who teaches.",
   ),
+  personal(
+    "my_last_answer",
+    "Your last answer about this student's records, which the conversation leaves out.",
+  ),
+  askConsent,
 ];

@@ -9,6 +9,7 @@ import type { Chunk, Chunks, Verdict } from "../pipeline/chunks.ts";
 import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
 import { firstReply, hint, hintInstead } from "../quoted-answer.ts";
 import { giveLesson } from "./lesson.ts";
+import type { LessonTools } from "./tools.ts";
 
 /** Whether the model gets this path. One that works problems step by step must be able to tell which ones are graded. */
 export function canTeach(tools: Tools, options: AnswerOptions): boolean {
@@ -19,9 +20,9 @@ export function canTeach(tools: Tools, options: AnswerOptions): boolean {
 }
 
 /** Shows the passages that search finds, and then the model's lesson. If that fails, the reply without a model counts. */
-export async function* teach(text: string, tools: Tools, options: AnswerOptions): Chunks<Verdict> {
+export async function* teach(text: string, tools: LessonTools, options: AnswerOptions): Chunks<Verdict> {
   const kind = await kindOfWork(text, tools, options);
-  const known = kind === "practice" ? { ...options, gradedWork: [] } : options;
+  const known = kind === "other" ? { ...options, gradedWork: [] } : options;
   const { held, result: first } = yield* heldBack(firstReply(text, tools, known));
   if ("work" in first) return yield* hint(first, text, tools, options);
   const { verdict, quotation } = first;
@@ -51,19 +52,23 @@ export async function* teach(text: string, tools: Tools, options: AnswerOptions)
 }
 
 /**
- * Code guesses that "problem 3" is graded work. If the student names a sheet for practice, or has one of its problems
- * open, that guess is left to the model's check for graded work in disguise.
+ * Code guesses that "problem 3" is graded work. If the student names a sheet for practice or returned work, or has a
+ * problem open, that guess is left to the model's check for graded work in disguise.
  */
 async function kindOfWork(
   text: string,
-  tools: Tools,
+  tools: LessonTools,
   options: AnswerOptions,
-): Promise<"graded" | "practice" | null> {
+): Promise<"graded" | "other" | null> {
   const graded = await workAskedAbout(text, tools, options);
   if (graded === null) return null;
-  const problems = (graded.isGuess && (await tools.problems?.())) || [];
+  if (!graded.isGuess) return "graded";
+  const problems = (await tools.problems?.()) ?? [];
+  const work =
+    tools.ownRecords?.my_work || tools.mayAskConsent ? (await tools.schoolFacts("grade")).work : [];
   const names = phrasesIn(text);
-  return problems.some(({ id, title }) => id === options.problemId || names(title)) ? "practice" : "graded";
+  const isPractice = problems.some(({ id, title }) => id === options.problemId || names(title));
+  return isPractice || work.some(({ title, grade }) => grade !== null && names(title)) ? "other" : "graded";
 }
 
 /** Only passes on the stages of a reply, so that no one reads "That isn't part of the course" before the model answers. */

@@ -1,6 +1,6 @@
 /** What only a lesson works with, besides the `Tools` of both paths. */
 import type { CheckedWork, CoachedPart, WorkToCheck } from "#contributions/coaching.ts";
-import type { Tools } from "../pipeline/tools.ts";
+import type { OwnRecords, Tools } from "../pipeline/tools.ts";
 
 /** The practice problem that is open next to the chat. */
 export interface Coach {
@@ -11,5 +11,9 @@ export interface Coach {
 
 /** All of these are missing where others read the answer. */
 export interface LessonTools extends Tools {
+  /** `my_work` can take the title of one piece of work. */
+  readonly ownRecords?: { readonly [Name in keyof OwnRecords]: (title?: string) => Promise<string> };
+  /** Whether the student has yet to decide if a model may read their records. */
+  readonly mayAskConsent?: boolean;
   readonly coach?: Coach | undefined;
 }

@@ -1,4 +1,5 @@
 /** Where people write their question, with a file or the text that they selected. */
+
 import { type KeyboardEvent, type SyntheticEvent, useEffect, useRef, useState } from "react";
 import { FileTrigger } from "react-aria-components/FileTrigger";
 import { command } from "../../../client/client.ts";
@@ -13,6 +14,7 @@ import { hasKeyboard } from "../../../ui/media.ts";
 import { text } from "../../../ui/text.ts";
 import type { Opening } from "./opening.ts";
 import type { Question } from "./session.ts";
+import { shrinkPhoto } from "./shrink-photo.ts";
 
 const questionLengthMax = limitOf("tutor.askLlm", "question");
 
@@ -74,7 +76,7 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
     if (file === undefined) return;
     event?.preventDefault();
     files.forget();
-    files.uploads.queue.add([file]);
+    void shrinkPhoto(file).then((small) => files.uploads.queue.add([small]));
   }
 
   return (

@@ -17,8 +17,9 @@ export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readon
   const recent = liveTurns.map((live) => {
     const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
     const arrived = wholeAnswer(live.chunks);
-    // The server doesn't keep answers about dates and grades.
-    const isKept = stored !== undefined && live.hasEnded && stored.answer.verdict?.outcome !== "school_facts";
+    // Of the answers about dates and grades, the server only keeps a model's.
+    const isDropped = stored?.answer.verdict?.outcome === "school_facts" && arrived.explanation === "";
+    const isKept = stored !== undefined && live.hasEnded && !isDropped;
     const answer = isKept ? stored.answer : arrived;
     return { ...live, answer, stored, live };
   });

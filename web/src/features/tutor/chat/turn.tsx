@@ -1,4 +1,5 @@
 /** A question and its answer, with what people can do next. */
+
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -7,6 +8,7 @@ import { ErrorNotice } from "../../../ui/notice.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { AnswerView } from "./answer.tsx";
 import { AnswerActions, stageLabel } from "./answer-actions.tsx";
+import { AskConsent } from "./ask-consent.tsx";
 import { type About, isExplaining, type Question } from "./session.ts";
 import type { ShownTurn } from "./shown-turns.ts";
 import "./turn.css";
@@ -69,6 +71,9 @@ export function TurnView(props: TurnProps) {
       ) : (
         <>
           {note !== null && <p className="chat-note">{text(note)}</p>}
+          {live?.chunks.map(
+            ({ consent }) => consent && <AskConsent key={consent} purpose={consent} onAllowed={retry} />,
+          )}
           <NextSteps {...props} />
           {answer.verdict?.outcome !== "distress" && <AnswerActions turn={turn} onRetry={retry} />}
         </>
@@ -80,9 +85,9 @@ export function TurnView(props: TurnProps) {
 function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
   if (stored?.isWithdrawn) return "chat.withdrawn";
   if (answer.verdict === null) return "chat.stopped";
-  if (answer.verdict.outcome === "school_facts" && (live === undefined || answer.explanation !== ""))
-    return "chat.notKept";
-  return live?.chunks.some(({ saved }) => saved === false) ? "chat.notSaved" : null;
+  if (live?.chunks.some(({ saved }) => saved === false)) return "chat.notSaved";
+  if (answer.verdict.outcome !== "school_facts" || live !== undefined) return null;
+  return answer.text + answer.explanation === "" ? "chat.notKept" : "chat.personal";
 }
 
 function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
