@@ -4,7 +4,7 @@
  */
 import { sanitizeText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
-import { afterQuotation } from "./explanation/answering.ts";
+import { afterQuotation, withModel } from "./explanation/answering.ts";
 import { showsDistress } from "./explanation/assess.ts";
 import { withPhotoRead } from "./explanation/understand.ts";
 import { comfort, decline, withSupport } from "./intents/replies.ts";
@@ -14,8 +14,14 @@ import type { AnswerOptions, Tools } from "./pipeline/tools.ts";
 import { inStageSpan } from "./pipeline/trace.ts";
 import { quotedAnswer } from "./quoted-answer.ts";
 
+/** The options of a whole answer. */
+export interface MessageOptions extends AnswerOptions {
+  /** Whether a message that shows distress could be answered like any other, if a strong model sees a plain question. */
+  readonly mayOverrule?: boolean;
+}
+
 /** Answers one message of a student. The last chunk is the verdict. */
-export async function* answer(message: string, tools: Tools, given: AnswerOptions): Chunks {
+export async function* answer(message: string, tools: Tools, given: MessageOptions): Chunks {
   const text = sanitizeText(message);
   const options: AnswerOptions = {
     ...given,
@@ -34,6 +40,8 @@ export async function* answer(message: string, tools: Tools, given: AnswerOption
   let verdict = yield* isSuspected ? withSupport(reply, options) : reply;
   if (doubtful !== null && !given.closed && tools.chat && tools.can?.("distress"))
     verdict = yield* secondOpinion(doubtful, verdict, tools, options);
+  if (given.mayOverrule && canTeach(tools, options) && tools.can?.("distress"))
+    verdict = yield* answerIfPlain(text, verdict, tools, options);
   yield { verdict };
 }
 
@@ -54,4 +62,20 @@ function secondOpinion(
     yield { restart: { reason: "This may not be about the course." } };
     return yield* comfort("crisis", options);
   });
+}
+
+/** The classifier takes some calculations for a crisis. Its reply comes first, and only a clear "no" replaces it. The line of help stays. */
+async function* answerIfPlain(
+  text: string,
+  verdict: Verdict,
+  tools: Tools,
+  options: AnswerOptions,
+): Chunks<Verdict> {
+  const isDistress = yield* withModel({ tools, options }, async function* ({ model }) {
+    yield { provisional: verdict };
+    return showsDistress(model, text);
+  });
+  if (isDistress !== false) return verdict;
+  yield { restart: { reason: "This seems to be a question about the course." } };
+  return yield* withSupport(respond(text, tools, options), options);
 }

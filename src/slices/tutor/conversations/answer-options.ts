@@ -1,36 +1,49 @@
 /** What the pipeline must know besides the question: the rules, the conversation so far, and hints already given. */
 
 import type { Kysely } from "kysely";
+import { sanitizeText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
+import { distressByPattern } from "#engines/distress/patterns.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { isPersonal } from "#shared/tutor-lesson.ts";
 import { courseName } from "#slices/courses/api.ts";
+import type { MessageOptions } from "../answer.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { withTaskFiles } from "../rules/task-files.ts";
-import { type OpenWork, rulesForMessage } from "../rules/tutor-rules.ts";
+import { type OpenWork, tutorRules } from "../rules/tutor-rules.ts";
 import type { TutorTables } from "../tables.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
-import { requireRoom } from "./store-turn.ts";
+import { whyNoRoom } from "./store-turn.ts";
 import { type Reading, turnRows, turnsOf } from "./turns.ts";
 
 const rememberedTurns = 8;
 
 /** Refuses if the tutor is closed, or if the conversation isn't the asker's, unless the message may show distress. */
-export async function optionsFor(context: AskContext): Promise<AnswerOptions> {
+export async function optionsFor(context: AskContext): Promise<MessageOptions> {
   const { courseId, conversationId, selection, materialId, page, problemId, assignmentId } = context.input;
+  const { question, attachmentId } = context.input;
   const { personId } = personOf(context.actor);
-  const check = await checkDistress(context.input.question, context.services.embedder);
+  const check = await checkDistress(question, context.services.embedder);
+  // No model overrules the fixed phrases. And a file isn't read after distress, so a question about one can't be answered.
+  const isByClassifier = check.distress !== null && distressByPattern(sanitizeText(question)) === null;
   const options = await readAs(context, async (reading) => {
     const { database } = reading;
-    const { closed, switches, supportContact, openWork } = await rulesForMessage(reading, courseId, check);
+    const { switches, supportContact, openWork, ...rules } = await tutorRules(reading, courseId);
+    const closed = check.distress === null ? rules.closed : null;
     if (closed !== null && !check.isSuspected) throw closed;
+    const obstacle =
+      rules.closed ??
+      (conversationId === undefined
+        ? null
+        : await whyNoRoom(database, { conversationId, courseId, personId }));
     // The reply to distress needs no history, and is given even if the conversation has no room to store it.
-    const usesHistory = conversationId !== undefined && check.distress === null && closed === null;
-    if (usesHistory) await requireRoom(database, { conversationId, courseId, personId });
+    if (obstacle !== null && check.distress === null && closed === null) throw obstacle;
+    const usesHistory = conversationId !== undefined && obstacle === null;
     return {
       courseTitle: (await courseName(database, courseId)).title,
       switches,
       distress: check,
+      mayOverrule: isByClassifier && attachmentId === undefined && obstacle === null,
       closed: closed?.message,
       supportContact: supportContact || undefined,
       selectedText: selection || undefined,

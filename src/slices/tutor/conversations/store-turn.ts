@@ -58,7 +58,8 @@ export const storeTurn = operation({
       .executeTakeFirst();
     if (stored.numUpdatedRows > 0) return {};
     // It may have been deleted while the tutor answered.
-    if (!input.isFirst) await requireRoom(tx, input);
+    const obstacle = input.isFirst ? null : await whyNoRoom(tx, input);
+    if (obstacle !== null) throw obstacle;
     const title = await conversationTexts.encrypt(tx, conversationId, { title: titleOf(question) });
     await tx
       .insertInto("tutor_conversations")
@@ -99,7 +100,7 @@ function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisiona
   const { verdict, citations } = wholeAnswer(JSON.parse(chunks) as Chunk[]);
   const [source] = citations;
   // Instructors must not see a turn while its model can still make a personal lookup.
-  const outcome = isProvisional ? undefined : verdict?.outcome;
+  const outcome = isProvisional && verdict?.outcome !== "distress" ? undefined : verdict?.outcome;
   return {
     chunks,
     // Insights go by this column, and must leave out a message that may show distress.
@@ -113,24 +114,24 @@ function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisiona
   };
 }
 
-/** Refuses unless this is the person's conversation in this course, and another turn fits. */
-export async function requireRoom(
+/** Null if this is the person's conversation in this course, and another turn fits. */
+export async function whyNoRoom(
   db: Kysely<TutorTables>,
   {
     conversationId,
     courseId,
     personId,
   }: Readonly<Record<"conversationId" | "courseId" | "personId", string>>,
-): Promise<void> {
+): Promise<Refusal | null> {
   const turns = await db
     .selectFrom("tutor_turns")
     .select(["course_id", "person_id"])
     .where("conversation_id", "=", conversationId)
     .execute();
   if (!turns.some((turn) => turn.course_id === courseId && turn.person_id === personId))
-    throw refusalOfDecision(denyNotFound("conversation"));
-  if (turns.length >= turnsMax)
-    throw new Refusal("conversation_full", `This conversation has ${turnsMax} questions. Start a new one.`);
+    return refusalOfDecision(denyNotFound("conversation"));
+  if (turns.length < turnsMax) return null;
+  return new Refusal("conversation_full", `This conversation has ${turnsMax} questions. Start a new one.`);
 }
 
 /** The chunks that are worth keeping, with the text and the explanation in one piece each. */

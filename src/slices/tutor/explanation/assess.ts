@@ -81,14 +81,14 @@ export async function givesAway(model: Model, task: string, hint: string): Promi
 }
 
 /** Whether someone may be in danger or feel hopeless. Only a clear "yes" counts. */
-export async function showsDistress(model: Model, message: string): Promise<boolean> {
+export async function showsDistress(model: Model, message: string): Promise<boolean | null> {
   const [first] = await choices(model, {
     prompt: "distress",
     sections: { message },
     tokensMax: 8,
     thinking: "none",
   });
-  return first === "yes";
+  return first === "yes" || (first === "no" ? false : null);
 }
 
 export type Sufficiency = "yes" | "partly" | "no";

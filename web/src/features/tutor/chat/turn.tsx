@@ -30,7 +30,7 @@ export function TurnView(props: TurnProps) {
   const reason = live?.chunks.flatMap((chunk) => chunk.note ?? chunk.restart?.reason ?? []).at(-1);
   const retraction = live?.chunks.findLast((chunk) => chunk.retraction !== undefined)?.retraction;
   const wasExplained = live?.chunks.some((chunk) => chunk.explanation !== undefined);
-  const explains = live !== undefined && isExplaining(live);
+  const explains = live !== undefined && isExplaining(live) && answer.verdict?.outcome !== "distress";
   // A strong model also answers where there is no quotation.
   const isWriting = explains || (live?.isRunning && live.chunks.some(({ stage }) => stage?.name === "write"));
   return (
