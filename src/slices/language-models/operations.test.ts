@@ -17,6 +17,7 @@ import { eachCourse } from "../courses/testing.ts";
 import { modelCommands, modelsFor, modelsForJob } from "./api.ts";
 import { defaultRules, requestRetentionMs } from "./schema.ts";
 import { languageModelsSlice } from "./slice.ts";
+import type { LanguageModelsTables } from "./tables.ts";
 import { operation } from "./tables.ts";
 
 /** A feature that searches, calls the model `calls` times in parallel, and can leave after the first word. */
@@ -222,10 +223,25 @@ eachCourse(
       assert.partialDeepStrictEqual(await thisMonth(), { answers: 2, cost: 1.01 });
       assert.equal(await ask(), "not_allowed");
       for (const budget of ["courseBudget", "schoolBudget"]) {
-        await admin("updateRules", { ...defaultRules, [budget]: 1 });
+        await admin("updateRules", defaultRules);
+        await admin("updateRules", { [budget]: 1 });
         assert.equal(await ask({}, "classmate"), "limit_reached");
       }
       assert.equal(server.requests.length, 2);
+    });
+
+    test("each student has their own budget, unless the school has saved fixed limits", async () => {
+      await admin("setServer", hosted);
+      const { addsStudentBudgets, ...rules } = { ...defaultRules, courseBudget: 0, schoolBudget: 0 };
+      await admin("updateRules", { ...rules, addsStudentBudgets });
+      assert.deepEqual([await ask(), await ask({}, "classmate")], ["Yes.", "Yes."]);
+      await built().test.kernel.store.write(async ({ database }) => {
+        await tablesOf<LanguageModelsTables>(database)
+          .updateTable("language_model_rules")
+          .set({ rules })
+          .execute();
+      });
+      assert.equal(await ask(), "limit_reached");
     });
 
     test("a server that is down costs nothing and is left alone, until an admin tests it", async () => {
@@ -254,6 +270,7 @@ eachCourse(
         studentAnswers: 1,
         courseAnswers: 1,
         courseBudget: 1.27,
+        addsStudentBudgets: false,
       });
       const forJob = (command = school.kernel.services.command) =>
         modelsForJob(

@@ -132,6 +132,10 @@ export const ruleFields = {
   studentBudget: budget("each student"),
   courseBudget: budget("each course"),
   schoolBudget: budget("the whole school"),
+  addsStudentBudgets: z.boolean().meta({
+    description:
+      "Whether the students' budgets come on top of those of their courses and the school. If you set one of those without this field, it becomes a fixed limit.",
+  }),
   parallelCalls: z.int().min(1).max(256).meta({
     description:
       "How many calls the school's own model server works on at the same time. Others wait in a queue.",
@@ -152,6 +156,7 @@ export const defaultRules: ModelRules = {
   studentBudget: 2,
   courseBudget: 50,
   schoolBudget: 200,
+  addsStudentBudgets: true,
   parallelCalls: 1,
 };
 

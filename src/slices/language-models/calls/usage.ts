@@ -3,7 +3,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { personField } from "#kernel/access/person-field.ts";
-import { idField } from "#slices/courses/api.ts";
+import { idField, studentsQuery } from "#slices/courses/api.ts";
 import { consentOf } from "../rules/purposes.ts";
 import { covers, rulesOf } from "../rules/rules.ts";
 import { batchShare, million } from "../schema.ts";
@@ -44,20 +44,37 @@ export async function obstacleTo(
   if (!covers(rules.consent, isHosted)) return "school_refused";
   if (!covers(await consentOf(db, charge.person), isHosted)) return "student_refused";
   const { person, course, school } = await usageAfter(db, charge);
-  if (charge.isBatch) {
-    const isSpent = (row: ModelUsageTable, budget: number) =>
-      charge.cost > 0 && row.cost > batchShare * budget * million;
-    return isSpent(course, rules.courseBudget) || isSpent(school, rules.schoolBudget)
-      ? "limit_reached"
-      : null;
+  const hasAskedTooOften =
+    charge.answers > 0 &&
+    (person.day_answers > rules.studentAnswers || course.day_answers > rules.courseAnswers);
+  const hasSpentOwn = charge.cost > 0 && person.cost > rules.studentBudget * million;
+  if (!charge.isBatch && (hasAskedTooOften || hasSpentOwn)) return "limit_reached";
+  async function exceeds(row: ModelUsageTable, budget: number): Promise<boolean> {
+    const isOver = (amount: number) =>
+      charge.cost > 0 && row.cost > (charge.isBatch ? batchShare : 1) * amount * million;
+    if (!rules.addsStudentBudgets || !isOver(budget)) return isOver(budget);
+    return isOver(budget + rules.studentBudget * (await countStudents(db, row, charge.person)));
   }
-  const exceeds = (row: ModelUsageTable, answersMax: number, budget: number) =>
-    (charge.answers > 0 && row.day_answers > answersMax) || (charge.cost > 0 && row.cost > budget * million);
-  const isOver =
-    exceeds(person, rules.studentAnswers, rules.studentBudget) ||
-    exceeds(course, rules.courseAnswers, rules.courseBudget) ||
-    exceeds(school, Number.POSITIVE_INFINITY, rules.schoolBudget);
-  return isOver ? "limit_reached" : null;
+  return (await exceeds(course, rules.courseBudget)) || (await exceeds(school, rules.schoolBudget))
+    ? "limit_reached"
+    : null;
+}
+
+/** How many budgets of students are added: for a course all of its students, and for the school everyone who asks this month. */
+async function countStudents(
+  db: Kysely<LanguageModelsTables>,
+  { course_id: courseId, month }: ModelUsageTable,
+  askerId: string,
+): Promise<number> {
+  if (courseId !== null)
+    return (await studentsQuery(db, courseId).where("ended_at", "is", null).execute()).length;
+  const { others } = await db
+    .selectFrom("language_model_usage")
+    .select(({ fn }) => fn.countAll().as("others"))
+    .where("month", "=", month)
+    .where("person_id", "!=", askerId)
+    .executeTakeFirstOrThrow();
+  return Number(others) + 1;
 }
 
 /** Adds a charge or a refund. */

@@ -14,7 +14,12 @@ export const updateRules = operation({
   policy: managesModels,
   examples: [{ summary: "Nothing leaves the school", input: { consent: "school" } }],
   async handle({ tx, input }) {
-    const rules = ModelRules.parse({ ...(await rulesOf(tx)), ...input });
+    const setsLimit = input.courseBudget !== undefined || input.schoolBudget !== undefined;
+    const rules = ModelRules.parse({
+      ...(await rulesOf(tx)),
+      ...(setsLimit && { addsStudentBudgets: false }),
+      ...input,
+    });
     await tx
       .insertInto("language_model_rules")
       .values({ id: "school", rules })

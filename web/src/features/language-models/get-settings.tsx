@@ -32,8 +32,8 @@ export function ModelsPage() {
             <EmbeddingSection settings={data} />
             <ServerSection kind="search" settings={data} />
             <ServerSection kind="transcription" settings={data} />
-            <RulesSection rules={data.rules} />
-            <UsageSection rules={data.rules} />
+            <RulesSection settings={data} />
+            <UsageSection settings={data} />
             <RequestsSection />
           </>
         )}

@@ -1,7 +1,7 @@
 /** What the school allows, and its limits and budgets. */
 import { useState } from "react";
 import { numberIn } from "../../../../src/shared/text/typed-number.ts";
-import type { CommandOutput } from "../../client/contract.ts";
+import type { CommandOutput, ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { changedFields } from "../../ui/forms/changed-fields.ts";
@@ -30,18 +30,27 @@ export type Rules = CommandOutput<"language-models.updateRules">;
 const limits = ["studentAnswers", "courseAnswers"] as const;
 const budgets = ["studentBudget", "courseBudget", "schoolBudget"] as const;
 const amounts = [...limits, ...budgets, "parallelCalls"] as const;
+/** What all calls for a typical answer of the tutor take together. */
+const answerTokens = { input: 8_400, output: 215 };
 type Amount = (typeof amounts)[number];
 type Edits = Partial<Omit<Rules, Amount> & Record<Amount, string>>;
 
 /** Fields that weren't touched follow the server and aren't sent, so other admins' changes are kept. */
-export function RulesSection({ rules }: { readonly rules: Rules }) {
+export function RulesSection({
+  settings: { rules, servers },
+}: {
+  readonly settings: ReadOutput<"language-models.getSettings">;
+}) {
   const { run } = useCommand("language-models.updateRules");
   const [edits, setEdits] = useState<Edits>({});
   const edit = (change: Edits) => setEdits((before) => ({ ...before, ...change }));
-  const { consent, keepsText, currency } = { ...rules, ...edits };
-  const next = { ...rules, consent, keepsText, currency: currency.toUpperCase() };
+  const { consent, keepsText, addsStudentBudgets, currency } = { ...rules, ...edits };
+  const next = { ...rules, consent, keepsText, addsStudentBudgets, currency: currency.toUpperCase() };
   for (const name of amounts) if (edits[name] !== undefined) next[name] = numberIn(edits[name]);
   const changes = changedFields(next, rules);
+  const { inputPrice = 0, outputPrice = 0 } = servers.find(({ kind }) => kind === "chat") ?? {};
+  const answerPrice = (answerTokens.input * inputPrice + answerTokens.output * outputPrice) / 1_000_000;
+  const answers = Math.floor(next.studentBudget / answerPrice);
 
   const amountField = (name: Amount) => (
     <NumberField
@@ -54,7 +63,8 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
   );
 
   async function save(_fields: unknown, key: string) {
-    await run(changes, key);
+    // Without the choice, the server takes a new budget for a fixed limit.
+    await run(budgets.some((name) => name in changes) ? { ...changes, addsStudentBudgets } : changes, key);
     setEdits({});
     toast(text("language-models.rules.saved"));
   }
@@ -90,6 +100,20 @@ export function RulesSection({ rules }: { readonly rules: Rules }) {
                   autoComplete="off"
                 />
               </div>
+              {Number.isFinite(answers) && <p>{text("language-models.rules.buys", { count: answers })}</p>}
+              <Checkbox
+                isSelected={addsStudentBudgets}
+                onChange={(value) => edit({ addsStudentBudgets: value })}
+              >
+                {text("language-models.rules.addsStudentBudgets")}
+              </Checkbox>
+              <p className="field-hint">
+                {text(
+                  addsStudentBudgets
+                    ? "language-models.rules.growingHint"
+                    : "language-models.rules.fixedHint",
+                )}
+              </p>
               <p className="field-hint">{text("language-models.rules.limitsHint")}</p>
               <h3>{text("language-models.rules.queue")}</h3>
               <div className="model-fields">{amountField("parallelCalls")}</div>
