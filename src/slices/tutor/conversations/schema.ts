@@ -29,7 +29,11 @@ export const AskInput = z.strictObject({
     .meta({ description: "Your question, in your own words." }),
   conversationId: idField("the conversation to continue. Default: a new one").optional(),
   materialId: idField("the material that you're reading").optional(),
-  page: z.int().positive().optional().meta({ description: "The page or slide of that material, from 1." }),
+  page: z
+    .int()
+    .positive()
+    .optional()
+    .meta({ description: "The page, slide, section, line or second of that material, from 1." }),
   problemId: idField("the practice problem that you're working on").optional(),
   assignmentId: idField("the assignment that you're working on").optional(),
   selection: z

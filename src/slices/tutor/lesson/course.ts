@@ -95,9 +95,17 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
   const material = materials.findIndex((each) => each.materialId === materialId) + 1;
   if (material === 0) return "";
   if (page === undefined) return `Material ${material}`;
-  const passages = await pagesOf({ material, from: page, to: page }, lesson);
+  const passages = passagesAround(page, await pagesOf({ material, to: page }, lesson));
+  const place = pageName(passages[0]?.place ?? "") || `page ${page}`;
   await desk.addPicture(passages);
-  return `Material ${material}, page ${page} ${desk.add(passages).map(labelAt).join(" ")}`;
+  return `Material ${material}, ${place} ${desk.add(passages).map(labelAt).join(" ")}`;
+}
+
+/** A passage of a recording or of code runs on from the second or line at which it starts. */
+function passagesAround(number: number, soFar: readonly Passage[]): Passage[] {
+  const last = readPlace(soFar.at(-1)?.place ?? "");
+  const start = last?.kind === "time" || last?.kind === "line" ? last.number : number;
+  return soFar.filter((passage) => numberOf(passage) === start);
 }
 
 /** The text of a long problem is cut short, and can end before the part that the student has reached. */
@@ -130,11 +138,12 @@ export async function pagesOf(
   const entry = materials[material - 1];
   if (entry === undefined) return [];
   return (await tools.browse(entry.materialId, passagesMax)).filter((passage) => {
-    const number = readPlace(passage.place)?.number ?? 1;
+    const number = numberOf(passage);
     return hasText(passage) && from <= number && number <= to;
   });
 }
 
+const numberOf = ({ place }: Passage) => readPlace(place)?.number ?? 1;
 /** A passage without text can't be cited. */
 const hasText = ({ text }: Passage) => text.trim() !== "";
 const isWhole = (passages: readonly Passage[]) => passages.length < measuredMax.passages;

@@ -10,21 +10,6 @@ function pageInAddress(): number | null {
 /** Browsers limit how often the address can change, so wait until people stop turning pages. */
 const addressPauseMs = 300;
 
-let shownPage: number | undefined;
-
-/** The page that the reader has open, for the tutor. The address doesn't have it until they turn a page. */
-export const openPage = () => shownPage;
-
-/** Tells `openPage` about a page for as long as it's shown. */
-export function useOpenPage(page: number | undefined): void {
-  useEffect(() => {
-    shownPage = page;
-    return () => {
-      shownPage = undefined;
-    };
-  }, [page]);
-}
-
 /** The page in the address, or else where the reader left off. */
 export function usePageInAddress(left: number | null): readonly [number, (page: number) => void] {
   const [page, setPage] = useState(() => pageInAddress() ?? left ?? 1);

@@ -11,7 +11,7 @@ import { queryClient } from "../../../client/data.ts";
 import { Listeners } from "../../../client/listeners.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { stream } from "../../../client/stream-call.ts";
-import { openPage } from "../../../shared/places/page-in-address.ts";
+import { openPage } from "../../../shared/places/open-page.ts";
 
 export type StoredTurn = ReadOutput<"tutor.getConversation">["turns"][number];
 
